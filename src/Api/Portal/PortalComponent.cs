@@ -25,4 +25,7 @@ public abstract class PortalComponent : ComponentBase
     protected string Moment(DateTimeOffset at) => Written.Moment(at);
 
     protected string Number(int number) => Written.Number(number);
+
+    /// <summary>A number without separators, for use in an address.</summary>
+    protected static string? Digits(int? number) => number?.ToString(CultureInfo.InvariantCulture);
 }

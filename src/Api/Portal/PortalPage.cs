@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Lists;
+using Procedures.Running;
 
 namespace Procedures.Api.Portal;
 
@@ -90,6 +91,15 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         if (IsPost)
             KeptForms.Forget(Http);
         Navigation.NavigateTo(address);
+    }
+
+    /// <summary>Shows the form again with the refusal. Without a refusal, it redirects to the address.</summary>
+    private protected void RefuseOrGo(Refusal? refusal, string address)
+    {
+        if (refusal is null)
+            Go(address);
+        else
+            Refuse(FormErrors.Of(refusal, Language));
     }
 
     /// <summary>Redirects after a post that has finished a piece of work.</summary>

@@ -14,22 +14,22 @@ namespace Procedures.Api.Portal.Access;
 public sealed class Allowances : IMiddleware, IDisposable
 {
     public const int MostAtOnce = 8;
-    private const int MostWaiting = 1000;
+    private const int MaxQueued = 1000;
 
     public static readonly Refusal TooManyRequests = new(
         "too-many-requests",
-        $"Có hơn {MostWaiting} yêu cầu của đồng chí đang chờ. Đề nghị đợi một lát rồi thử lại.",
-        $"More than {MostWaiting} requests of yours are waiting. Wait a moment and try again."
+        $"Có hơn {MaxQueued} yêu cầu của đồng chí đang chờ. Đề nghị đợi một lát rồi thử lại.",
+        $"More than {MaxQueued} requests of yours are waiting. Wait a moment and try again."
     );
 
-    private static readonly ConcurrencyLimiterOptions OfOnePerson = new()
+    private static readonly ConcurrencyLimiterOptions LimitPerPerson = new()
     {
         PermitLimit = MostAtOnce,
-        QueueLimit = MostWaiting,
+        QueueLimit = MaxQueued,
     };
 
-    private readonly PartitionedRateLimiter<string> people = PartitionedRateLimiter.Create<string, string>(person =>
-        RateLimitPartition.GetConcurrencyLimiter(person, _ => OfOnePerson)
+    private readonly PartitionedRateLimiter<string> limiter = PartitionedRateLimiter.Create<string, string>(person =>
+        RateLimitPartition.GetConcurrencyLimiter(person, _ => LimitPerPerson)
     );
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
@@ -41,14 +41,14 @@ public sealed class Allowances : IMiddleware, IDisposable
         }
         var person = context.User.FindFirstValue(AccountClaims.Account)
             ?? "from " + KnownBrowsers.NetworkOf(context.Connection.RemoteIpAddress);
-        using var turn = await people.AcquireAsync(person, cancellationToken: context.RequestAborted);
-        if (turn.IsAcquired)
+        using var lease = await limiter.AcquireAsync(person, cancellationToken: context.RequestAborted);
+        if (lease.IsAcquired)
             await next(context);
         else
             context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
     }
 
-    public void Dispose() => people.Dispose();
+    public void Dispose() => limiter.Dispose();
 
     /// <summary>
     /// Checks for requests that are not limited: hub connections, which stay open and cost nothing; health checks, which must not wait

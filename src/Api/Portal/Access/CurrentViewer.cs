@@ -11,7 +11,7 @@ namespace Procedures.Api.Portal.Access;
 /// <summary>Finds the viewer once per request: the signed-in account, with its posts on the current day of the case clock.</summary>
 public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 {
-    private (string Account, Viewer? Viewer)? found;
+    private (string Account, Viewer? Viewer)? cache;
 
     /// <summary>The viewer of this request; null when nobody is signed in or the account is closed.</summary>
     public Task<Viewer?> GetAsync() =>
@@ -29,8 +29,8 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     {
         if (user.FindFirstValue(AccountClaims.Account) is not { } id)
             return null;
-        if (found is { } known && known.Account == id)
-            return known.Viewer;
+        if (cache is { } cached && cached.Account == id)
+            return cached.Viewer;
         var stamp = user.FindFirstValue(AccountClaims.Stamp) ?? "";
         var viewer = await logins.ViewerAsync(id, stamp, user.FindFirstValue(AccountClaims.Session));
         if (viewer is not null)
@@ -39,7 +39,7 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
                 OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime),
                 ReadsCopy = AsksForCopy,
             };
-        found = (id, viewer);
+        cache = (id, viewer);
         return viewer;
     }
 }

@@ -38,21 +38,24 @@ public sealed class Guesses : IDisposable
         MostAtOnePlace,
         TimeSpan.FromMinutes(5)
     );
-    private readonly PartitionedRateLimiter<string> strangers = Limiter<string>(MostOfStrangers, TimeSpan.FromHours(1));
+    private readonly PartitionedRateLimiter<string> unknownPlaces = Limiter<string>(
+        MostOfStrangers,
+        TimeSpan.FromHours(1)
+    );
     private readonly PartitionedRateLimiter<(string Account, bool IsKnown)> codes = Limiter<(string, bool)>(
         MostCodes,
         TimeSpan.FromHours(1)
     );
 
     public bool AreSpent(string account, SignInPlace place) =>
-        IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(strangers, account);
+        IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(unknownPlaces, account);
 
     /// <summary>Counts a wrong password.</summary>
     public void Count(string account, SignInPlace place)
     {
         places.AttemptAcquire((account, place.Name)).Dispose();
         if (!place.IsKnown)
-            strangers.AttemptAcquire(account).Dispose();
+            unknownPlaces.AttemptAcquire(account).Dispose();
     }
 
     public bool AreCodesSpent(string account, SignInPlace place) => IsSpent(codes, (account, place.IsKnown));
@@ -63,10 +66,10 @@ public sealed class Guesses : IDisposable
 
     /// <summary>Counts a request for a code, whether or not the account exists.</summary>
     public bool MaySendCode(string account, string network) =>
-        Take(sentFromNetwork, network) && Take(sentToAccount, account);
+        TryAcquire(sentFromNetwork, network) && TryAcquire(sentToAccount, account);
 
     /// <summary>Counts a try of a code that was sent.</summary>
-    public bool MayTryCode(string account) => Take(sentCodeTries, account);
+    public bool MayTryCode(string account) => TryAcquire(sentCodeTries, account);
 
     public void Dispose()
     {
@@ -75,10 +78,10 @@ public sealed class Guesses : IDisposable
         sentCodeTries.Dispose();
         codes.Dispose();
         places.Dispose();
-        strangers.Dispose();
+        unknownPlaces.Dispose();
     }
 
-    private static bool Take(PartitionedRateLimiter<string> limiter, string key)
+    private static bool TryAcquire(PartitionedRateLimiter<string> limiter, string key)
     {
         using var lease = limiter.AttemptAcquire(key);
         return lease.IsAcquired;
@@ -90,12 +93,12 @@ public sealed class Guesses : IDisposable
         return !lease.IsAcquired;
     }
 
-    private static PartitionedRateLimiter<T> Limiter<T>(int most, TimeSpan window)
+    private static PartitionedRateLimiter<T> Limiter<T>(int limit, TimeSpan window)
         where T : notnull =>
         PartitionedRateLimiter.Create<T, T>(key =>
             RateLimitPartition.GetFixedWindowLimiter(key, _ => new FixedWindowRateLimiterOptions
             {
-                PermitLimit = most,
+                PermitLimit = limit,
                 Window = window,
             })
         );
@@ -117,10 +120,15 @@ public sealed class KnownBrowsers(IDataProtectionProvider protection)
     public void Remember(HttpContext http, string account)
     {
         var known = Read(http) ?? [Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16))];
-        string[] now = [known[0], account, .. known.Skip(1).Where(other => other != account).Take(MostAccounts - 1)];
+        string[] cookieLines =
+        [
+            known[0],
+            account,
+            .. known.Skip(1).Where(other => other != account).Take(MostAccounts - 1),
+        ];
         http.Response.Cookies.Append(
             Cookie,
-            protector.Protect(string.Join('\n', now)),
+            protector.Protect(string.Join('\n', cookieLines)),
             new CookieOptions
             {
                 Path = "/sign-in",

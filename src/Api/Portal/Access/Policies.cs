@@ -16,7 +16,7 @@ public static class Policies
     /// <summary>Holds the post of administrator.</summary>
     public const string Administrator = "administrator";
 
-    /// <summary>Keeps the office's rules: the administrator, or the head of the provincial organisation board.</summary>
+    /// <summary>Maintains the office's rules: the administrator, or the head of the provincial organisation board.</summary>
     public const string Rules = "rules";
 
     /// <summary>Closes cases in bulk: an organisation officer, or the administrator.</summary>

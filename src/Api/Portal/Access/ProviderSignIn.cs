@@ -29,9 +29,9 @@ public static partial class ProviderSignIn
             await http.ChallengeAsync(Scheme, new AuthenticationProperties { RedirectUri = Addresses.Local(to) });
             return Results.Empty;
         }
-        catch (InvalidOperationException away)
+        catch (InvalidOperationException exception)
         {
-            IsAway(log, away);
+            LogUnavailable(log, exception);
             return Results.LocalRedirect(Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", to)));
         }
     }
@@ -39,19 +39,19 @@ public static partial class ProviderSignIn
     /// <summary>Where the browser signs out at the provider. Null when the provider has no such page or does not answer.</summary>
     public static async Task<string?> SignOutAddressAsync(HttpContext http, string idToken)
     {
-        var end = new AuthenticationProperties();
-        end.SetParameter(IdToken, idToken);
+        var properties = new AuthenticationProperties();
+        properties.SetParameter(IdToken, idToken);
         try
         {
-            await http.SignOutAsync(Scheme, end);
+            await http.SignOutAsync(Scheme, properties);
         }
-        catch (InvalidOperationException away)
+        catch (InvalidOperationException exception)
         {
-            IsAway(http.RequestServices.GetRequiredService<ILogger<SignIns>>(), away);
+            LogUnavailable(http.RequestServices.GetRequiredService<ILogger<SignIns>>(), exception);
         }
-        return end.RedirectUri;
+        return properties.RedirectUri;
     }
 
     [LoggerMessage(LogLevel.Warning, "The identity provider does not answer.")]
-    private static partial void IsAway(ILogger log, Exception fault);
+    private static partial void LogUnavailable(ILogger log, Exception fault);
 }

@@ -68,17 +68,17 @@ public sealed class SentCodes(
 
     /// <param name="isForPassword">a code that proves a new address never replaces a password</param>
     public async Task<(ProvenCode? Proven, Refusal? Refusal)> CheckAsync(
-        string posted,
-        string typed,
+        string postedTicket,
+        string typedCode,
         bool isForPassword
     )
     {
-        if (Open(posted) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
+        if (Open(postedTicket) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
             return (null, WrongCode);
         // the try is counted before anything is awaited, so that many guesses at once gain nothing
         if (!guesses.MayTryCode(ticket.UserName))
             return (null, TooMany);
-        var digits = string.Concat(typed.Where(char.IsAsciiDigit));
+        var digits = string.Concat(typedCode.Where(char.IsAsciiDigit));
         var isRight = CryptographicOperations.FixedTimeEquals(
             Encoding.ASCII.GetBytes(digits),
             Encoding.ASCII.GetBytes(ticket.Code)
@@ -109,13 +109,13 @@ public sealed class SentCodes(
             SHA256.HashData(Encoding.UTF8.GetBytes($"{account?.Stamp} {account?.RecoveryAddress}"))
         );
 
-    private Ticket? Open(string posted)
+    private Ticket? Open(string postedTicket)
     {
         try
         {
-            return JsonSerializer.Deserialize<Ticket>(protector.Unprotect(posted));
+            return JsonSerializer.Deserialize<Ticket>(protector.Unprotect(postedTicket));
         }
-        catch (Exception forged) when (forged is CryptographicException or FormatException)
+        catch (Exception exception) when (exception is CryptographicException or FormatException)
         {
             return null;
         }

@@ -56,7 +56,7 @@ public sealed class SignIns(
     );
 
     /// <summary>This refusal is shown only after a correct password.</summary>
-    private static Refusal OneTimeOver(Instant until)
+    private static Refusal OneTimeExpired(Instant until)
     {
         var last = until.Day.AddDays(-1).Print();
         return new(
@@ -88,7 +88,7 @@ public sealed class SignIns(
         if (result.Account is not { } account)
             return result;
         return account.SecondFactor is null
-            ? Admit(http, account)
+            ? Accept(http, account)
             : new(Account: null) { Proof = proofs.Write(account) };
     }
 
@@ -148,7 +148,7 @@ public sealed class SignIns(
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
         {
             await RecordAsync(http, SignInWords.Failed, account, locksOut: false);
-            return new(null, OneTimeOver(until));
+            return new(null, OneTimeExpired(until));
         }
         if (!OneTimePasswords.IsHash(account.PasswordHash) && form != Credentials.Normalized(password))
             await logins.RenewHashAsync(account, password);
@@ -158,7 +158,7 @@ public sealed class SignIns(
     private async Task<SignInResult> CheckCodeAsync(HttpContext http, Account account, string? code)
     {
         if (account.SecondFactor is not { } factor)
-            return Admit(http, account);
+            return Accept(http, account);
         if (string.IsNullOrWhiteSpace(code))
             return new(null, CodeNeeded);
         var place = browsers.PlaceOf(http, account.UserName);
@@ -176,10 +176,10 @@ public sealed class SignIns(
             );
             return new(null, SecondFactors.WrongCode);
         }
-        return Admit(http, account) with { UsedRecoveryCode = SecondFactors.IsRecoveryCode(factor, code) };
+        return Accept(http, account) with { UsedRecoveryCode = SecondFactors.IsRecoveryCode(factor, code) };
     }
 
-    private SignInResult Admit(HttpContext http, Account account)
+    private SignInResult Accept(HttpContext http, Account account)
     {
         if (!http.IsApi())
             browsers.Remember(http, account.UserName);

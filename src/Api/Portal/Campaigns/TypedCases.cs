@@ -18,7 +18,7 @@ internal static class TypedCases
     /// <summary>Returns the sheet that most of these cases are on, or null if the viewer has nothing to type for them.</summary>
     public static async Task<BulkCompletionView?> SheetAsync(
         IReadOnlyList<SubCaseView> cases,
-        BulkCompletionQueries reads,
+        BulkCompletionQueries queries,
         Viewer viewer,
         Language language
     )
@@ -32,7 +32,7 @@ internal static class TypedCases
             || SheetKey.Read(rows.Key) is not { } key
         )
             return null;
-        var sheet = await reads.ReadAsync(
+        var sheet = await queries.ReadAsync(
             viewer,
             key,
             [.. rows.Select(subCase => WorkItemKey.Parse(subCase.Work!, null))],
@@ -51,24 +51,24 @@ internal static class TypedCases
     )
     {
         var key = sheet.Sheet!.Value;
-        var all = JsonNode.Parse((await drafts.FindAsync(viewer, key))?.Data.GetRawText() ?? "{}")!.AsObject();
+        var draft = JsonNode.Parse((await drafts.FindAsync(viewer, key))?.Data.GetRawText() ?? "{}")!.AsObject();
         foreach (var (name, value) in JsonNode.Parse(new SheetForm(sheet, form).ToDraft().GetRawText())!.AsObject())
-            all[name] = value?.DeepClone();
-        await drafts.SaveAsync(viewer, key, JsonSerializer.SerializeToElement(all), null);
+            draft[name] = value?.DeepClone();
+        await drafts.SaveAsync(viewer, key, JsonSerializer.SerializeToElement(draft), null);
     }
 
     /// <returns>how many were completed, and what is wrong with the others</returns>
     public static async Task<(int Saved, FormErrors Errors)> SaveAsync(
         BulkCompletionView sheet,
         IFormCollection form,
-        WorkItemCommands acts,
+        WorkItemCommands commands,
         Viewer viewer,
         Language language
     )
     {
         var typed = new SheetForm(sheet, form);
         var saved = 0;
-        var wrong = new Dictionary<int, Refusal>();
+        var refusals = new Dictionary<int, Refusal>();
         var keys = sheet.Rows.Select(row => row.Key).ToList();
         // a marked row (the pilot) goes first, because the others are checked against it
         foreach (
@@ -77,13 +77,13 @@ internal static class TypedCases
                 .OrderByDescending(IsMarked)
         )
         foreach (var row in line.Rows.Where(row => row.IsOpen))
-            if ((await acts.CompleteAsync(viewer, row.Key, typed.Completion(line, row))).Refusal is { } refusal)
-                wrong[keys.IndexOf(row.Key)] = refusal;
+            if ((await commands.CompleteAsync(viewer, row.Key, typed.Completion(line, row))).Refusal is { } refusal)
+                refusals[keys.IndexOf(row.Key)] = refusal;
             else
                 saved++;
         return (
             saved,
-            wrong.Count == 0 ? FormErrors.None : new SheetErrors(sheet, wrong, FormErrors.None, language).AtFields
+            refusals.Count == 0 ? FormErrors.None : new SheetErrors(sheet, refusals, FormErrors.None, language).AtFields
         );
 
         bool IsMarked(BulkLineView line) =>

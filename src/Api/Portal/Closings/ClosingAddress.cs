@@ -12,10 +12,10 @@ internal static class ClosingAddress
     /// <param name="valueOf">reads a query or a posted form</param>
     public static ClosingFilter Read(Func<string, string?> valueOf) =>
         new(
-            Word(valueOf("reason")),
-            Word(valueOf("procedure")),
-            Whole(valueOf("organisation")),
-            Whole(valueOf("idleDays"))
+            NullIfEmpty(valueOf("reason")),
+            NullIfEmpty(valueOf("procedure")),
+            ParseNumber(valueOf("organisation")),
+            ParseNumber(valueOf("idleDays"))
         );
 
     public static string Of(string page, ClosingFilter filter) =>
@@ -27,8 +27,8 @@ internal static class ClosingAddress
             ("idleDays", $"{filter.IdleDays}")
         );
 
-    private static string? Word(string? text) => string.IsNullOrEmpty(text) ? null : text;
+    private static string? NullIfEmpty(string? text) => string.IsNullOrEmpty(text) ? null : text;
 
-    private static int? Whole(string? text) =>
+    private static int? ParseNumber(string? text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

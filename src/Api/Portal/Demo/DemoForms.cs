@@ -43,15 +43,15 @@ public static class DemoForms
     private static async Task<IResult> ContinueAsync(
         HttpContext http,
         [FromForm] Guid id,
-        Asking asking,
+        Asking caller,
         DemoBarQueries bars
     )
     {
-        var wanted = new CaseId(id);
-        var isFollowed = FollowedCase.Of(http, asking.Viewer) == wanted;
-        return await bars.OfAsync(asking.Viewer, wanted, isFollowed, asking.Language) is { Seat: { } seat }
+        var caseId = new CaseId(id);
+        var isFollowed = FollowedCase.Of(http, caller.Viewer) == caseId;
+        return await bars.OfAsync(caller.Viewer, caseId, isFollowed, caller.Language) is { Seat: { } seat }
             ? await SignInAsync(http, seat)
-            : Results.LocalRedirect($"/cases/{wanted}");
+            : Results.LocalRedirect($"/cases/{caseId}");
     }
 
     /// <summary>It is an ordinary sign-in with the demo's password. An account with another password or a second factor asks for it.</summary>

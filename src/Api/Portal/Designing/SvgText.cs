@@ -20,14 +20,14 @@ public sealed class SvgText : ComponentBase
     public int Y { get; set; }
 
     [Parameter]
-    public string? Look { get; set; }
+    public string? CssClass { get; set; }
 
     protected override void BuildRenderTree(RenderTreeBuilder builder)
     {
         foreach (var (index, line) in Lines.Index())
         {
             builder.OpenElement(0, "text");
-            builder.AddAttribute(1, "class", Look);
+            builder.AddAttribute(1, "class", CssClass);
             builder.AddAttribute(2, "x", X);
             builder.AddAttribute(3, "y", Y + Baseline + index * Diagram.LineHeight);
             // the space keeps the words apart when they are copied or read aloud

@@ -55,10 +55,10 @@ internal static class DeviceEndpoints
         }
     }
 
-    private static async Task<OfferedCopies> ListPages(Asking asking, DeviceQueries devices, DeviceTickets tickets)
+    private static async Task<OfferedCopies> ListPages(Asking caller, DeviceQueries devices, DeviceTickets tickets)
     {
-        var pages = await devices.PagesAsync(asking.Viewer, asking.Language);
+        var pages = await devices.PagesAsync(caller.Viewer, caller.Language);
         var leftOut = Math.Max(0, pages.Count - MostCopies);
-        return new($"{asking.Viewer.Person}", tickets.Issue(asking.Http.User), pages.Take(MostCopies), leftOut);
+        return new($"{caller.Viewer.Person}", tickets.Issue(caller.Http.User), pages.Take(MostCopies), leftOut);
     }
 }

@@ -17,7 +17,7 @@ internal enum OwnerState
     Closed,
 }
 
-/// <summary>With its ticket, a device learns what has become of its owner's account while nobody is signed in. It opens nothing.</summary>
+/// <summary>With its ticket, a device learns what has become of its owner's account while nobody is signed in. It grants no access.</summary>
 internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins logins)
 {
     private readonly IDataProtector protector = protection.CreateProtector("portal.device-ticket");

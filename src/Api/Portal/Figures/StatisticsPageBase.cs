@@ -30,7 +30,7 @@ public abstract class StatisticsPageBase : PortalPage
     /// <summary>Without a procedure in the address, the first is meant.</summary>
     private protected Task<StepStatisticsView?> ReadAsync()
     {
-        var procedure = Procedure ?? Drawings.List(Viewer, Language).Select(drawing => drawing.Id).FirstOrDefault("");
+        var procedure = Procedure ?? Drawings.List(Viewer, Language).Select(row => row.Id).FirstOrDefault("");
         Query = new(
             procedure,
             Version ?? StatisticsQuery.AllVersions,

@@ -8,7 +8,7 @@ namespace Procedures.Api.Portal.Figures;
 internal static class TypedFigures
 {
     /// <summary>No figure of a province is larger than this.</summary>
-    private const long Most = 100_000_000;
+    private const long MaxFigure = 100_000_000;
 
     private static readonly Text NoNumber =
             new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Write a whole number, such as 1.250."),
@@ -29,27 +29,28 @@ internal static class TypedFigures
             if (line.Figure is { } figure)
             {
                 if (line.MayType)
-                    Take($"now:{figure}", figure, period, line.Now);
+                    ReadCell($"now:{figure}", figure, period, line.Now);
                 if (line.MayTypeBefore)
-                    Take($"before:{figure}", figure, period.YearBefore, line.Before);
+                    ReadCell($"before:{figure}", figure, period.YearBefore, line.Before);
             }
         if (typed.Any(entry => entry.Number is not null) && source.Length == 0)
             errors = errors.With("source", NoSource.In(language));
         return (typed.ToImmutable(), errors);
 
-        void Take(string name, string figure, FigurePeriod of, decimal? there)
+        void ReadCell(string name, string figure, FigurePeriod cellPeriod, decimal? stored)
         {
-            if (!posted.TryGetValue(name, out var words))
+            if (!posted.TryGetValue(name, out var input))
                 return;
-            var text = string.Concat(words.ToString().Where(letter => letter != '.' && !char.IsWhiteSpace(letter)));
+            var text = string.Concat(input.ToString().Where(letter => letter != '.' && !char.IsWhiteSpace(letter)));
             var number =
-                long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var found) && found <= Most
+                long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var found)
+                && found <= MaxFigure
                     ? found
                     : (long?)null;
             if (text.Length > 0 && number is null)
                 errors = errors.With(name, NoNumber.In(language));
-            else if (number != there)
-                typed.Add(new(FigureEntry.Typed, figure, of, number, source));
+            else if (number != stored)
+                typed.Add(new(FigureEntry.Typed, figure, cellPeriod, number, source));
         }
     }
 }

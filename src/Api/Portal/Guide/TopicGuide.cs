@@ -8,7 +8,7 @@ internal sealed record GuideSection(string Id, Text Title, Text[] Paragraphs);
 /// <summary>The guide to one topic, situation by situation. Its words are in situations.json.</summary>
 internal sealed record TopicGuide(Topic Topic, GuideSection[] Sections)
 {
-    /// <summary>Mistakes happen in every procedure, so no drawing names this topic.</summary>
+    /// <summary>Mistakes happen in every procedure, so no workflow names this topic.</summary>
     private static readonly Topic Corrections = new("corrections", new("Sửa sai, đính chính", "Correcting mistakes"));
 
     public static readonly TopicGuide[] All = Read();

@@ -21,10 +21,21 @@ public sealed record ImportRows(
     int AllCells
 )
 {
-    private const int First = 10;
-    private static readonly Page<ImportRowView> Nobody = new([], null);
+    private const int PreviewSize = 10;
+    private static readonly Page<ImportRowView> EmptyPage = new([], null);
 
-    public static readonly ImportRows None = new(null, Nobody, Nobody, Nobody, Nobody, Nobody, Nobody, [], [], 0);
+    public static readonly ImportRows None = new(
+        null,
+        EmptyPage,
+        EmptyPage,
+        EmptyPage,
+        EmptyPage,
+        EmptyPage,
+        EmptyPage,
+        [],
+        [],
+        0
+    );
 
     public static async Task<ImportRows> LoadAsync(
         ImportQueries queries,
@@ -41,22 +52,22 @@ public sealed record ImportRows(
                 Only = state,
                 Listed = (await queries.RowsAsync(viewer, import.Number, state, cursor, language))!,
             };
-        async Task<Page<ImportRowView>> Of(RowState otherState, int size = First) =>
-            import.Counts.Of(otherState) == 0
-                ? Nobody
-                : (await queries.RowsAsync(viewer, import.Number, otherState.Id(), null, language, size))!;
-        var (cells, all) = await queries.EffectsAsync(viewer, import.Number, language);
+        async Task<Page<ImportRowView>> LoadPageAsync(RowState rowState, int size = PreviewSize) =>
+            import.Counts.Of(rowState) == 0
+                ? EmptyPage
+                : (await queries.RowsAsync(viewer, import.Number, rowState.Id(), null, language, size))!;
+        var (cells, cellCount) = await queries.EffectsAsync(viewer, import.Number, language);
         return new(
             null,
-            await Of(RowState.Conflict, 50),
-            await Of(RowState.Changed),
-            await Of(RowState.New, 5),
-            await Of(RowState.Error),
-            await Of(RowState.Missing),
-            Nobody,
+            await LoadPageAsync(RowState.Conflict, 50),
+            await LoadPageAsync(RowState.Changed),
+            await LoadPageAsync(RowState.New, 5),
+            await LoadPageAsync(RowState.Error),
+            await LoadPageAsync(RowState.Missing),
+            EmptyPage,
             await queries.ChosenAsync(viewer, import.Number, language),
             cells,
-            all
+            cellCount
         );
     }
 }

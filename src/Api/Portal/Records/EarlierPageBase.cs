@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Records.Earlier;
-using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.Records;
@@ -20,11 +19,6 @@ public abstract class EarlierPageBase : PortalPage
 
     private protected EarlierKind Kind => Array.Find(Kinds, kind => kind.Id == Http.Request.Query["kind"]) ?? Kinds[0];
 
-    private protected void Answer(Refusal? refusal)
-    {
-        if (refusal is null)
-            Go($"{Http.Request.Path}?kind={Kind.Id}&done=saved");
-        else
-            Refuse(FormErrors.Of(refusal, Language));
-    }
+    private protected void Answer(Refusal? refusal) =>
+        RefuseOrGo(refusal, $"{Http.Request.Path}?kind={Kind.Id}&done=saved");
 }

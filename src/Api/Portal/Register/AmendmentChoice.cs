@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Portal.Register;
 
-/// <summary>A way to put a mistake about a person right, as the page offers it.</summary>
+/// <summary>One option for correcting a person's entry in the register.</summary>
 /// <param name="Act">as <see cref="RegisterForm"/> names it</param>
 internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
 {

@@ -12,15 +12,15 @@ namespace Procedures.Api.Portal.Rules;
 /// </summary>
 public abstract class OverrideSheet : PortalComponent
 {
-    /// <summary>The prefix of the overridden item's fields. It separates them from the page's own fields (days, document).</summary>
+    /// <summary>The prefix of the overridden item's fields. It separates them from the page's own fields (dates, document).</summary>
     public const string Prefix = "typed";
 
-    private const string Ending = "Sheet";
+    private const string Suffix = "Sheet";
 
-    private static readonly FrozenDictionary<string, Type> OfKinds = typeof(OverrideSheet)
+    private static readonly FrozenDictionary<string, Type> ComponentsByKind = typeof(OverrideSheet)
         .Assembly.GetTypes()
-        .Where(type => type.IsSubclassOf(typeof(OverrideSheet)) && type.Name.EndsWith(Ending, StringComparison.Ordinal))
-        .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Ending.Length]));
+        .Where(type => type.IsSubclassOf(typeof(OverrideSheet)) && type.Name.EndsWith(Suffix, StringComparison.Ordinal))
+        .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Suffix.Length]));
 
     /// <summary>The key of the item; null: a new item.</summary>
     [Parameter]
@@ -44,5 +44,5 @@ public abstract class OverrideSheet : PortalComponent
     private protected static string PathOf(string field) => FieldPath.Under(Prefix, field);
 
     /// <summary>The component that shows the form of a kind.</summary>
-    public static Type For(string kind) => OfKinds.GetValueOrDefault(kind, typeof(PlainOverrideSheet));
+    public static Type For(string kind) => ComponentsByKind.GetValueOrDefault(kind, typeof(PlainOverrideSheet));
 }

@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Seats;
 /// <summary>A page that saves seats with the days typed into "from" and "to".</summary>
 public abstract class SeatPageBase : PortalPage
 {
-    private static readonly string[] DayFields = ["from", "to"];
+    private static readonly string[] DateFields = ["from", "to"];
 
     [Inject]
     internal SeatCommands Commands { get; set; } = default!;
@@ -22,13 +22,18 @@ public abstract class SeatPageBase : PortalPage
 
     private protected async Task SaveAsync(SeatChange change, string nextPage)
     {
-        if (Array.Find(DayFields, IsNoDay) is { } wrong)
-            Refuse(FormErrors.At(wrong, T("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.")));
+        if (Array.Find(DateFields, IsInvalidDate) is { } invalidField)
+            Refuse(
+                FormErrors.At(
+                    invalidField,
+                    T("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.")
+                )
+            );
         else if (await Commands.SaveAsync(Viewer, change) is { } refusal)
             Refuse(FormErrors.Of(refusal, Language));
         else
             Go($"{nextPage}?done=saved");
     }
 
-    private bool IsNoDay(string name) => PostedWord(name) is { } typed && PostedForm.ParseDate(typed) is null;
+    private bool IsInvalidDate(string name) => PostedWord(name) is { } typed && PostedForm.ParseDate(typed) is null;
 }

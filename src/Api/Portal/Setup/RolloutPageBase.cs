@@ -13,7 +13,7 @@ public sealed record RolloutForm(string To, string? Day, bool WithRunningPeriod)
 {
     public RolloutPreviewView? Preview { get; init; }
 
-    /// <summary>Stands for the change that was previewed. The button that applies it sends this back.</summary>
+    /// <summary>A hash of the change that was previewed. The button that applies it sends this back.</summary>
     public string? Seen { get; init; }
 }
 
@@ -23,7 +23,7 @@ public abstract class RolloutPageBase : PortalPage
     internal const string Board = "/administration/rollout";
 
     private RolloutPreviewView? preview;
-    private string? seen;
+    private string? changeHash;
 
     [Inject]
     internal RolloutQueries Queries { get; set; } = default!;
@@ -38,7 +38,7 @@ public abstract class RolloutPageBase : PortalPage
         new(PostedWord("to") ?? RolloutStates.On, PostedWord("day"), PostedWord("running") is not null)
         {
             Preview = preview,
-            Seen = seen,
+            Seen = changeHash,
         };
 
     internal static string WithUnits(string path, IEnumerable<int> units) =>
@@ -48,8 +48,8 @@ public abstract class RolloutPageBase : PortalPage
     {
         var day = PostedForm.ParseDate(Form.Day);
         var change = new RolloutChange(cells, Form.To, day, FromNextPeriod: !Form.WithRunningPeriod, restOff);
-        seen = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(change))));
-        if (PostedWord("seen") == seen)
+        changeHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(change))));
+        if (PostedWord("seen") == changeHash)
             await ApplyAsync(change);
         else
             await PreviewAsync(change);
@@ -64,9 +64,7 @@ public abstract class RolloutPageBase : PortalPage
 
     private async Task ApplyAsync(RolloutChange change)
     {
-        if (await Commands.ChangeAsync(ActingUser.Of(Viewer), change) is { } refusal)
-            Refuse(FormErrors.Of(refusal, Language));
-        else
-            Go($"{Board}?done=changed");
+        var refusal = await Commands.ChangeAsync(ActingUser.Of(Viewer), change);
+        RefuseOrGo(refusal, $"{Board}?done=changed");
     }
 }

@@ -18,7 +18,7 @@ internal static class PostedItems
 
     public static string WayOf(SittingItemView item) => FieldPath.Under(PathOf(item), ItemWays.Field);
 
-    /// <param name="fields">what the drawn fields hold</param>
+    /// <param name="fields">the values of the workflow's own fields</param>
     public static JsonElement AddTo(JsonElement fields, SittingFormView? sitting, IFormCollection form)
     {
         if (sitting?.Waiting is not null)

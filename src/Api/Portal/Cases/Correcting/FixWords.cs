@@ -2,7 +2,7 @@ using Procedures.Api.Application.Corrections;
 
 namespace Procedures.Api.Portal.Cases.Correcting;
 
-/// <summary>What a page says of each way to put a mistake right.</summary>
+/// <summary>The texts for each method of correction.</summary>
 internal static class FixWords
 {
     public static Text WhatHappens(FixWay way) =>

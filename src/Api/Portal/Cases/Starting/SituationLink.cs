@@ -20,13 +20,13 @@ public sealed record SituationLink(Situation Situation, string About, string Add
         params IEnumerable<SituationLink> others
     )
     {
-        var drawn =
+        var offered =
             from offer in offers
             orderby Topic.All.IndexOf(offer.Procedure.Topic), offer.Procedure.Id
             from situation in offer.Situations
             let about = situation.NamesMember ? Subject.Member : offer.Procedure.SubjectKind
             select new SituationLink(situation, about, AddressOf(offer, given, situation), offer.Existing);
-        return [.. drawn.Concat(others).OrderBy(link => link.Situation.Order ?? int.MaxValue)];
+        return [.. offered.Concat(others).OrderBy(link => link.Situation.Order ?? int.MaxValue)];
     }
 
     public static string AddressOf(StartOffer offer, GivenSubject given, Situation? situation = null) =>

@@ -52,7 +52,7 @@ public static class FormEdits
 
     public static JsonElement Append(JsonElement data, string path, JsonNode value) => Change(data, path, node =>
         {
-            var list = node is JsonArray known ? (JsonArray)known.DeepClone() : [];
+            var list = node is JsonArray existing ? (JsonArray)existing.DeepClone() : [];
             list.Add(value);
             return list;
         });
@@ -61,22 +61,22 @@ public static class FormEdits
     {
         var root = data.ValueKind == JsonValueKind.Object ? (JsonObject)JsonNode.Parse(data.GetRawText())! : [];
         var parts = FieldPath.Parts(path).ToArray();
-        JsonNode at = root;
+        JsonNode parent = root;
         for (var i = 0; i < parts.Length - 1; i++)
-            at = Child(at, parts[i], parts[i + 1] is int);
+            parent = Child(parent, parts[i], parts[i + 1] is int);
         if (parts.Length > 0)
-            Set(at, parts[^1], change);
+            Set(parent, parts[^1], change);
         return JsonSerializer.SerializeToElement(root);
     }
 
-    private static JsonNode Child(JsonNode at, object part, bool rows)
+    private static JsonNode Child(JsonNode parent, object part, bool rows)
     {
-        switch (at, part)
+        switch (parent, part)
         {
             case (JsonObject row, string name):
-                if (row[name] is not { } known)
-                    row[name] = known = rows ? new JsonArray() : new JsonObject();
-                return known;
+                if (row[name] is not { } existing)
+                    row[name] = existing = rows ? new JsonArray() : new JsonObject();
+                return existing;
             case (JsonArray list, int index):
                 while (list.Count <= Math.Min(index, FormReader.MostRows))
                     list.Add(new JsonObject());
@@ -86,9 +86,9 @@ public static class FormEdits
         }
     }
 
-    private static void Set(JsonNode at, object part, Func<JsonNode?, JsonNode?> change)
+    private static void Set(JsonNode parent, object part, Func<JsonNode?, JsonNode?> change)
     {
-        if (at is JsonObject row && part is string name)
+        if (parent is JsonObject row && part is string name)
             row[name] = change(row[name]);
     }
 }

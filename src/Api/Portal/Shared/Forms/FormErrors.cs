@@ -51,11 +51,11 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
         this with
         {
             ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(
-                ByPath.OrderBy(error => PlaceOf(fields, error.Key), StringComparer.Ordinal)
+                ByPath.OrderBy(error => SortKeyOf(fields, error.Key), StringComparer.Ordinal)
             ),
         };
 
-    private static string PlaceOf(IReadOnlyList<FieldView> fields, string path)
+    private static string SortKeyOf(IReadOnlyList<FieldView> fields, string path)
     {
         if (FieldPath.Parts(path).FirstOrDefault() is "dossier")
             return "";
@@ -64,25 +64,28 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
         );
         if (after >= 0)
             return $"b{after}";
-        var place = "a";
+        var sortKey = "a";
         foreach (var part in FieldPath.Parts(path))
         {
-            var at = part as int? ?? fields.TakeWhile(field => field.Id != (string)part).Count();
-            place += $".{at:0000}";
+            var index = part as int? ?? fields.TakeWhile(field => field.Id != (string)part).Count();
+            sortKey += $".{index:0000}";
             if (part is string)
-                fields = at < fields.Count ? fields[at].Fields ?? [] : [];
+                fields = index < fields.Count ? fields[index].Fields ?? [] : [];
         }
-        return place;
+        return sortKey;
     }
 
     private static readonly string[] AfterFields = ["outcome", "returnTo", "comment"];
 
     /// <summary>Checks for an error at a field, or in one of its rows or parts.</summary>
     public bool Concern(string path) =>
-        ByPath.Keys.Any(wrong =>
-            wrong.StartsWith(path, StringComparison.Ordinal)
-            && (wrong.Length == path.Length || wrong[path.Length] is '.' or '[')
+        ByPath.Keys.Any(errorPath =>
+            errorPath.StartsWith(path, StringComparison.Ordinal)
+            && (errorPath.Length == path.Length || errorPath[path.Length] is '.' or '[')
         );
+
+    /// <summary>The CSS class that marks a field with an error; empty if it has none.</summary>
+    public string CssAt(string path) => ByPath.ContainsKey(path) ? "wrong" : "";
 
     public string? At(string path) => ByPath.TryGetValue(path, out var sentences) ? string.Join(" ", sentences) : null;
 }

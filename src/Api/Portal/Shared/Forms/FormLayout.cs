@@ -34,12 +34,12 @@ internal static class FormLayout
         ];
         if (asksMore || placed.Any(entry => entry.Place == FieldPlace.Asked))
             return placed;
-        var unfolded = WhatFormIsFor(placed).ToArray();
+        var unfolded = MainFields(placed).ToArray();
         return [.. placed.Select(entry => unfolded.Contains(entry) ? entry with { Place = FieldPlace.Asked } : entry)];
     }
 
     /// <summary>A form that requires nothing still shows what it is for: its few optional fields, or else its first list.</summary>
-    private static IEnumerable<PlacedField> WhatFormIsFor(PlacedField[] placed)
+    private static IEnumerable<PlacedField> MainFields(PlacedField[] placed)
     {
         var shown = placed.Where(entry => entry.Place != FieldPlace.Absent).ToArray();
         if (
@@ -76,7 +76,7 @@ internal static class FormLayout
                 Type: not (FieldType.LongText or FieldType.Repeat or FieldType.Scores or FieldType.File)
             };
 
-    /// <summary>A required choice with one option is no question.</summary>
+    /// <summary>A required choice with one option is filled in automatically.</summary>
     private static FieldView WithOnlyOption(FieldView field)
     {
         if (field is not { Type: FieldType.Choice, Required: true, Options: [var only] })

@@ -41,6 +41,9 @@ public static class JsonWords
     public static IEnumerable<JsonElement> Items(JsonElement value) =>
         value.ValueKind == JsonValueKind.Array ? value.EnumerateArray() : new[] { value };
 
+    /// <summary>A property as plain text; empty if the row does not have it.</summary>
+    public static string TextAt(JsonElement? row, string name) => Property(row, name) is { } value ? Plain(value) : "";
+
     public static JsonElement? Property(JsonElement? row, string name) =>
         row is { ValueKind: JsonValueKind.Object } known && known.TryGetProperty(name, out var value) ? value : null;
 }

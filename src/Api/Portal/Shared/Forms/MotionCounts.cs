@@ -14,7 +14,7 @@ internal static class MotionCounts
     public static JsonElement WithNobodyAgainst(JsonElement data)
     {
         foreach (var (number, motion) in RowsOf(JsonWords.Property(data, Motions)).Index())
-            if (Word(motion, Motion).Length > 0 && !HasCount(motion))
+            if (JsonWords.TextAt(motion, Motion).Length > 0 && !HasCount(motion))
                 data = FormEdits.Put(data, FieldPath.Under(FieldPath.Row(Motions, number), Against), "0");
         return data;
     }
@@ -46,21 +46,22 @@ internal static class MotionCounts
 
     private static string CountsOf(JsonElement motion, FieldView motions)
     {
-        var typed = motions.Fields!.Where(column => Counts.Contains(column.Id) && Word(motion, column.Id).Length > 0);
-        return string.Join(", ", typed.Select(column => $"{column.Label} {Word(motion, column.Id)}"));
+        var typed = motions.Fields!.Where(column =>
+            Counts.Contains(column.Id) && JsonWords.TextAt(motion, column.Id).Length > 0
+        );
+        return string.Join(", ", typed.Select(column => $"{column.Label} {JsonWords.TextAt(motion, column.Id)}"));
     }
 
     private static string? NameOf(JsonElement motion, FieldView motions) =>
-        motions.Fields![0].Options?.FirstOrDefault(option => option.Id == Word(motion, Motion))?.Label;
+        motions.Fields![0].Options?.FirstOrDefault(option => option.Id == JsonWords.TextAt(motion, Motion))?.Label;
 
-    private static bool HasCount(JsonElement motion) => Counts.Any(count => Word(motion, count).Length > 0);
+    private static bool HasCount(JsonElement motion) => Counts.Any(count => JsonWords.TextAt(motion, count).Length > 0);
 
     private static bool IsUnopposed(JsonElement motion) =>
-        Word(motion, For).Length == 0 && Word(motion, Against) is "" or "0" && Word(motion, NoOpinion) is "" or "0";
+        JsonWords.TextAt(motion, For).Length == 0
+        && JsonWords.TextAt(motion, Against) is "" or "0"
+        && JsonWords.TextAt(motion, NoOpinion) is "" or "0";
 
     private static JsonElement[] RowsOf(JsonElement? rows) =>
         rows is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : [];
-
-    private static string Word(JsonElement row, string column) =>
-        JsonWords.Property(row, column) is { } value ? JsonWords.Plain(value) : "";
 }

@@ -20,9 +20,12 @@ public static class OldForms
                 if (http.Features.Get<IAntiforgeryValidationFeature>() is not { IsValid: false })
                     return next(http);
                 var path = http.Request.Path.Value;
-                if (path is "/sign-in" or "/sign-in/link" or "/sign-out" or DemoForms.Enter && IsOurs(http.Request))
+                if (
+                    path is "/sign-in" or "/sign-in/link" or "/sign-out" or DemoForms.Enter
+                    && IsSameOrigin(http.Request)
+                )
                 {
-                    http.Features.Set<IAntiforgeryValidationFeature>(new Taken());
+                    http.Features.Set<IAntiforgeryValidationFeature>(new AcceptedToken());
                     return next(http);
                 }
                 if (http.IsCall())
@@ -59,12 +62,12 @@ public static class OldForms
     /// signing in and out. Two tabs that open the sign-in page at once invalidate each other's tokens, but the user still means to sign in.
     /// A sign-out applies to whoever is signed in.
     /// </summary>
-    private static bool IsOurs(HttpRequest request) =>
+    private static bool IsSameOrigin(HttpRequest request) =>
         request.Headers["Sec-Fetch-Site"] == "same-origin"
         || request.Headers.Origin.ToString() is { Length: > 0 } origin
             && origin == $"{request.Scheme}://{request.Host}";
 
-    private sealed class Taken : IAntiforgeryValidationFeature
+    private sealed class AcceptedToken : IAntiforgeryValidationFeature
     {
         public bool IsValid => true;
         public Exception? Error => null;

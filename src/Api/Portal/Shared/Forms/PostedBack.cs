@@ -14,8 +14,8 @@ namespace Procedures.Api.Portal.Shared.Forms;
 internal sealed class PostedBack(IDataProtectionProvider protection)
 {
     /// <summary>The cookie length that every proxy accepts. A longer form is answered without a redirect.</summary>
-    private const int Most = 5000;
-    private static readonly TimeSpan Kept = TimeSpan.FromHours(2);
+    private const int MaxCookieLength = 5000;
+    private static readonly TimeSpan Lifetime = TimeSpan.FromHours(2);
 
     private sealed record Refused(
         Dictionary<string, string?[]> Typed,
@@ -34,8 +34,8 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
         using var packed = new MemoryStream();
         using (var pack = new DeflateStream(packed, CompressionLevel.SmallestSize))
             JsonSerializer.Serialize(pack, new Refused(typed, errors.Summary, [.. errors.ByPath]));
-        var text = WebEncoders.Base64UrlEncode(For(http, account).Protect(packed.ToArray()));
-        if (text.Length > Most)
+        var text = WebEncoders.Base64UrlEncode(ProtectorFor(http, account).Protect(packed.ToArray()));
+        if (text.Length > MaxCookieLength)
             return false;
         cookies.AppendResponseCookie(http, CookieOf(http), text, Options(http));
         return true;
@@ -49,7 +49,7 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
         try
         {
             using var pack = new DeflateStream(
-                new MemoryStream(For(http, account).Unprotect(WebEncoders.Base64UrlDecode(text))),
+                new MemoryStream(ProtectorFor(http, account).Unprotect(WebEncoders.Base64UrlDecode(text))),
                 CompressionMode.Decompress
             );
             var refused = JsonSerializer.Deserialize<Refused>(pack)!;
@@ -58,8 +58,8 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
                 new FormErrors(refused.Summary, new OrderedDictionary<string, IReadOnlyList<string>>(refused.Errors))
             );
         }
-        catch (Exception unreadable)
-            when (unreadable is CryptographicException or FormatException or InvalidDataException or JsonException)
+        catch (Exception exception)
+            when (exception is CryptographicException or FormatException or InvalidDataException or JsonException)
         {
             return null;
         }
@@ -75,14 +75,14 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
     private static string CookieOf(HttpContext http) => $"typed{http.Request.Path.Value.AsSpan().Count('/')}";
 
     /// <summary>Binds the cookie to account and path, so that a cookie of a parent page or of an earlier user cannot be read.</summary>
-    private IDataProtector For(HttpContext http, string account) =>
+    private IDataProtector ProtectorFor(HttpContext http, string account) =>
         protector.CreateProtector(account, http.Request.Path.ToUriComponent());
 
     private static CookieOptions Options(HttpContext http) =>
         new()
         {
             Path = http.Request.Path.ToUriComponent(),
-            MaxAge = Kept,
+            MaxAge = Lifetime,
             HttpOnly = true,
             SameSite = SameSiteMode.Lax,
             Secure = http.Request.IsHttps,

@@ -28,7 +28,7 @@ internal sealed class RowUploads(CaseClock clock)
             ("skipped", Listed(rows.Skipped))
         );
 
-    /// <summary>One number more than the page names tells it that the list goes on.</summary>
+    /// <summary>Includes one extra number, so that the page knows that the list is truncated.</summary>
     private static string Listed(IEnumerable<int> rows) => string.Join(',', rows.Take(MostRowsReported + 1));
 
     public static string File(string path) => "rows-file." + path;

@@ -57,11 +57,11 @@ internal static class ScoreWords
     /// <summary>Returns what was typed for a line, from either the posted or the stored form of the value.</summary>
     public static string Typed(JsonElement? value, ScoreLineView line)
     {
-        if (value is not { } held)
+        if (value is not { } stored)
             return "";
-        if (held.ValueKind != JsonValueKind.Object)
-            return Plain(held);
-        return JsonWords.Property(JsonWords.Property(held, "given") ?? held, line.Id) is { } points
+        if (stored.ValueKind != JsonValueKind.Object)
+            return Plain(stored);
+        return JsonWords.Property(JsonWords.Property(stored, "given") ?? stored, line.Id) is { } points
             ? Plain(points)
             : "";
     }

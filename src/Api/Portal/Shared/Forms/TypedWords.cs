@@ -24,13 +24,13 @@ internal static class TypedWords
         {
             JsonValueKind.Array => string.Join(
                 "; ",
-                value.EnumerateArray().Select(each => Words(field, each, language))
+                value.EnumerateArray().Select(item => Words(field, item, language))
             ),
             JsonValueKind.Object => string.Join(
                 ", ",
                 (field.Fields ?? [])
-                    .Select(inside =>
-                        JsonWords.Property(value, inside.Id) is { } part ? Words(inside, part, language) : ""
+                    .Select(column =>
+                        JsonWords.Property(value, column.Id) is { } part ? Words(column, part, language) : ""
                     )
                     .Where(words => words.Length > 0)
             ),

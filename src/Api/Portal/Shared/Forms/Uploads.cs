@@ -21,16 +21,16 @@ internal sealed class Uploads(FileCommands files)
     )
     {
         var ids = new List<string>();
-        var wrong = FormErrors.None;
+        var errors = FormErrors.None;
         foreach (var file in chosen.Where(file => file.Length > 0))
         {
             var (stored, refusal) = await SaveAsync(file, viewer);
             if (stored is not null)
                 ids.Add(stored.Id);
             else
-                wrong = wrong.With(file.Name, $"{file.FileName}: {refusal!.Sentence.In(language)}");
+                errors = errors.With(file.Name, $"{file.FileName}: {refusal!.Sentence.In(language)}");
         }
-        return (ids, wrong.Any ? wrong : null);
+        return (ids, errors.Any ? errors : null);
     }
 
     /// <summary>What the files of a case are called.</summary>
@@ -50,7 +50,7 @@ internal sealed class Uploads(FileCommands files)
         Language language
     )
     {
-        var wrong = new Dictionary<string, IReadOnlyList<string>>();
+        var errors = new Dictionary<string, IReadOnlyList<string>>();
         foreach (
             var file in form.Files.Where(file =>
                 file.Length > 0 && file.Name.StartsWith("upload.", StringComparison.Ordinal)
@@ -62,10 +62,10 @@ internal sealed class Uploads(FileCommands files)
                 continue;
             var (stored, refusal) = await SaveAsync(file, viewer);
             if (refusal is not null)
-                wrong[path] = [refusal.Sentence.In(language)];
+                errors[path] = [refusal.Sentence.In(language)];
             else
                 data = FormEdits.Append(data, path, JsonValue.Create(stored!.Id));
         }
-        return (data, wrong.Count > 0 ? new FormErrors("", wrong) : null);
+        return (data, errors.Count > 0 ? new FormErrors("", errors) : null);
     }
 }

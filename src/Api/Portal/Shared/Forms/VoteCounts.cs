@@ -51,24 +51,25 @@ internal static class VoteCounts
     /// <summary>Fills in the counts that follow and were left empty.</summary>
     public static JsonElement WithWhatFollows(JsonElement data, IReadOnlyList<FieldView> fields)
     {
-        if (Number(Present) is not { } present || Word(GradedFields.Listed).Length > 0)
+        if (Number(Present) is not { } present || TextOf(GradedFields.Listed).Length > 0)
             return data;
-        if (Word(Form) != MemberCard)
+        if (TextOf(Form) != MemberCard)
         {
             foreach (var (before, count) in Chain.Zip(Chain.Skip(1)).Where(pair => IsEmpty(pair.Second)))
-                data = FormEdits.Put(data, count, Word(before));
+                data = FormEdits.Put(data, count, TextOf(before));
         }
-        var isByCard = Word(Form) == MemberCard || fields.All(field => field.Id != Form);
+        var isByCard = TextOf(Form) == MemberCard || fields.All(field => field.Id != Form);
         // with too many votes, the error must be about their sum and not about this empty count
         if (isByCard && IsEmpty(NoOpinion) && Number(For) + Number(Against) >= present)
             data = FormEdits.Put(data, NoOpinion, "0");
         return data;
 
-        string Word(string id) => JsonWords.Property(data, id) is { } value ? JsonWords.Plain(value) : "";
+        string TextOf(string id) => JsonWords.TextAt(data, id);
 
-        int? Number(string id) => int.TryParse(Word(id), CultureInfo.InvariantCulture, out var number) ? number : null;
+        int? Number(string id) =>
+            int.TryParse(TextOf(id), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-        bool IsEmpty(string id) => Word(id).Length == 0 && fields.Any(field => field.Id == id);
+        bool IsEmpty(string id) => TextOf(id).Length == 0 && fields.Any(field => field.Id == id);
     }
 
     /// <summary>Whether the error of a count only repeats that of a count from which it follows.</summary>

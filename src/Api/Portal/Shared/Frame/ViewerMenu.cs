@@ -18,7 +18,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static readonly MenuEntry Overview = new("/", "layout-dashboard", "Bảng tình hình", "Overview");
     private static readonly MenuEntry MyCell = new("/my-cell", "house", "Chi bộ", "My cell");
     private static readonly MenuEntry Work = new("/work", "inbox", "Việc của tôi", "My work");
-    private static readonly MenuEntry Report = new("/cases/start", "plus", "Báo việc", "Report");
+    private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Báo việc", "Report");
     private static readonly MenuEntry Cases = new("/cases", "folder-open", "Hồ sơ", "Cases");
     private static readonly MenuEntry Campaigns = new("/campaigns", "flag", "Đợt công tác", "Campaigns");
     private static readonly MenuEntry Members = new("/members", "users", "Đảng viên", "Members");
@@ -28,7 +28,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules");
     private static readonly MenuEntry Approvals = new("/approvals", "user-check", "Duyệt quyền", "Approvals");
     private static readonly MenuEntry Users = new("/administration/users", "user", "Người dùng", "Users");
-    private static readonly MenuEntry Trouble = new(
+    private static readonly MenuEntry FailedCases = new(
         "/administration/trouble",
         "wrench",
         "Hồ sơ có lỗi",
@@ -41,20 +41,20 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static readonly MenuEntry Meetings = new("/meetings", "list-checks", "Sinh hoạt", "Meetings");
     private static readonly MenuEntry Ratings = new("/ratings", "star", "Xếp loại", "Ratings");
 
-    private static readonly MenuEntry[] OfFigures =
+    private static readonly MenuEntry[] FigureEntries =
     [
         new("/figures", "chart-pie", "Số liệu", "Figures"),
         new("/statistics", "chart-column", "Thời gian xử lý", "Time taken"),
     ];
 
-    private static readonly MenuEntry[] OfAdministrators =
+    private static readonly MenuEntry[] AdministratorEntries =
     [
         new("/administration/health", "heart-pulse", "Tình trạng", "Health"),
         new("/administration/begin", "flag", "Bắt đầu", "Setup"),
         new("/administration/rollout", "play", "Triển khai", "Rollout"),
         new("/designer", "workflow", "Quy trình", "Procedures"),
         Rules,
-        Trouble,
+        FailedCases,
         new("/administration/calendar", "calendar-clock", "Lịch làm việc", "Working calendar"),
         new("/administration/outbox", "mail", "Thư", "Mail"),
         new("/administration/systems", "network", "Hệ thống khác", "Other systems"),
@@ -94,19 +94,19 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         if (homes is [var home, ..])
             yield return MenuGroup.Of(home);
         yield return MenuGroup.Of(Work);
-        var starts = viewer.HoldsAny([
+        var canStartCases = viewer.HoldsAny([
             Roles.CellSecretary,
             Roles.OrganisationOfficer,
             Roles.ProvincialOrganisationOfficer,
         ]);
-        if (starts && context.Uses(_ => true))
-            yield return MenuGroup.Of(Report);
+        if (canStartCases && context.Uses(_ => true))
+            yield return MenuGroup.Of(NewCase);
 
         var papers = OnlyIf(viewer.KeepsPapers(), Papers);
         var campaigns = OnlyIf(context.Uses(LaunchesCampaign), Campaigns);
         yield return new("folder-open", new("Theo dõi", "Follow up"), [Cases, .. campaigns, Deadlines, .. papers]);
         var meetings = OnlyIf(context.UsesFeed(FigureFeed.RegularMeetings), Meetings);
-        var ratings = OnlyIf(context.Uses(drawing => drawing.Topic == Topic.Ratings), Ratings);
+        var ratings = OnlyIf(context.Uses(definition => definition.Topic == Topic.Ratings), Ratings);
         // a leader who also leads a cell finds the cell here
         yield return new(
             "users",
@@ -114,16 +114,16 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
             [.. homes.Skip(1), Members, Tree, .. meetings, .. ratings]
         );
         var reports = viewer.Posts.Any(post => ReportingUnits.Reports(post.Organisation, directory, viewer.Today));
-        yield return new("chart-column", new("Thống kê", "Statistics"), [.. OnlyIf(reports, Forms), .. OfFigures]);
+        yield return new("chart-column", new("Thống kê", "Statistics"), [.. OnlyIf(reports, Forms), .. FigureEntries]);
         yield return MenuGroup.Of(Guide);
 
-        var settings = viewer.Administrator ? OfAdministrators : OnlyIf(viewer.KeepsRules(), Rules);
+        var settings = viewer.Administrator ? AdministratorEntries : OnlyIf(viewer.KeepsRules(), Rules);
         var approvals = OnlyIf(viewer.Approves || viewer.KeepsRules(), Approvals);
         yield return new("wrench", new("Quản trị", "Administration"), [.. settings, .. approvals]);
     }
 
-    private static bool LaunchesCampaign(Definition drawing) =>
-        drawing.Nodes.Values.Any(node => node.Campaign is not null);
+    private static bool LaunchesCampaign(Definition definition) =>
+        definition.Nodes.Values.Any(node => node.Campaign is not null);
 
     private static MenuEntry[] OnlyIf(bool isShown, MenuEntry entry) => isShown ? [entry] : [];
 
@@ -131,10 +131,10 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     {
         var first = entries[0];
         if (viewer.Administrator)
-            return [Work, Cases, Users, Trouble];
+            return [Work, Cases, Users, FailedCases];
         if (first == Work)
             return [Work, Cases, entries.Contains(Papers) ? Papers : Members, Deadlines];
         var last = first == Overview && entries.Contains(Campaigns) ? Campaigns : Members;
-        return [first, Work, entries.Contains(Report) ? Report : Cases, last];
+        return [first, Work, entries.Contains(NewCase) ? NewCase : Cases, last];
     }
 }

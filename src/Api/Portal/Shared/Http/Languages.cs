@@ -21,19 +21,19 @@ public static class Languages
 
     private static Language Read(HttpRequest request)
     {
-        if (Named(request.Query["lang"].ToString()) is { } asked)
-            return asked;
-        if (Named(request.Cookies[Cookie]) is { } chosen)
+        if (Parse(request.Query["lang"].ToString()) is { } requested)
+            return requested;
+        if (Parse(request.Cookies[Cookie]) is { } chosen)
             return chosen;
         var preferred = request
             .GetTypedHeaders()
-            .AcceptLanguage.OrderByDescending(each => each.Quality ?? 1)
-            .Select(each => Named(each.Value.Value))
-            .FirstOrDefault(each => each is not null);
+            .AcceptLanguage.OrderByDescending(header => header.Quality ?? 1)
+            .Select(header => Parse(header.Value.Value))
+            .FirstOrDefault(language => language is not null);
         return preferred ?? Procedures.Language.Vietnamese;
     }
 
-    private static Language? Named(string? tag) =>
+    private static Language? Parse(string? tag) =>
         tag is null ? null
         : tag.StartsWith("vi", StringComparison.OrdinalIgnoreCase) ? Procedures.Language.Vietnamese
         : tag.StartsWith("en", StringComparison.OrdinalIgnoreCase) ? Procedures.Language.English

@@ -28,15 +28,19 @@ public static class ListAddresses
         );
 
     /// <summary>The workbook of the list that this page shows.</summary>
-    /// <param name="beside">filters that are not in the page's address</param>
-    public static string OfPage(HttpContext http, string list, IEnumerable<(string Name, string? Value)> beside) =>
+    /// <param name="extraFilters">filters that are not in the page's address</param>
+    public static string OfPage(
+        HttpContext http,
+        string list,
+        IEnumerable<(string Name, string? Value)> extraFilters
+    ) =>
         Addresses.With(
             $"/lists/{list}/excel/file",
             [
-                .. beside,
+                .. extraFilters,
                 .. http
                     .Request.Query.Where(pair =>
-                        pair.Key is not (From or Wrong or Cursor) && beside.All(other => other.Name != pair.Key)
+                        pair.Key is not (From or Wrong or Cursor) && extraFilters.All(other => other.Name != pair.Key)
                     )
                     .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
                 (From, http.WithQuery(Cursor, null)),

@@ -31,7 +31,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>The most rows whose errors are shown at once.</summary>
     private const int MostRowsWithErrors = 50;
 
-    /// <summary>The drawn sheet; null: the work was ticked.</summary>
+    /// <summary>The key of the shared sheet. Null if the tasks were ticked in the inbox.</summary>
     [Parameter]
     public string? Key { get; set; }
 
@@ -125,10 +125,10 @@ public abstract class BulkCompletionPageBase : PortalPage
             NotThere();
             return;
         }
-        if (Sheet?.Sheet is { } drawn)
+        if (Sheet?.Sheet is { } sheetKey)
         {
-            var readingOthers = Typists.SayAsync(Viewer.Person, drawn, Language);
-            if ((Kept = await Drafts.FindAsync(Viewer, drawn)) is { } draft)
+            var readingOthers = Typists.SayAsync(Viewer.Person, sheetKey, Language);
+            if ((Kept = await Drafts.FindAsync(Viewer, sheetKey)) is { } draft)
                 Typed = SheetForm.OfDraft(Sheet, draft.Data).WithFilledBlanks();
             Others = await readingOthers;
         }
@@ -136,7 +136,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         if (Sheet.Rows.Count > 0 && Open == 0)
             Next = await Reads.NextAsync(Viewer, Sheet);
-        // the user has just finished this sheet, and the next part of the sitting is his too
+        // the user has just finished this sheet, and is also assigned the next part of the sitting
         if (Next is { } next && Written > 0 && Sheet.Rows.All(row => row.Item is not { State: "confirm" }))
         {
             Go(
@@ -150,19 +150,19 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         Warnings = await WarningsAsync(Typed);
-        Show(await RefusalsOfAsync(LeftOver(), Typed), FormErrors.None);
+        ShowErrors(await RefusalsOfAsync(UnrecordedRows(), Typed), FormErrors.None);
         if (Sheet.Trouble is null && (SheetPreview.Numbers(Sheet) || Typed is { HasBlanks: true }))
             Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, Typed, Language);
-        if (Typed is { } kept)
-            Sheet = await MeasuredAsync(Sheet, kept);
-        Quota = await CountAsync(Sheet);
+        if (Typed is { } draftForm)
+            Sheet = await WithScoresAsync(Sheet, draftForm);
+        Quota = await CountQuotaAsync(Sheet);
     }
 
     /// <summary>Returns the filled sheet, with the grades that its typed points allow.</summary>
-    private async Task<BulkCompletionView> MeasuredAsync(BulkCompletionView sheet, SheetForm typed)
+    private async Task<BulkCompletionView> WithScoresAsync(BulkCompletionView sheet, SheetForm typed)
     {
         var filled = typed.Filled();
-        if (sheet.Sheet is not { } drawn)
+        if (sheet.Sheet is not { } sheetKey)
             return filled;
         var rows = sheet
             .Lines.Where(line => line is { IsOpen: true, IsAlone: false, Item.Together.List: false })
@@ -172,13 +172,13 @@ public abstract class BulkCompletionPageBase : PortalPage
             );
         var scores = await Work.ScoresAsync(
             Viewer,
-            drawn,
+            sheetKey,
             rows.ToDictionary(row => row.Key, row => row.Data),
             Language
         );
         if (scores.Count == 0)
             return filled;
-        FieldView With(FieldView field, WorkItemKey row) =>
+        FieldView WithScores(FieldView field, WorkItemKey row) =>
             scores.GetValueOrDefault(row)?.GetValueOrDefault(field.Id) is { } found
                 ? field with
                 {
@@ -192,7 +192,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                 .. filled.Lines.Select(line =>
                     line with
                     {
-                        More = [.. line.More.Select(field => With(field, line.Key))],
+                        More = [.. line.More.Select(field => WithScores(field, line.Key))],
                         Rows =
                         [
                             .. line.Rows.Select(row =>
@@ -202,7 +202,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                                         Item = item with
                                         {
                                             Form = new FormView([
-                                                .. item.Form.Fields.Select(field => With(field, row.Key)),
+                                                .. item.Form.Fields.Select(field => WithScores(field, row.Key)),
                                             ]),
                                         },
                                     }
@@ -226,7 +226,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             )
             .Select(line => (line.Key, Row: line.Rows.First(row => row.IsOpen), Line: line))
             .ToArray();
-        var said = typed is null
+        var warnings = typed is null
             ? lines.ToDictionary(line => line.Row.Key, line => line.Row.Item!.Warnings)
             : await Work.WarningsAsync(
                 Viewer,
@@ -235,15 +235,15 @@ public abstract class BulkCompletionPageBase : PortalPage
                 Language
             );
         return lines
-            .Where(line => said.GetValueOrDefault(line.Row.Key) is { Count: > 0 })
-            .ToDictionary(line => line.Key, line => said[line.Row.Key]);
+            .Where(line => warnings.GetValueOrDefault(line.Row.Key) is { Count: > 0 })
+            .ToDictionary(line => line.Key, line => warnings[line.Row.Key]);
     }
 
-    private Task<SheetQuota?> CountAsync(BulkCompletionView filled) =>
+    private Task<SheetQuota?> CountQuotaAsync(BulkCompletionView filled) =>
         Reads.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
 
     /// <summary>Rows that were sent and still wait.</summary>
-    private int[] LeftOver() =>
+    private int[] UnrecordedRows() =>
         Left == All
             ?
             [
@@ -258,7 +258,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                 .. (Left ?? "")
                     .Split('.')
                     .Select(text => int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : -1)
-                    .Where(at => at >= 0 && at < Sheet!.Rows.Count && Sheet.Rows[at].IsOpen)
+                    .Where(index => index >= 0 && index < Sheet!.Rows.Count && Sheet.Rows[index].IsOpen)
                     .Distinct(),
             ];
 
@@ -269,31 +269,31 @@ public abstract class BulkCompletionPageBase : PortalPage
         var refusals = new Dictionary<int, Refusal>();
         if (Sheet!.Sheet is { } sheet && typed is not null)
         {
-            var asked = rows.Select(at =>
-                    (At: at, Request: typed.Request(Sheet.LineOf(Sheet.Rows[at]), Sheet.Rows[at]))
+            var rowRequests = rows.Select(index =>
+                    (At: index, Request: typed.Request(Sheet.LineOf(Sheet.Rows[index]), Sheet.Rows[index]))
                 )
                 .Where(pair => pair.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[pair.At]).IsAlone)
                 .ToArray();
-            var answers = await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(row => row.Request)]);
-            foreach (var (row, refusal) in asked.Zip(answers))
+            var answers = await SheetActs.CheckAsync(Viewer, sheet, [.. rowRequests.Select(row => row.Request)]);
+            foreach (var (row, refusal) in rowRequests.Zip(answers))
                 if (refusal is not null)
                     refusals[row.At] = refusal;
             return refusals;
         }
-        foreach (var at in rows)
+        foreach (var index in rows)
         {
-            var row = Sheet.Rows[at];
+            var row = Sheet.Rows[index];
             var request = typed?.Completion(Sheet.LineOf(row), row) ?? await Acts.DraftedAsync(Viewer, row.Key);
             if (request is not null && await Acts.CheckAsync(Viewer, row.Key, request) is { } refusal)
-                refusals[at] = refusal;
+                refusals[index] = refusal;
         }
         return refusals;
     }
 
-    private void Show(Dictionary<int, Refusal> ofRows, FormErrors ofSheet)
+    private void ShowErrors(Dictionary<int, Refusal> rowRefusals, FormErrors sheetErrors)
     {
-        Refused = ofRows.Count > 0 ? new SheetErrors(Sheet!, ofRows, ofSheet, Language) : null;
-        Errors = Refused?.AtFields ?? ofSheet;
+        Refused = rowRefusals.Count > 0 ? new SheetErrors(Sheet!, rowRefusals, sheetErrors, Language) : null;
+        Errors = Refused?.AtFields ?? sheetErrors;
     }
 
     /// <summary>The errors that stop all rows: a list over its quota, a missing outcome, and a paper with open blanks.</summary>
@@ -301,7 +301,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     {
         var errors = Preview.OpenBlanks > 0 ? BlankFields.StillOpen(Preview.OpenBlanks, Language) : FormErrors.None;
         var hasQuota = Sheet!.Rows.Any(row => row.Item?.Together?.Quota is not null);
-        if (hasQuota && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
+        if (hasQuota && await CountQuotaAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
         {
             foreach (var refusal in over.Groups.Select(group => group.Refusal).OfType<string>())
                 errors = errors.With("quota", refusal);
@@ -321,29 +321,35 @@ public abstract class BulkCompletionPageBase : PortalPage
         );
 
     /// <summary>Nothing is written. The rows are checked all the same, so that the user corrects the sheet only once.</summary>
-    private async Task RefuseSheetAsync(SheetForm typed, IEnumerable<int> rows, FormErrors ofSheet)
+    private async Task RefuseSheetAsync(SheetForm typed, IEnumerable<int> rows, FormErrors sheetErrors)
     {
         var withOutcome = LacksOutcome(typed) ? typed.WithOutcome(Sheet!.Outcomes[0].Id) : typed;
         var refusals = await RefusalsOfAsync([.. rows.Take(MostRowsWithErrors)], withOutcome);
-        Show(refusals.Where(row => row.Value.Code != QuotaGuard.OverQuota).ToDictionary(), ofSheet);
+        ShowErrors(refusals.Where(row => row.Value.Code != QuotaGuard.OverQuota).ToDictionary(), sheetErrors);
         await ShowAsTypedAsync(typed);
     }
 
-    private protected string Address(IEnumerable<WorkItemKey> items, string? left = null) =>
-        Addresses.With(Here, ("items", PickedItems.Write(items)), ("left", left), ("from", From));
+    private protected string Address(IEnumerable<WorkItemKey> items, string? unrecorded = null) =>
+        Addresses.With(Here, ("items", PickedItems.Write(items)), ("left", unrecorded), ("from", From));
 
     private protected string Here => Sheet?.Sheet is { } sheet ? $"/work/sheets/{sheet}" : "/work/together";
 
-    private protected string State(BulkCompletionRowView row) =>
-        row.Item is null ? T("Không còn của đồng chí", "No longer yours")
-        : row.DoneBy == Viewer.Person ? T("Đã ghi", "Recorded")
-        : row.PutOff is { } day ? T($"Hoãn đến {Date(day)}", $"Put off to {Date(day)}")
-        : row.Item is { State: "confirm", Mine: false } ? T("Chờ xác nhận", "To be confirmed")
-        : row.IsOpen
-            ? row.Item.DraftVersion is not null && Sheet!.Sheet is null ? T("Nháp", "Draft")
-                : ""
-        : row.DoneByName is { } name ? T($"Đồng chí {name} đã ghi", $"Recorded by {name}")
-        : T("Người khác đã làm", "Done by somebody else");
+    private protected string State(BulkCompletionRowView row)
+    {
+        if (row.Item is null)
+            return T("Không còn của đồng chí", "No longer yours");
+        if (row.DoneBy == Viewer.Person)
+            return T("Đã ghi", "Recorded");
+        if (row.PutOff is { } day)
+            return T($"Hoãn đến {Date(day)}", $"Put off to {Date(day)}");
+        if (row.Item is { State: "confirm", Mine: false })
+            return T("Chờ xác nhận", "To be confirmed");
+        if (row.IsOpen)
+            return row.Item.DraftVersion is not null && Sheet!.Sheet is null ? T("Nháp", "Draft") : "";
+        if (row.DoneByName is { } name)
+            return T($"Đồng chí {name} đã ghi", $"Recorded by {name}");
+        return T("Người khác đã làm", "Done by somebody else");
+    }
 
     private protected async Task Send()
     {
@@ -354,7 +360,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (await RefuseOverLimitAsync(posted))
             return;
         var typed = Typed = await WithUsualAnswersAsync(posted, act);
-        if (Sheet.Sheet is { } sheet && await ActAsync(sheet, typed, act))
+        if (Sheet.Sheet is { } sheet && await HandleButtonAsync(sheet, typed, act))
             return;
         Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, typed, Language);
         if (act is ["preview"])
@@ -366,9 +372,9 @@ public abstract class BulkCompletionPageBase : PortalPage
             .Rows.Index()
             .Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item))
             .ToArray();
-        if (await ErrorsOfSheetAsync(typed) is { Any: true } ofSheet)
+        if (await ErrorsOfSheetAsync(typed) is { Any: true } sheetErrors)
         {
-            await RefuseSheetAsync(typed, rows.Select(row => row.Index), ofSheet);
+            await RefuseSheetAsync(typed, rows.Select(row => row.Index), sheetErrors);
             return;
         }
         // a warning must come before recording: the page is shown once more, with its errors, and its warnings then count as seen
@@ -377,21 +383,23 @@ public abstract class BulkCompletionPageBase : PortalPage
             Go(Addresses.With(Here, ("left", All), ("from", From)));
             return;
         }
-        var left = (Sheet.Sheet is { } drawn ? await WriteAsync(drawn, typed, rows) : await WriteEachAsync(typed, rows))
+        var unrecorded = (
+            Sheet.Sheet is { } sheetKey ? await WriteAsync(sheetKey, typed, rows) : await WriteEachAsync(typed, rows)
+        )
             .Order()
             .ToArray();
-        if (Sheet.Sheet is { } done && left.Length == 0)
-            await Drafts.DropAsync(Viewer, done);
+        if (Sheet.Sheet is { } finishedSheet && unrecorded.Length == 0)
+            await Drafts.DropAsync(Viewer, finishedSheet);
         var isShort = Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most;
         var next = isShort
-            ? Address(Sheet.Rows.Select(row => row.Key), left.Length > 0 ? string.Join('.', left) : null)
+            ? Address(Sheet.Rows.Select(row => row.Key), unrecorded.Length > 0 ? string.Join('.', unrecorded) : null)
             : Addresses.With(
                 Here,
-                ("sent", (rows.Length - left.Length).ToString(CultureInfo.InvariantCulture)),
-                ("left", left.Length > 0 ? All : null),
+                ("sent", (rows.Length - unrecorded.Length).ToString(CultureInfo.InvariantCulture)),
+                ("left", unrecorded.Length > 0 ? All : null),
                 ("from", From)
             );
-        GoAfterWriting(next, typed, isComplete: left.Length == 0);
+        GoAfterWriting(next, typed, isComplete: unrecorded.Length == 0);
     }
 
     /// <summary>A device keeps what was typed into rows that somebody else has done meanwhile, and shows it to its author.</summary>
@@ -412,22 +420,22 @@ public abstract class BulkCompletionPageBase : PortalPage
     /// <summary>Nothing is saved or written from a form that no draft could keep. It is shown again as it was typed.</summary>
     private async Task<bool> RefuseOverLimitAsync(SheetForm typed)
     {
-        var ofSheet = typed.OverLimit();
-        var ofRows = new Dictionary<int, Refusal>();
+        var sheetErrors = typed.OverLimit();
+        var rowRefusals = new Dictionary<int, Refusal>();
         // ticked work items share no draft, so each must fit into its own
-        var withOwnDrafts = ofSheet is null && Sheet!.Sheet is null ? Sheet.Rows : [];
-        foreach (var (at, row) in withOwnDrafts.Index().Where(numbered => numbered.Item.IsOpen))
+        var withOwnDrafts = sheetErrors is null && Sheet!.Sheet is null ? Sheet.Rows : [];
+        foreach (var (index, row) in withOwnDrafts.Index().Where(numbered => numbered.Item.IsOpen))
         {
             var draft = DraftOf(typed.Completion(Sheet!.LineOf(row), row));
             if (await Acts.CheckLimitsAsync(Viewer, row.Key, draft) is { } refusal)
-                ofRows[at] = refusal;
+                rowRefusals[index] = refusal;
         }
-        if (ofSheet is null && ofRows.Count == 0)
+        if (sheetErrors is null && rowRefusals.Count == 0)
             return false;
         Typed = typed;
         if (typed.HasBlanks)
             Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet!, typed, Language);
-        Show(ofRows, ofSheet is null ? FormErrors.None : FormErrors.Of(ofSheet, Language));
+        ShowErrors(rowRefusals, sheetErrors is null ? FormErrors.None : FormErrors.Of(sheetErrors, Language));
         await ShowAsTypedAsync(typed);
         return true;
     }
@@ -436,8 +444,8 @@ public abstract class BulkCompletionPageBase : PortalPage
     private async Task ShowAsTypedAsync(SheetForm typed)
     {
         Warnings = await WarningsAsync(typed);
-        Sheet = await MeasuredAsync(Sheet!, typed);
-        Quota = await CountAsync(Sheet);
+        Sheet = await WithScoresAsync(Sheet!, typed);
+        Quota = await CountQuotaAsync(Sheet);
     }
 
     /// <summary>Enters what one tap gives: a likely day, or the usual answer of the empty rows.</summary>
@@ -446,8 +454,8 @@ public abstract class BulkCompletionPageBase : PortalPage
         var points = UsualRows.Points(Sheet!, typed).ToArray();
         typed = typed.With(points.Select(row => (SheetForm.Path(row.Line, row.Column.Id), row.Points)));
         if (
-            act is ["same", var at]
-            && int.TryParse(at, CultureInfo.InvariantCulture, out var number)
+            act is ["same", var index]
+            && int.TryParse(index, CultureInfo.InvariantCulture, out var number)
             && Sheet!.Same.ElementAtOrDefault(number) is { } same
         )
             typed = typed.Answered(same);
@@ -458,7 +466,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (points.Length == 0)
             return typed;
         // the grade of these rows follows from their points, as it does when the points are typed
-        var measured = (await MeasuredAsync(Sheet!, typed)).Lines.ToDictionary(line => line.Key);
+        var measured = (await WithScoresAsync(Sheet!, typed)).Lines.ToDictionary(line => line.Key);
         var grades =
             from row in points
             let scores = measured[row.Line.Key].Field(row.Column.Id)?.Scores
@@ -470,12 +478,12 @@ public abstract class BulkCompletionPageBase : PortalPage
     }
 
     /// <summary>Handles the buttons of a shared sheet other than "send". The draft is saved first.</summary>
-    private async Task<bool> ActAsync(SheetKey sheet, SheetForm typed, string[] act)
+    private async Task<bool> HandleButtonAsync(SheetKey sheet, SheetForm typed, string[] act)
     {
         if (
-            act is ["down", var of]
-            && int.TryParse(of, CultureInfo.InvariantCulture, out var group)
-            && await CountAsync(typed.Filled()) is { } quota
+            act is ["down", var groupNumber]
+            && int.TryParse(groupNumber, CultureInfo.InvariantCulture, out var group)
+            && await CountQuotaAsync(typed.Filled()) is { } quota
             && quota.Groups.ElementAtOrDefault(group) is { } over
         )
             typed = typed.MovedDown(quota, over.Over);
@@ -487,7 +495,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         )
         {
             if (Sheet.LineOf(alone) is var line && (!line.IsAlone || Sheet.Shared.Count > 0))
-                await KeepAsync(alone, typed.Completion(line, alone));
+                await SaveRowDraftAsync(alone, typed.Completion(line, alone));
             Go($"/work-items/{id}");
             return true;
         }
@@ -506,7 +514,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         return true;
     }
 
-    /// <summary>Writes the rows of a drawn sheet together.</summary>
+    /// <summary>Writes the rows of a shared sheet together.</summary>
     /// <returns>those that were refused</returns>
     private async Task<List<int>> WriteAsync(
         SheetKey sheet,
@@ -517,42 +525,42 @@ public abstract class BulkCompletionPageBase : PortalPage
         // write the rows in the order of the lines, from the top
         var places = Sheet!
             .Lines.SelectMany(line => line.Rows)
-            .Select((row, at) => (row.Key, at))
-            .ToDictionary(entry => entry.Key, entry => entry.at);
+            .Select((row, index) => (row.Key, index))
+            .ToDictionary(entry => entry.Key, entry => entry.index);
         rows = [.. rows.OrderBy(row => places[row.Item.Key])];
         SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet.LineOf(row.Item), row.Item))];
-        var left = new List<int>();
+        var unrecorded = new List<int>();
         foreach (
             var ((row, request), refusal) in rows.Zip(requests).Zip(await SheetActs.WriteAsync(Viewer, sheet, requests))
         )
         {
             if (refusal is null)
                 continue;
-            left.Add(row.Index);
+            unrecorded.Add(row.Index);
             // a checked paper stays checked, because that belongs to the case
             if (request.Completion?.Dossier is { Count: > 0 } papers)
                 await Cases.TickAsync(Viewer, row.Item.Key.Case, papers);
         }
-        return left;
+        return unrecorded;
     }
 
     /// <summary>Writes ticked work items one by one. A refused item keeps what was typed as its own draft.</summary>
     private async Task<List<int>> WriteEachAsync(SheetForm typed, (int Index, BulkCompletionRowView Item)[] rows)
     {
-        var left = new List<int>();
-        foreach (var (at, row) in rows)
+        var unrecorded = new List<int>();
+        foreach (var (index, row) in rows)
         {
             var request = typed.Completion(Sheet!.LineOf(row), row);
             if ((await Acts.CompleteAsync(Viewer, row.Key, request)).IsDone)
                 continue;
             await Cases.TickAsync(Viewer, row.Key.Case, request.Dossier!);
-            await KeepAsync(row, request);
-            left.Add(at);
+            await SaveRowDraftAsync(row, request);
+            unrecorded.Add(index);
         }
-        return left;
+        return unrecorded;
     }
 
-    private Task<DraftSaving> KeepAsync(BulkCompletionRowView row, CompleteRequest request) =>
+    private Task<DraftSaving> SaveRowDraftAsync(BulkCompletionRowView row, CompleteRequest request) =>
         Acts.SaveDraftAsync(Viewer, row.Key, DraftOf(request));
 
     private static DraftRequest DraftOf(CompleteRequest request) =>

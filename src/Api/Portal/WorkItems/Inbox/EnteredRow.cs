@@ -20,7 +20,7 @@ internal static class EnteredRow
                     .Where(words => !string.IsNullOrEmpty(words))
             );
 
-    /// <summary>Each field as most rows have it. The chair's own row names his stand-in, and a teller's row lacks that teller.</summary>
+    /// <summary>Each field as most rows have it. The chair's own row names the stand-in, and a teller's row lacks that teller.</summary>
     public static IReadOnlyList<FieldView> Head(IEnumerable<WorkItemView> items)
     {
         var fields = items.SelectMany(HeadOf).ToLookup(field => field.Id);

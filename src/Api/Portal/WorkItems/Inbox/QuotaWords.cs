@@ -7,25 +7,25 @@ internal static class QuotaWords
 {
     public static string Of(SheetQuota quota, Language language)
     {
-        var drawn = quota.Drawn;
+        var rule = quota.Drawn;
         var best = quota.Grade.Label.LowerFirst();
         var lower = quota.Lower.Label;
         return JsonSerializer.Serialize(
             new
             {
-                drawn.Cap.Part,
-                drawn.Cap.Whole,
-                drawn.Cap.AtLeast,
-                drawn.Cap.Of,
-                drawn.Cap.JoinBelow,
-                drawn.Grade,
-                drawn.Groups,
+                rule.Cap.Part,
+                rule.Cap.Whole,
+                rule.Cap.AtLeast,
+                rule.Cap.Of,
+                rule.Cap.JoinBelow,
+                rule.Grade,
+                rule.Groups,
                 quota.Field,
                 grades = quota.Grades.Select(grade => grade.Id),
                 decided = quota.Others.Select(row => new
                 {
                     row.Group,
-                    Grade = row.TakesNoPlace && row.Grade == drawn.Grade ? quota.Lower.Id : row.Grade,
+                    Grade = row.TakesNoPlace && row.Grade == rule.Grade ? quota.Lower.Id : row.Grade,
                 }),
                 and = language.Say(" và ", " and "),
                 words = language.Say(

@@ -20,7 +20,7 @@ internal static class SheetEndpoints
 
     private static async Task<IResult> Save(
         string sheet,
-        Asking asking,
+        Asking caller,
         SheetDrafts drafts,
         SheetTypists typists,
         HttpContext http
@@ -30,12 +30,12 @@ internal static class SheetEndpoints
             return Problems.Of(Refusals.TooLarge(TypingEndpoints.MostBytes), http);
         if (!http.Request.HasFormContentType)
             return Problems.Of(Problems.WrongType, http);
-        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(asking.Viewer, key))
+        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(caller.Viewer, key))
             return Problems.Of(Refusals.NotFound, http);
         var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
         if (typed.OverLimit() is { } tooLong)
             return Problems.Of(tooLong, http);
-        if (await drafts.SaveAsync(asking.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
+        if (await drafts.SaveAsync(caller.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
             return TypedResults.Ok(
                 new TypingEndpoints.TypingAnswer(
                     saved.Version,
@@ -43,13 +43,13 @@ internal static class SheetEndpoints
                         ". ",
                         new[]
                         {
-                            Written.Saved(saved.At.InVietnam, asking.Language),
-                            await typists.SayAsync(asking.Viewer.Person, key, asking.Language),
+                            Written.Saved(saved.At.InVietnam, caller.Language),
+                            await typists.SayAsync(caller.Viewer.Person, key, caller.Language),
                         }.OfType<string>()
                     )
                 )
             );
-        var other = await drafts.FindAsync(asking.Viewer, key);
+        var other = await drafts.FindAsync(caller.Viewer, key);
         return Problems.Of(
             Refusal.StaleVersion,
             http,

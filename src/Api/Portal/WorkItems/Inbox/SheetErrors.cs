@@ -15,47 +15,47 @@ internal sealed class SheetErrors
     private const int MostNamed = 3;
 
     private readonly List<Mistake> mistakes;
-    private readonly HashSet<WorkItemKey> wrongLines;
+    private readonly HashSet<WorkItemKey> invalidLines;
     private readonly HashSet<WorkItemKey> openLines;
 
-    /// <param name="wrong">by the row's place in the sheet</param>
-    /// <param name="ofSheet">the errors of the sheet as a whole</param>
+    /// <param name="refusals">by the row's place in the sheet</param>
+    /// <param name="sheetErrors">the errors of the sheet as a whole</param>
     public SheetErrors(
         BulkCompletionView sheet,
-        IReadOnlyDictionary<int, Refusal> wrong,
-        FormErrors ofSheet,
+        IReadOnlyDictionary<int, Refusal> refusals,
+        FormErrors sheetErrors,
         Language language
     )
     {
         var placeOfLine = sheet.Lines.Index().ToDictionary(line => line.Item.Key, line => line.Index);
         mistakes =
         [
-            .. ofSheet.ByPath.SelectMany(error =>
+            .. sheetErrors.ByPath.SelectMany(error =>
                 error.Value.Select(words => new Mistake(error.Key, null, null, words))
             ),
-            .. wrong
+            .. refusals
                 .OrderBy(row => placeOfLine[sheet.LineOf(sheet.Rows[row.Key]).Key])
                 .SelectMany(row => MistakesIn(sheet, sheet.Rows[row.Key], row.Value, language))
                 .Distinct(),
         ];
-        var title = new Text($"{wrong.Count} hồ sơ chưa ghi được", $"{wrong.Count} not recorded").In(language);
-        var summedUp = SummedUp(language);
+        var title = new Text($"{refusals.Count} hồ sơ chưa ghi được", $"{refusals.Count} not recorded").In(language);
+        var summary = Summarise(language);
         AtFields = ErrorsOf(title, mistakes);
-        Summary = ErrorsOf(title, [.. summedUp.OrderBy(mistake => PlaceOf(mistake, sheet))]);
-        wrongLines = LinesOf(mistakes);
-        openLines = LinesOf(summedUp);
+        Summary = ErrorsOf(title, [.. summary.OrderBy(mistake => PlaceOf(mistake, sheet))]);
+        invalidLines = LinesOf(mistakes);
+        openLines = LinesOf(summary);
     }
 
     public FormErrors AtFields { get; }
 
     public FormErrors Summary { get; }
 
-    public bool MarksLines => wrongLines.Count > 0;
+    public bool MarksLines => invalidLines.Count > 0;
 
     /// <summary>The path of an error that concerns a line, but none of its fields.</summary>
     public static string PathOf(BulkLineView line) => $"row-{line.Key}";
 
-    public bool Marks(BulkLineView line) => wrongLines.Contains(line.Key);
+    public bool Marks(BulkLineView line) => invalidLines.Contains(line.Key);
 
     public bool Opens(BulkLineView line) => openLines.Contains(line.Key);
 
@@ -98,22 +98,22 @@ internal sealed class SheetErrors
         }
     }
 
-    private List<Mistake> SummedUp(Language language)
+    private List<Mistake> Summarise(Language language)
     {
-        var summedUp = new List<Mistake>();
+        var summary = new List<Mistake>();
         foreach (var same in mistakes.GroupBy(mistake => mistake.Words))
         {
             var lines = LinesOf(same).Count;
             if (lines <= MostNamed)
             {
-                summedUp.AddRange(same);
+                summary.AddRange(same);
                 continue;
             }
             var first = same.First(mistake => mistake.Line is not null);
             var names = new Text($"{first.Name} và {lines - 1} dòng khác", $"{first.Name} and {lines - 1} more");
-            summedUp.Add(first with { Name = names.In(language) });
+            summary.Add(first with { Name = names.In(language) });
         }
-        return summedUp;
+        return summary;
     }
 
     /// <summary>The shared fields come first, in the order of the page.</summary>

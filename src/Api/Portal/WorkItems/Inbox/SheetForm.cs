@@ -17,7 +17,7 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 {
     /// <summary>The names of the inputs into which somebody types begin like this.</summary>
-    private static readonly string[] OfTexts =
+    private static readonly string[] TextPrefixes =
     [
         FieldPath.Name(""),
         PostedPassages.Words,
@@ -30,7 +30,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     private Dictionary<string, string>? passages;
     private FormCollection? shortened;
 
-    /// <summary>A sent row is asked for by the preview, by the warnings and by the write.</summary>
+    /// <summary>A cache: the preview, the warnings and the save all need each row's request.</summary>
     private readonly Dictionary<BulkCompletionRowView, CompleteRequest> completions = new(
         ReferenceEqualityComparer.Instance
     );
@@ -38,9 +38,9 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// <summary>Everything as it was typed.</summary>
     public IFormCollection Inputs => form;
 
-    public string? Outcome => Word("outcome");
-    public string? Comment => Word("comment");
-    public int DraftVersion => int.TryParse(Word("draft"), out var version) ? version : 0;
+    public string? Outcome => TextOf("outcome");
+    public string? Comment => TextOf("comment");
+    public int DraftVersion => int.TryParse(TextOf("draft"), out var version) ? version : 0;
 
     /// <summary>The page had fields for blanks, so it must show them again.</summary>
     public bool HasBlanks => form.ContainsKey(PostedPassages.Shown) || Passages.Count > 0;
@@ -76,17 +76,18 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         }
     }
 
-    private static bool IsText(string name) => OfTexts.Any(start => name.StartsWith(start, StringComparison.Ordinal));
+    private static bool IsText(string name) =>
+        TextPrefixes.Any(start => name.StartsWith(start, StringComparison.Ordinal));
 
     private static string Shorten(string? text) => FormLimits.Shorten(text ?? "");
 
     public static string Path(BulkLineView line, string field) => FieldPath.Under(line.Key.ToString(), field);
 
-    public static string Name(string what, WorkItemKey key) => $"{what}.{key}";
+    public static string Name(string prefix, WorkItemKey key) => $"{prefix}.{key}";
 
     /// <summary>The row was on the page when it was sent, and is to be written. One that came later, or that somebody left out, stays as it is.</summary>
     public bool IsSent(BulkLineView line, BulkCompletionRowView row) =>
-        Word(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsTaken(line));
+        TextOf(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsTaken(line));
 
     /// <summary>A line is written unless it was unticked. A line that has a page of its own can only be put off here.</summary>
     public bool IsTaken(BulkLineView line) =>
@@ -118,7 +119,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         static string Plain(JsonElement? value) => value is { } known ? JsonWords.Plain(known) : "";
     }
 
-    public string? Of(string what, BulkLineView line) => Word(Name(what, line.Key));
+    public string? Of(string prefix, BulkLineView line) => TextOf(Name(prefix, line.Key));
 
     /// <summary>Builds the request that completes a row: the shared values, overridden by the row's own.</summary>
     public CompleteRequest Completion(BulkLineView line, BulkCompletionRowView row) =>
@@ -136,23 +137,25 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         // if there is only one possible outcome, the user is not asked
         var outcome = Of("outcome", line)
             ?? (
-                item.Outcomes.Any(otherOutcome => otherOutcome.Id == Outcome) ? Outcome
+                item.Outcomes.Any(option => option.Id == Outcome) ? Outcome
                 : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id
                 : line.Straight?.Id
             );
         // values of the item's form that the sheet does not show (rows, files) are sent unchanged
-        HashSet<string> here = line.IsAlone
+        HashSet<string> shownFields = line.IsAlone
             ? []
             : [.. sheet.Shared.Concat(sheet.Own).Concat(line.More).Select(field => field.Id)];
-        here.RemoveWhere(id => IsLeftOut(line, id));
-        var brought = item
-            .Form.Fields.Where(field => field is { ReadOnly: false, Value: not null } && !here.Contains(field.Id))
+        shownFields.RemoveWhere(id => IsLeftOut(line, id));
+        var hiddenValues = item
+            .Form.Fields.Where(field =>
+                field is { ReadOnly: false, Value: not null } && !shownFields.Contains(field.Id)
+            )
             .ToDictionary(field => field.Id, field => field.Value);
         var shared = new CompleteManyRequest(
             null,
             null,
             BulkCommands.Over(
-                JsonSerializer.SerializeToElement(brought),
+                JsonSerializer.SerializeToElement(hiddenValues),
                 PostedForm.Read(sheet.Shared.Where(IsAsked), Shortened)
             ),
             Comment
@@ -161,7 +164,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             shared,
             new BulkCompletionItem(
                 null,
-                int.TryParse(Word(Name("version", row.Key)), out var seen) ? seen : item.Version,
+                int.TryParse(TextOf(Name("version", row.Key)), out var shownVersion) ? shownVersion : item.Version,
                 own,
                 ticks,
                 outcome,
@@ -181,7 +184,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 new PutOffRequest(
                     Of("reason", line),
                     PostedForm.ParseDate(Of("newDate", line)),
-                    int.TryParse(Word(Name("version", row.Key)), out var seen) ? seen : null
+                    int.TryParse(TextOf(Name("version", row.Key)), out var shownVersion) ? shownVersion : null
                 )
             );
 
@@ -192,11 +195,11 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
         foreach (var line in sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false }))
         {
-            if (line.Item!.Together?.Same.FirstOrDefault(otherSame => otherSame.Label == same) is not { } answers)
+            if (line.Item!.Together?.Same.FirstOrDefault(preset => preset.Label == same) is not { } answers)
                 continue;
             foreach (var answer in answers.Set.EnumerateObject())
                 if (sheet.HasPlace(line, answer.Name) && line.Field(answer.Name) is { } field)
-                    foreach (var (path, words) in Typed(field, Path(line, field.Id), answer.Value))
+                    foreach (var (path, words) in InputsOf(field, Path(line, field.Id), answer.Value))
                         if (string.IsNullOrWhiteSpace(typed.GetValueOrDefault(FieldPath.Name(path)).ToString()))
                             typed[FieldPath.Name(path)] = words;
         }
@@ -204,7 +207,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     }
 
     /// <summary>Converts a value to form inputs. Points have one input for each criterion.</summary>
-    private static IEnumerable<(string Path, StringValues Typed)> Typed(
+    private static IEnumerable<(string Path, StringValues Typed)> InputsOf(
         FieldView field,
         string path,
         JsonElement value
@@ -276,13 +279,13 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         && !form.ContainsKey(FieldPath.Name(Path(line, field)));
 
     /// <summary>What was typed into a field of a row; null: nothing.</summary>
-    public string? Given(BulkLineView line, string field) => Word(FieldPath.Name(Path(line, field)));
+    public string? Given(BulkLineView line, string field) => TextOf(FieldPath.Name(Path(line, field)));
 
     /// <summary>What was typed into a field that all rows share; null: nothing.</summary>
-    public string? Shared(string field) => Word(FieldPath.Name(field));
+    public string? Shared(string field) => TextOf(FieldPath.Name(field));
 
     /// <summary>What was typed as a column's value for all empty rows; null: nothing.</summary>
-    public string? ForAll(FieldView column) => Word(UsualRows.Name(column));
+    public string? ForAll(FieldView column) => TextOf(UsualRows.Name(column));
 
     /// <summary>Returns the form with these values in the fields at their paths.</summary>
     public SheetForm With(IEnumerable<(string Path, string Value)> values)
@@ -334,5 +337,5 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             )
         );
 
-    private string? Word(string name) => form[name].ToString().Trim() is { Length: > 0 } word ? word : null;
+    private string? TextOf(string name) => form[name].ToString().Trim() is { Length: > 0 } word ? word : null;
 }

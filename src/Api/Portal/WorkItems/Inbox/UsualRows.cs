@@ -74,11 +74,13 @@ internal static class UsualRows
         if (typed.Shared(VoteSheetFields.Present) is null)
             return (VoteSheetFields.Present, new("Đồng chí ghi số có mặt trước.", "Enter the number present first."));
         var most = OpenLines(sheet).Max(line => line.Field(GradedFields.Votes)?.Ballot?.Base);
-        var wrong = BallotCounts.LastOrDefault(count => typed.Shared(count) is { } number && !IsPossible(number));
-        if (wrong is null || most is null)
+        var invalidField = BallotCounts.LastOrDefault(count =>
+            typed.Shared(count) is { } number && !IsPossible(number)
+        );
+        if (invalidField is null || most is null)
             return null;
         return (
-            wrong,
+            invalidField,
             new(
                 $"Chỉ {most} đồng chí được tính để bỏ phiếu. Đồng chí ghi một số không quá {most}.",
                 $"Only {most} members count for this vote. Enter a number up to {most}."

@@ -12,12 +12,12 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// </summary>
 public abstract class KindSheet : PortalComponent
 {
-    private const string Ending = "Sheet";
+    private const string Suffix = "Sheet";
 
-    private static readonly FrozenDictionary<string, Type> OfKinds = typeof(KindSheet)
+    private static readonly FrozenDictionary<string, Type> ComponentsByKind = typeof(KindSheet)
         .Assembly.GetTypes()
-        .Where(type => type.IsSubclassOf(typeof(KindSheet)) && type.Name.EndsWith(Ending, StringComparison.Ordinal))
-        .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Ending.Length]));
+        .Where(type => type.IsSubclassOf(typeof(KindSheet)) && type.Name.EndsWith(Suffix, StringComparison.Ordinal))
+        .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Suffix.Length]));
 
     [Parameter, EditorRequired]
     public required WorkItemView Item { get; set; }
@@ -27,12 +27,18 @@ public abstract class KindSheet : PortalComponent
 
     private protected IReadOnlyList<FieldView> Fields => Item.Form.Fields;
 
+    private protected int? Number(string id) =>
+        (int?)Item.Sheet?.Numbers.FirstOrDefault(number => number.Id == id)?.Value;
+
+    private protected IReadOnlyList<SheetRowView> Rows(string id) =>
+        Item.Sheet?.Rows.FirstOrDefault(rows => rows.Id == id)?.Rows ?? [];
+
     /// <summary>The component that shows the form of a work item.</summary>
     public static Type For(WorkItemView item) =>
         item.Sitting switch
         {
             { Waiting: not null } => typeof(Sittings.AgendaForm),
             { Items: not null } => typeof(Sittings.ResultForm),
-            _ => OfKinds.GetValueOrDefault(item.Step.Kind, typeof(PlainSheet)),
+            _ => ComponentsByKind.GetValueOrDefault(item.Step.Kind, typeof(PlainSheet)),
         };
 }

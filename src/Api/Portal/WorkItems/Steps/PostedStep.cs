@@ -31,19 +31,19 @@ internal sealed record PostedStep(
         var data = VoteCounts.WithWhatFollows(PostedForm.Read(item.Form.Fields, form), item.Form.Fields);
         if (form.ContainsKey(OutboxPosts.WithoutPrivate))
             data = WithSavedPrivateValues(data, item);
-        if (Word(form, "act") is "send" or "example" && Word(form, "allInFavour") is { } all)
+        if (TextOf(form, "act") is "send" or "example" && TextOf(form, "allInFavour") is { } all)
             data = VoteCounts.WithAllInFavour(data, item.Form.Fields, all);
-        if (Word(form, "act") is "send" && Word(form, "nobodyAgainst") is not null)
+        if (TextOf(form, "act") is "send" && TextOf(form, "nobodyAgainst") is not null)
             data = MotionCounts.WithNobodyAgainst(data);
-        string?[] comments = [Word(form, "comment"), Word(form, $"comment.{outcome}")];
+        string?[] comments = [TextOf(form, "comment"), TextOf(form, $"comment.{outcome}")];
         var comment = string.Join('\n', comments.OfType<string>());
         return new(
             PostedItems.AddTo(data, item.Sitting, form),
             Lines(item, form),
             outcome,
-            outcome is null ? null : Word(form, $"returnTo.{outcome}"),
+            outcome is null ? null : TextOf(form, $"returnTo.{outcome}"),
             comment.Length > 0 ? comment : null,
-            int.TryParse(Word(form, "version"), out var version) ? version : item.Version,
+            int.TryParse(TextOf(form, "version"), out var version) ? version : item.Version,
             DraftVersionOf(form)
         )
         {
@@ -75,30 +75,30 @@ internal sealed record PostedStep(
     }
 
     private static int? DraftVersionOf(IFormCollection form) =>
-        int.TryParse(Word(form, "draft"), out var draft) ? draft : null;
+        int.TryParse(TextOf(form, "draft"), out var draft) ? draft : null;
 
     /// <summary>The button that was pressed. The button of an outcome sends the form.</summary>
     public static string? ActOf(IFormCollection form) =>
-        Word(form, "act") ?? (Word(form, "outcome") is null ? null : "send");
+        TextOf(form, "act") ?? (TextOf(form, "outcome") is null ? null : "send");
 
     /// <summary>The outcome of the pressed button. A draft has the outcome whose reason was typed, or else the one that it had.</summary>
     private static string? OutcomeOf(WorkItemView item, IFormCollection form)
     {
-        if (Word(form, "outcome") is { } pressed)
+        if (TextOf(form, "outcome") is { } pressed)
             return pressed;
         if (ActOf(form)?.Split(':') is ["preview", var previewed])
             return previewed;
         if (ActOf(form) is "send" or "preview")
-            return Word(form, "straight");
-        var chosen = Word(form, "chosen");
-        var begun = item
+            return TextOf(form, "straight");
+        var chosen = TextOf(form, "chosen");
+        var commented = item
             .Outcomes.Select(outcome => outcome.Id)
-            .Where(id => Word(form, $"comment.{id}") is not null)
+            .Where(id => TextOf(form, $"comment.{id}") is not null)
             .ToArray();
-        if (begun.Length > 0)
-            return begun.FirstOrDefault(id => id != chosen) ?? chosen;
+        if (commented.Length > 0)
+            return commented.FirstOrDefault(id => id != chosen) ?? chosen;
         // a comment outside the folds belongs to the main button
-        return Word(form, "comment") is null ? chosen : Word(form, "straight");
+        return TextOf(form, "comment") is null ? chosen : TextOf(form, "straight");
     }
 
     public DraftRequest Draft =>
@@ -119,18 +119,18 @@ internal sealed record PostedStep(
                     Line: line,
                     Typed: new TypedLine(
                         form[$"d.{line.Code}.state"][^1],
-                        Word(form, $"d.{line.Code}.paperDate"),
-                        Word(form, $"d.{line.Code}.keptAt")
+                        TextOf(form, $"d.{line.Code}.paperDate"),
+                        TextOf(form, $"d.{line.Code}.keptAt")
                     )
                 )
             )
-            .Where(each =>
-                each.Typed.State != each.Line.State
-                || each.Typed.PaperDate != (each.Line.PaperDate is { } date ? date.Print() : null)
-                || each.Typed.KeptAt != (each.Line.KeptAt is { Length: > 0 } kept ? kept : null)
+            .Where(entry =>
+                entry.Typed.State != entry.Line.State
+                || entry.Typed.PaperDate != (entry.Line.PaperDate is { } date ? date.Print() : null)
+                || entry.Typed.KeptAt != (entry.Line.KeptAt is { Length: > 0 } location ? location : null)
             )
-            .ToDictionary(each => each.Line.Code, each => each.Typed);
+            .ToDictionary(entry => entry.Line.Code, entry => entry.Typed);
 
-    private static string? Word(IFormCollection form, string name) =>
+    private static string? TextOf(IFormCollection form, string name) =>
         form[name].ToString().Trim() is { Length: > 0 } word ? word : null;
 }

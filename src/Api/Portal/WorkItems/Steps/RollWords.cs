@@ -31,10 +31,13 @@ internal static class RollWords
     {
         if (field is not { Ballot: { } ballot, Value: { ValueKind: JsonValueKind.Object } votes })
             return field;
-        var counted = ballot.Grades.Where(grade => Word(votes, grade.Id).Length > 0);
+        var counted = ballot.Grades.Where(grade => JsonWords.TextAt(votes, grade.Id).Length > 0);
         return field with
         {
-            ValueWords = string.Join("; ", counted.Select(grade => $"{grade.Name}: {Word(votes, grade.Id)}")),
+            ValueWords = string.Join(
+                "; ",
+                counted.Select(grade => $"{grade.Name}: {JsonWords.TextAt(votes, grade.Id)}")
+            ),
         };
     }
 
@@ -52,7 +55,7 @@ internal static class RollWords
                 {
                     { Id: MeetingFields.Roll, Value: { ValueKind: JsonValueKind.Array } rows } => field with
                     {
-                        ValueWords = Away(field, rows, names, language),
+                        ValueWords = DescribeAbsences(field, rows, names, language),
                     },
                     { Id: MeetingFields.Motions, ValueWords.Length: > 0 } => field with
                     {
@@ -64,23 +67,36 @@ internal static class RollWords
         ];
     }
 
-    private static string Away(FieldView field, JsonElement rows, Dictionary<string, string> names, Language language)
+    private static string DescribeAbsences(
+        FieldView field,
+        JsonElement rows,
+        Dictionary<string, string> names,
+        Language language
+    )
     {
-        var away = rows.EnumerateArray()
-            .Where(row => Word(row, MeetingFields.State) is { Length: > 0 } state && state != RollStates.Present)
+        var absences = rows.EnumerateArray()
+            .Where(row =>
+                JsonWords.TextAt(row, MeetingFields.State) is { Length: > 0 } state && state != RollStates.Present
+            )
             .Select(row =>
-                $"{names.GetValueOrDefault(Word(row, MeetingFields.Member))}: {string.Join(", ", new[] { MeetingFields.State, MeetingFields.Reason }.Select(column => Label(field, column, Word(row, column))).Where(label => label.Length > 0))}"
+                $"{names.GetValueOrDefault(JsonWords.TextAt(row, MeetingFields.Member))}: {StateAndReason(field, row)}"
             )
             .ToArray();
-        return away.Length > 0 ? string.Join("; ", away) : new Text("Có mặt đủ", "Everybody is present").In(language);
+        return absences.Length > 0
+            ? string.Join("; ", absences)
+            : new Text("Có mặt đủ", "Everybody is present").In(language);
     }
 
-    private static string Word(JsonElement row, string column) =>
-        JsonWords.Property(row, column) is { } value ? JsonWords.Plain(value) : "";
+    private static string StateAndReason(FieldView roll, JsonElement row)
+    {
+        string[] columns = [MeetingFields.State, MeetingFields.Reason];
+        var labels = columns.Select(column => Label(roll, column, JsonWords.TextAt(row, column)));
+        return string.Join(", ", labels.Where(label => label.Length > 0));
+    }
 
     private static string Label(FieldView field, string column, string id) =>
         field
-            .Fields?.FirstOrDefault(otherField => otherField.Id == column)
+            .Fields?.FirstOrDefault(candidate => candidate.Id == column)
             ?.Options?.FirstOrDefault(option => option.Id == id)
             ?.Label
         ?? "";

@@ -18,7 +18,7 @@ internal static class RowFileEndpoints
     private static async Task<IResult> Download(
         string id,
         IFormCollection form,
-        Asking asking,
+        Asking caller,
         WorkItemQueries work,
         RowExport export,
         HttpContext http
@@ -26,7 +26,7 @@ internal static class RowFileEndpoints
     {
         if (
             !WorkItemKey.TryParse(id, out var key)
-            || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { Mine: true } item
+            || await work.WorkItemAsync(caller.Viewer, key, caller.Language) is not { Mine: true } item
             || item.Form.Fields.FirstOrDefault(field => field.Id == form["list"] && RowUploads.Fits(field))
                 is not { } list
         )
@@ -34,7 +34,7 @@ internal static class RowFileEndpoints
 
         var typed = list with { Value = JsonWords.Property(PostedForm.Read([list], form), list.Id) };
         using var file = new MemoryStream();
-        var (name, refusal) = await export.WriteAsync(asking.Viewer, key, typed, asking.Language, file);
+        var (name, refusal) = await export.WriteAsync(caller.Viewer, key, typed, caller.Language, file);
         return refusal is null
             ? TypedResults.File(file.ToArray(), Workbook.ContentType, name)
             : Problems.Of(refusal, http);

@@ -7,11 +7,11 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// <summary>Arranges a work item for its page: one outcome is the main button, and the others are folded with their own fields.</summary>
 public sealed class StepForm
 {
-    private readonly IReadOnlyList<FieldView> asked;
+    private readonly IReadOnlyList<FieldView> originalFields;
 
     public StepForm(WorkItemView item, Language language)
     {
-        asked = item.Form.Fields;
+        originalFields = item.Form.Fields;
         Straight = item.Outcomes is [var first, ..] && IsOneTap(first, item) ? first : null;
         Others = [.. item.Outcomes.Where(outcome => outcome != Straight)];
         var preset = item.Returned is null ? VoteCounts.PresetIn(item.Form.Fields) : null;
@@ -45,7 +45,7 @@ public sealed class StepForm
         return request with
         {
             Outcome = outcome ?? request.Outcome ?? Item.UsualOutcome,
-            Data = AllInFavour is { } all ? VoteCounts.WithAllInFavour(data, asked, all) : data,
+            Data = AllInFavour is { } all ? VoteCounts.WithAllInFavour(data, originalFields, all) : data,
             Passages = Item.Passages,
         };
     }

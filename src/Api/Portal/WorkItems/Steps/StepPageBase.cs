@@ -26,7 +26,7 @@ public abstract class StepPageBase : PortalPage
     /// <summary>A value of <see cref="Checked"/>: only the rows of one list are checked.</summary>
     private const string OnlyRows = "rows";
 
-    private static readonly string[] WhatLinesShare =
+    private static readonly string[] SharedMeetingFields =
     [
         VoteSheetFields.MeetingDate,
         VoteSheetFields.Chair,
@@ -118,8 +118,8 @@ public abstract class StepPageBase : PortalPage
         else if (Checked is not null && !IsPost && View.Mine && await Acts.DraftedAsync(Viewer, key) is { } drafted)
             Errors =
                 Checked == OnlyRows
-                    ? await WrongRowsAsync(drafted)
-                    : await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
+                    ? await ValidateRowsAsync(drafted)
+                    : await ValidateAsync(drafted, TypedDossier) ?? FormErrors.None;
         if (ChosenOutcome is null && View is { Outcomes.Count: 1, FindsOutcome: false })
             ChosenOutcome = View.Outcomes[0].Id;
     }
@@ -142,7 +142,7 @@ public abstract class StepPageBase : PortalPage
 
     /// <summary>
     /// Checks whether the answers must be confirmed first. This applies to what cannot be undone (a vote, a paper that takes a number, an
-    /// outcome drawn as final) and to what ends other people's open work.
+    /// outcome marked as final) and to what ends other people's open work.
     /// </summary>
     private protected bool NeedsCheck(string? outcome) =>
         View is { } item
@@ -150,8 +150,8 @@ public abstract class StepPageBase : PortalPage
             item.StandsAlone
             || (
                 outcome is null
-                    ? item.Outcomes.Count > 0 && item.Outcomes.All(o => o.Final)
-                    : item.Outcomes.FirstOrDefault(o => o.Id == outcome) is { Final: true }
+                    ? item.Outcomes.Count > 0 && item.Outcomes.All(option => option.Final)
+                    : item.Outcomes.FirstOrDefault(option => option.Id == outcome) is { Final: true }
             )
         );
 
@@ -164,17 +164,17 @@ public abstract class StepPageBase : PortalPage
         if (View is null)
             return;
         var typed = PostedStep.Read(View, Posted);
-        var (data, wrongFiles) = await Uploads.AddAsync(typed.Data, View.Form.Fields, Posted, Viewer, Language);
+        var (data, fileErrors) = await Uploads.AddAsync(typed.Data, View.Form.Fields, Posted, Viewer, Language);
         var filled = await RowUploads.ReadAsync(data, View.Form.Fields, Posted, Language);
         typed = typed with { Data = filled.Data };
         if (filled.Errors.Any)
-            wrongFiles = filled.Errors.And(wrongFiles);
+            fileErrors = filled.Errors.And(fileErrors);
         var act = PostedStep.ActOf(Posted) ?? "recheck";
-        if (wrongFiles is not null && (await Acts.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
+        if (fileErrors is not null && (await Acts.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
         {
             // the files that were good are in the draft now
-            var ofForm = act == "send" ? await WrongAsync(typed.Completion, typed.Dossier) : null;
-            Refuse(wrongFiles.And(ofForm), form: FormCollection.Empty);
+            var ofForm = act == "send" ? await ValidateAsync(typed.Completion, typed.Dossier) : null;
+            Refuse(fileErrors.And(ofForm), form: FormCollection.Empty);
             return;
         }
         // whichever button came with a file, its rows are shown before anything is sent
@@ -184,20 +184,16 @@ public abstract class StepPageBase : PortalPage
             await KeepAsync(typed, RowWindow.Around(list, 0).At($"{report}#top"));
             return;
         }
+        await HandleButtonAsync(View, typed, act);
+    }
+
+    private async Task HandleButtonAsync(WorkItemView item, PostedStep typed, string act)
+    {
+        var data = typed.Data;
         switch (act.Split(':'))
         {
             case ["send"]:
-                var request = typed.Completion;
-                if (await WrongAsync(request, typed.Dossier) is { } wrong)
-                    await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", wrong);
-                else if (
-                    NeedsCheck(typed.Outcome)
-                    || (await Acts.EndsAsync(Viewer, Key, request, Language)).Count > 0
-                    || (await PreviewAsync(request)).NeedsCheck
-                )
-                    await KeepAsync(typed, Here + "/check?draft={draft}", isValid: true);
-                else
-                    await CompleteAsync(typed);
+                await SendAsync(typed);
                 return;
             case ["preview", ..]:
                 await KeepAsync(typed, Here + "/preview");
@@ -210,39 +206,27 @@ public abstract class StepPageBase : PortalPage
                 return;
             case ["photo", _, ..]:
                 var paper = Uri.EscapeDataString(act["photo:".Length..]);
-                await KeepAsync(typed, Addresses.With($"/cases/{View.Case.Id}/scans/{paper}", ("to", Here)));
+                await KeepAsync(typed, Addresses.With($"/cases/{item.Case.Id}/scans/{paper}", ("to", Here)));
                 return;
             case ["ask"]:
-                await KeepAsync(typed, Addresses.With($"/cases/{View.Case.Id}/talk", ("step", $"{Key}")));
+                await KeepAsync(typed, Addresses.With($"/cases/{item.Case.Id}/talk", ("step", $"{Key}")));
                 return;
-            case ["recheck"] when RowWindow.After(Posted, View.Form.Fields, data).List is { } searched:
+            case ["recheck"] when RowWindow.After(Posted, item.Form.Fields, data).List is { } searched:
                 await EditRowsAsync(typed, act, searched);
                 return;
             case ["way", var path, var way]:
-                await KeepAsync(
-                    typed with
-                    {
-                        Data = FormEdits.Put(data, FieldPath.Under(path, ItemWays.Field), way),
-                    },
-                    $"{Here}#{FieldPath.Id(path)}"
-                );
+                data = FormEdits.Put(data, FieldPath.Under(path, ItemWays.Field), way);
+                await KeepAsync(typed with { Data = data }, $"{Here}#{FieldPath.Id(path)}");
                 return;
             case ["pick", var path]:
                 await KeepAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
                 return;
             case ["record", var id]:
-                await Agenda.PrepareAsync(Viewer, View, id, data, Language);
-                await KeepAsync(typed, View.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
+                await Agenda.PrepareAsync(Viewer, item, id, data, Language);
+                await KeepAsync(typed, item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
                 return;
             case ["example"]:
-                var papers = View
-                    .Dossier.Where(line => line.State != "checked")
-                    .ToDictionary(
-                        line => line.Code,
-                        line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
-                    );
-                var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? data;
-                await KeepAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
+                await FillInExampleAsync(typed);
                 return;
             case ["claim"]:
                 await AnswerAsync(await Acts.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
@@ -251,7 +235,7 @@ public abstract class StepPageBase : PortalPage
                 await AnswerAsync(
                     await Acts.ReleaseAsync(Viewer, Key),
                     typed,
-                    $"/cases/{View.Case.Id}?done={(View.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}"
+                    $"/cases/{item.Case.Id}?done={(item.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}"
                 );
                 return;
             case ["draft"]:
@@ -261,6 +245,33 @@ public abstract class StepPageBase : PortalPage
                 await KeepAsync(typed, EndOfForm);
                 return;
         }
+    }
+
+    private async Task SendAsync(PostedStep typed)
+    {
+        var request = typed.Completion;
+        if (await ValidateAsync(request, typed.Dossier) is { } formErrors)
+            await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", formErrors);
+        else if (
+            NeedsCheck(typed.Outcome)
+            || (await Acts.EndsAsync(Viewer, Key, request, Language)).Count > 0
+            || (await PreviewAsync(request)).NeedsCheck
+        )
+            await KeepAsync(typed, Here + "/check?draft={draft}", isValid: true);
+        else
+            await CompleteAsync(typed);
+    }
+
+    private async Task FillInExampleAsync(PostedStep typed)
+    {
+        var papers = View!
+            .Dossier.Where(line => line.State != "checked")
+            .ToDictionary(
+                line => line.Code,
+                line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
+            );
+        var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? typed.Data;
+        await KeepAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
     }
 
     private Task EditRowsAsync(PostedStep typed, string act, string path)
@@ -274,12 +285,12 @@ public abstract class StepPageBase : PortalPage
         return KeepAsync(typed with { Data = data }, window.At($"{page}#{FieldPath.Id(path)}"));
     }
 
-    /// <summary>What is wrong in the rows of the list that the address names. The rest of the form may still be empty.</summary>
-    private async Task<FormErrors> WrongRowsAsync(CompleteRequest drafted)
+    /// <summary>Validates the rows of the list that the address names. The rest of the form may still be empty.</summary>
+    private async Task<FormErrors> ValidateRowsAsync(CompleteRequest drafted)
     {
-        if (View is { FindsOutcome: false, Outcomes: [var straight, ..] })
-            drafted = drafted with { Outcome = drafted.Outcome ?? straight.Id };
-        var errors = await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
+        if (View is { FindsOutcome: false, Outcomes: [var mainOutcome, ..] })
+            drafted = drafted with { Outcome = drafted.Outcome ?? mainOutcome.Id };
+        var errors = await ValidateAsync(drafted, TypedDossier) ?? FormErrors.None;
         var inRows = $"{RowWindow.Of(Http.Request.Query).List}[";
         return new(
             "",
@@ -290,7 +301,10 @@ public abstract class StepPageBase : PortalPage
     }
 
     /// <summary>Returns the errors that prevent sending, or null if there are none.</summary>
-    private async Task<FormErrors?> WrongAsync(CompleteRequest request, IReadOnlyDictionary<string, TypedLine> dossier)
+    private async Task<FormErrors?> ValidateAsync(
+        CompleteRequest request,
+        IReadOnlyDictionary<string, TypedLine> dossier
+    )
     {
         if (View is { Outcomes.Count: > 0, FindsOutcome: false } && request.Outcome is null)
             return FormErrors.At(
@@ -305,9 +319,13 @@ public abstract class StepPageBase : PortalPage
             if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null)
                 errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
         // the lines of an agenda take their day and their people from the meeting, so they would repeat those errors
-        var isMeetingKnown = !errors.Any || errors.ByPath.Count > 0 && !WhatLinesShare.Any(errors.Concern);
-        if (isMeetingKnown && View is { Lines.Count: > 0 } meeting && request is { Outcome: null, Data: { } said })
-            foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language))
+        var isMeetingKnown = !errors.Any || errors.ByPath.Count > 0 && !SharedMeetingFields.Any(errors.Concern);
+        if (
+            isMeetingKnown
+            && View is { Lines.Count: > 0 } meeting
+            && request is { Outcome: null, Data: { } meetingData }
+        )
+            foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, meetingData, Language))
                 errors = errors.With(path, T(sentence));
         if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null })
         {
@@ -326,38 +344,27 @@ public abstract class StepPageBase : PortalPage
     {
         if (!View!.Mine)
         {
-            await RefuseAsync(
-                typed,
-                FormErrors.Of(
-                    await Acts.CheckAsync(Viewer, Key, typed.Completion) is { Errors.IsEmpty: true } refusal
-                        ? refusal
-                        : Refusal.NotYours,
-                    Language
-                )
-            );
+            var refusal = await Acts.CheckAsync(Viewer, Key, typed.Completion);
+            var reason = refusal is { Errors.IsEmpty: true } ? refusal : Refusal.NotYours;
+            await RefuseAsync(typed, FormErrors.Of(reason, Language));
             return;
         }
-        var unread = typed
+        var untickedCodes = typed
             .Dossier.Where(line => line.Value.PaperDate is { } date && PostedForm.ParseDate(date) is null)
             .Select(line => line.Key)
             .ToHashSet();
-        unread.UnionWith(
+        untickedCodes.UnionWith(
             await Cases.TickAsync(
                 Viewer,
                 Key.Case,
                 typed
-                    .Dossier.Where(line => !unread.Contains(line.Key))
+                    .Dossier.Where(line => !untickedCodes.Contains(line.Key))
                     .ToDictionary(line => line.Key, line => line.Value.Request())
             )
         );
-        var left = typed.Dossier.Where(line => unread.Contains(line.Key)).ToDictionary();
-        await SaveAsync(
-            typed with
-            {
-                Dossier = left,
-            },
-            left.Count == 0 || isValid ? next : $"{Here}?checked=papers#{ErrorSummary.Id}"
-        );
+        var unticked = typed.Dossier.Where(line => untickedCodes.Contains(line.Key)).ToDictionary();
+        var address = unticked.Count == 0 || isValid ? next : $"{Here}?checked=papers#{ErrorSummary.Id}";
+        await SaveAsync(typed with { Dossier = unticked }, address);
     }
 
     private protected Task KeepAsync(JsonElement data, string next) =>
@@ -374,12 +381,12 @@ public abstract class StepPageBase : PortalPage
             next
         );
 
-    /// <param name="wrong">the errors that the next page would show</param>
-    private async Task SaveAsync(PostedStep typed, string next, FormErrors? wrong = null)
+    /// <param name="formErrors">the errors that the next page would show</param>
+    private async Task SaveAsync(PostedStep typed, string next, FormErrors? formErrors = null)
     {
         var saving = await Acts.SaveDraftAsync(Viewer, Key, typed.Draft);
         if (saving.Refusal is { } refusal)
-            await RefuseAsync(typed, FormErrors.Of(refusal, Language).And(refusal.Errors.IsEmpty ? null : wrong));
+            await RefuseAsync(typed, FormErrors.Of(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors));
         else
             Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
     }
@@ -398,13 +405,13 @@ public abstract class StepPageBase : PortalPage
             Finish(next);
     }
 
-    /// <summary>The user's next step in the case, if he can do it at once. Else the page of the case.</summary>
+    /// <summary>The user's next step in the case, if they can do it at once. Otherwise the case page.</summary>
     private protected async Task<string> AfterAsync(Completion completion)
     {
-        var isWhole =
+        var isComplete =
             completion is
             { Result: { IsDone: true, Answer: not { Outcome: null, ConfirmWorkItem: not null } }, Unrecorded: [] };
-        return isWhole && await Work.NextOwnAsync(Viewer, View!, Language) is { } next
+        return isComplete && await Work.NextOwnAsync(Viewer, View!, Language) is { } next
             ? $"/work-items/{next}?done=completed"
             : CasePageAfter(completion);
     }

@@ -28,9 +28,9 @@ internal static class TypingEndpoints
 
     private static async Task<IResult> Save(
         string id,
-        Asking asking,
+        Asking caller,
         WorkItemQueries work,
-        WorkItemCommands acts,
+        WorkItemCommands commands,
         HttpContext http
     )
     {
@@ -40,18 +40,18 @@ internal static class TypingEndpoints
             return Problems.Of(Problems.WrongType, http);
         if (
             !WorkItemKey.TryParse(id, out var key)
-            || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item
+            || await work.WorkItemAsync(caller.Viewer, key, caller.Language) is not { } item
         )
             return Problems.Of(Refusals.NotFound, http);
         if (item is { State: not ("done" or "closed"), Mine: false, OnBehalf: false, ClaimedBy: null })
             return Problems.Of(Refusal.NotYours, http);
         var form = await http.Request.ReadFormAsync(http.RequestAborted);
         var typed = form.ContainsKey(PostedStep.PassagesOnly)
-            ? PostedStep.ReadPassages(item, await acts.DraftedAsync(asking.Viewer, key), form)
+            ? PostedStep.ReadPassages(item, await commands.DraftedAsync(caller.Viewer, key), form)
             : PostedStep.Read(item, form);
-        var saving = await acts.SaveDraftAsync(asking.Viewer, key, typed.Draft);
+        var saving = await commands.SaveDraftAsync(caller.Viewer, key, typed.Draft);
         return saving.Saved is { } saved
-            ? TypedResults.Ok(new TypingAnswer(saved.Version, Written.Saved(saved.At.InVietnam, asking.Language)))
+            ? TypedResults.Ok(new TypingAnswer(saved.Version, Written.Saved(saved.At.InVietnam, caller.Language)))
             : Problems.Of(
                 saving.Refusal!,
                 http,
