@@ -58,7 +58,7 @@ public sealed record Campaign
     /// <summary>The columns shown beside each sub-case when a unit views its own sub-cases; null: only the status.</summary>
     public UnitTable? Table { get; init; }
 
-    /// <summary>The milestone whose due days are the plan that the board compares with actual progress; null: no comparison.</summary>
+    /// <summary>The milestone whose due dates are the plan that the board compares with actual progress; null: no comparison.</summary>
     public string? Plan { get; init; }
 
     /// <summary>The words for a done sub-case in the board's sentence: "chi bộ hoàn thành đại hội".</summary>
@@ -92,10 +92,10 @@ public sealed record Campaign
 /// <param name="Data">the initial values of the sub-case's first form</param>
 public sealed record Opens(string Procedure, Scope For, string? Under, ImmutableSortedDictionary<string, Term> Data)
 {
-    /// <summary>The procedure, if it is drawn inside the launching step; null: it is a separate procedure.</summary>
+    /// <summary>The procedure, if it is defined inside the launching step; null: it is a separate procedure.</summary>
     public Definition? Drawn { get; init; }
 
-    /// <summary>What a sub-case starts on: the version drawn in the step, or else the latest version of the procedure.</summary>
+    /// <summary>What a sub-case starts on: the version defined in the step, or else the latest version of the procedure.</summary>
     public string Begins => Drawn?.VersionId ?? Procedure;
 }
 

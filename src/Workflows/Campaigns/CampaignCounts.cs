@@ -65,17 +65,18 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
     /// <summary>Adds the answers, their counts and their sums to the counts of the scope.</summary>
     public static CampaignCounts Add(CampaignCounts counts, IReadOnlyCollection<GivenAnswer> answers)
     {
-        var said = answers.Where(answer => Value.TextAt(answer.Said, Answer) is not null).ToArray();
+        var withOutcome = answers.Where(answer => Value.TextAt(answer.Said, Answer) is not null).ToArray();
         return counts with
         {
-            Count = said.GroupBy(answer => Value.TextAt(answer.Said, Answer)!)
-                .ToImmutableSortedDictionary(same => same.Key, same => same.Count()),
+            Count = withOutcome
+                .GroupBy(answer => Value.TextAt(answer.Said, Answer)!)
+                .ToImmutableSortedDictionary(group => group.Key, group => group.Count()),
             Sum = answers
                 .SelectMany(answer => answer.Said.EnumerateObject())
                 .Where(field => field.Value.ValueKind == JsonValueKind.Number)
                 .GroupBy(field => field.Name)
-                .ToImmutableSortedDictionary(same => same.Key, same => same.Sum(field => field.Value.GetDecimal())),
-            Answers = [.. said.Take(MostKept).Select(answer => answer.Row)],
+                .ToImmutableSortedDictionary(group => group.Key, group => group.Sum(field => field.Value.GetDecimal())),
+            Answers = [.. withOutcome.Take(MostKept).Select(answer => answer.Row)],
         };
     }
 
@@ -88,8 +89,8 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
                 row[AtOrganisation] = organisation.Value;
             if (Member is { } member)
                 row[ByMember] = member.Value;
-            foreach (var said in Said.EnumerateObject())
-                row[said.Name] = JsonNode.Parse(said.Value.GetRawText());
+            foreach (var property in Said.EnumerateObject())
+                row[property.Name] = JsonNode.Parse(property.Value.GetRawText());
             return JsonSerializer.SerializeToElement(row);
         }
     }

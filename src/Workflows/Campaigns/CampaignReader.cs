@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Campaigns;
 
-/// <summary>Reads what a step opens from its drawing.</summary>
+/// <summary>Reads what a step opens from its workflow.</summary>
 internal static class CampaignReader
 {
     private static readonly string[] Scopes = ["organisations", "members", "rows"];
@@ -71,12 +71,11 @@ internal static class CampaignReader
             );
             return null;
         }
-        return scope["rows"] is { IsNothing: false } rows ? new RowsAt(rows.RequiredText("rows"))
-            : scope["members"] is { IsNothing: false } members
-                ? members.Condition is { } who ? new MembersIn(who)
-                    : null
-            : scope["organisations"].Condition is { } which ? new OrganisationsIn(which)
-            : null;
+        if (scope["rows"] is { IsNothing: false } rows)
+            return new RowsAt(rows.RequiredText("rows"));
+        if (scope["members"] is { IsNothing: false } members)
+            return members.Condition is { } ofMembers ? new MembersIn(ofMembers) : null;
+        return scope["organisations"].Condition is { } ofOrganisations ? new OrganisationsIn(ofOrganisations) : null;
     }
 
     private static Named? Named(Source source)

@@ -6,7 +6,7 @@ namespace Procedures.Campaigns;
 public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, JsonElement> given) : IValues
 {
     // thousands of cases are given the same instance, and each reads it a dozen times
-    private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Read =
+    private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Cache =
         new(
             16,
             all => all.ToDictionary(pair => pair.Key, pair => Value.From(pair.Value)),
@@ -15,7 +15,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
 
     /// <returns>null if no value was given for the path</returns>
     internal static Value? At(ImmutableSortedDictionary<string, JsonElement>? given, string path) =>
-        given is null or { IsEmpty: true } ? null : Read.Of(given).GetValueOrDefault(path);
+        given is null or { IsEmpty: true } ? null : Cache.Of(given).GetValueOrDefault(path);
 
     public Value At(string path) => At(given, path) ?? own.At(path);
 
@@ -48,9 +48,9 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
     internal static bool AreSame(
         ImmutableSortedDictionary<string, JsonElement>? first,
         ImmutableSortedDictionary<string, JsonElement>? other
-    ) => Written(first).SequenceEqual(Written(other));
+    ) => RawEntries(first).SequenceEqual(RawEntries(other));
 
-    private static IEnumerable<(string, string)> Written(ImmutableSortedDictionary<string, JsonElement>? given) =>
+    private static IEnumerable<(string, string)> RawEntries(ImmutableSortedDictionary<string, JsonElement>? given) =>
         (given ?? ImmutableSortedDictionary<string, JsonElement>.Empty).Select(pair =>
             (pair.Key, pair.Value.GetRawText())
         );

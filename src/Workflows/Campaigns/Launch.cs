@@ -60,7 +60,7 @@ internal static class Launch
         };
     }
 
-    /// <summary>Returns, in order, the due days of the milestones that depend only on the launching case.</summary>
+    /// <summary>Returns, in order, the due dates of the milestones that depend only on the launching case.</summary>
     public static IEnumerable<(Milestone Milestone, DateOnly Due)> Days(
         Campaign campaign,
         Facts facts,
@@ -99,8 +99,8 @@ internal static class Launch
         var (head, rest) = path.Split('.', 2) is [var first, var second] ? (first, second) : (path, "");
         return OwnHeads.Contains(head)
             || campaign.Opens.Any(opens =>
-                (opens.Drawn ?? facts.LatestDrawing?.Invoke(opens.Procedure)) is { } drawing
-                && (head == "terms" ? drawing.Terms.ContainsKey(rest) : drawing.Nodes.ContainsKey(head))
+                (opens.Drawn ?? facts.LatestDrawing?.Invoke(opens.Procedure)) is { } definition
+                && (head == "terms" ? definition.Terms.ContainsKey(rest) : definition.Nodes.ContainsKey(head))
             );
     }
 

@@ -4,10 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Campaigns;
 
-/// <summary>Measures the progress of a sub-case. What only a circle may know is never counted.</summary>
+/// <summary>Measures the progress of a sub-case. Restricted data is never counted.</summary>
 internal static class Measuring
 {
-    /// <param name="secret">steps of the sub-case that are need-to-know</param>
+    /// <param name="secret">steps of the sub-case that are restricted</param>
     /// <param name="completed">the step that has just been completed; null: none was</param>
     public static SubCaseProgress Of(
         Campaign campaign,
@@ -24,14 +24,7 @@ internal static class Measuring
         var done = closing is null ? meetsGoal : before?.Done is not null;
         ImmutableArray<MilestoneDay> days =
         [
-            .. campaign.Milestones.Select(milestone =>
-                !Campaign.IsOf(milestone.Of, @case.Procedure)
-                || !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || ReadsSecret(milestone.Due?.References ?? []))
-                || milestone.When is { } when && !Holds(when)
-                || milestone.Unless is { } unless && Holds(unless)
-                    ? default
-                    : Of(milestone, @case, values)
-            ),
+            .. campaign.Milestones.Select(milestone => Applies(milestone) ? Of(milestone, @case, values) : default),
         ];
         return new SubCaseProgress(
             days.All(day => day == default) ? [] : days,
@@ -44,11 +37,7 @@ internal static class Measuring
                     ReadsSecret(people.References) ? 0 : people.Of(values).Whole ?? 0
                 )
                 : 0,
-            UndoneBy =
-                done ? null
-                : before?.Done is null ? before?.UndoneBy
-                : completed is { } step && !IsSecret(step) ? step
-                : null,
+            UndoneBy = done ? null : UndoneBy(),
             Shown = campaign is { Table: null, Told.IsEmpty: true }
                 ? null
                 : Shown(
@@ -57,14 +46,30 @@ internal static class Measuring
                 ),
         };
 
+        bool Applies(Milestone milestone) =>
+            Campaign.IsOf(milestone.Of, @case.Procedure)
+            && !RevealsSecret(milestone)
+            && (milestone.When is null || Holds(milestone.When))
+            && (milestone.Unless is null || !Holds(milestone.Unless));
+
+        bool RevealsSecret(Milestone milestone) =>
+            !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || ReadsSecret(milestone.Due?.References ?? []));
+
+        string? UndoneBy()
+        {
+            if (before?.Done is null)
+                return before?.UndoneBy;
+            return completed is not null && !IsSecret(completed) ? completed : null;
+        }
+
         string? Result()
         {
             if (closing is not null)
                 return done ? before!.Result : closing;
             if (campaign.Results.IsEmpty)
                 return @case.Outcome;
-            var result = campaign.Results.FirstOrDefault(drawn =>
-                Campaign.IsOf(drawn.Of, @case.Procedure) && Holds(drawn.When)
+            var result = campaign.Results.FirstOrDefault(candidate =>
+                Campaign.IsOf(candidate.Of, @case.Procedure) && Holds(candidate.When)
             );
             return result is null ? null : ResultKey.Of(result.Id, Group());
         }
@@ -80,7 +85,7 @@ internal static class Measuring
                 ).Split('.')[0]
             );
         bool ReadsSecret(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
-        bool Holds(Condition asked) => (secret.IsEmpty || !ReadsSecret(asked.References)) && asked.Holds(values);
+        bool Holds(Condition test) => (secret.IsEmpty || !ReadsSecret(test.References)) && test.Holds(values);
     }
 
     private static JsonElement? Shown(ImmutableArray<UnitColumn> columns, Func<string, Value> at)
@@ -95,8 +100,8 @@ internal static class Measuring
     private static MilestoneDay Of(Milestone milestone, CaseState @case, IValues values)
     {
         DateOnly? reached = null;
-        foreach (var way in milestone.Reached)
-            if (ReachedOn(way, @case, values) is { } day && !(reached <= day))
+        foreach (var target in milestone.Reached)
+            if (ReachedOn(target, @case, values) is { } day && !(reached <= day))
                 reached = day;
         // A closed case cannot become late any more. A lapsed one keeps what it has missed, so that closing it improves no figure.
         var isReleased = @case.IsClosed && ClosingReasons.Of(@case) != ClosingReasons.Lapsed;

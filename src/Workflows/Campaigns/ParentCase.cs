@@ -8,7 +8,7 @@ public sealed record ParentCase(CaseId Case, string Version, string Step, long R
     /// <summary>What the campaign is called.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The values from the launching case that the milestones' due days are computed from, by path.</summary>
+    /// <summary>The values from the launching case that the milestones' due dates are computed from, by path.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? Given { get; init; }
 
     /// <summary>The day since which this case accepts no answer; null: it still accepts one, or none was requested.</summary>
@@ -19,7 +19,7 @@ public sealed record ParentCase(CaseId Case, string Version, string Step, long R
 }
 
 /// <summary>How far a sub-case is, as its campaign counts it.</summary>
-/// <param name="Milestones">in the order of the drawing</param>
+/// <param name="Milestones">in the order of the workflow</param>
 /// <param name="Done">since when it counts as done; null: it does not</param>
 /// <param name="Result">the result column of the board in which it is also counted</param>
 public sealed record SubCaseProgress(
@@ -51,10 +51,10 @@ public sealed record SubCaseProgress(
 
     public override int GetHashCode() => HashCode.Combine(Milestones.Length, Done, Result, Structure, UndoneBy);
 
-    /// <summary>The earliest due day of the milestones that are not reached yet; null: there is none.</summary>
+    /// <summary>The earliest due date of the milestones that are not reached yet; null: there is none.</summary>
     public DateOnly? NextDue => Milestones.Where(day => day is { Due: not null, Reached: null }).Min(day => day.Due);
 
-    /// <summary>Whether a milestone was reached after its due day.</summary>
+    /// <summary>Whether a milestone was reached after its due date.</summary>
     public bool WasLate => Milestones.Any(day => day.Reached > day.Due);
 }
 

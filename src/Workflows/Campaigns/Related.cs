@@ -23,8 +23,8 @@ public sealed record Related(string Id, string Procedure, string Of, Condition? 
         Said = "said";
 
     /// <summary>Whether the rest of a path after the id is supported.</summary>
-    internal static bool Answers(ReadOnlySpan<string> asked) =>
-        asked switch
+    internal static bool Answers(ReadOnlySpan<string> segments) =>
+        segments switch
         {
             [Count or Open or Names] => true,
             [Without or Due or On, { Length: > 0 }] => true,
@@ -34,7 +34,7 @@ public sealed record Related(string Id, string Procedure, string Of, Condition? 
 }
 
 /// <summary>One related case, with what everybody may know about it.</summary>
-/// <param name="Version">the version of the drawing that launched it; null: no campaign launched it</param>
+/// <param name="Version">the version of the workflow that launched it; null: no campaign launched it</param>
 /// <param name="State">planned, open, done or ended</param>
 /// <param name="Case">its state, present when a condition needs to read it</param>
 public sealed record RelatedCase(

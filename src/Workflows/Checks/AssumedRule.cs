@@ -16,14 +16,14 @@ internal sealed class AssumedRule : DefinitionCheck
         UnknownRule
             .Named(drawing)
             .Distinct()
-            .Select(each => (each.Node, each.Path, Value: drawing.Facts.Rule(each.Rule)))
-            .Where(each => each.Value?.State == Confidence.Assumed)
-            .Select(each =>
+            .Select(use => (use.Node, use.Path, Value: drawing.Facts.Rule(use.Rule)))
+            .Where(use => use.Value?.State == Confidence.Assumed)
+            .Select(use =>
                 Warning(
-                    each.Node,
-                    each.Path,
-                    $"{At(drawing, each.Node).Vi} dùng giá trị giả định, chờ xác nhận: {each.Value!.Vi}.",
-                    $"{At(drawing, each.Node).En} uses an assumed value, to be confirmed: {each.Value.En}."
+                    use.Node,
+                    use.Path,
+                    $"{At(drawing, use.Node).Vi} dùng giá trị giả định, chờ xác nhận: {use.Value!.Vi}.",
+                    $"{At(drawing, use.Node).En} uses an assumed value, to be confirmed: {use.Value.En}."
                 )
             );
 }

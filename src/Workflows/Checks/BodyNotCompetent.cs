@@ -6,7 +6,7 @@ namespace Procedures.Checks;
 
 /// <summary>
 /// Finds conflicts with the competence table: a committee votes although it has no part in the matter, a decision is issued without a vote
-/// of the competent body, or the table does not know the drawing's matter.
+/// of the competent body, or the table does not know the workflow's matter.
 /// </summary>
 internal sealed class BodyNotCompetent : DefinitionCheck
 {
@@ -20,7 +20,7 @@ internal sealed class BodyNotCompetent : DefinitionCheck
         var parties = table.Parties(definition.Matter, drawing.Facts.Today);
         if (parties.IsEmpty)
         {
-            if (Asks(drawing))
+            if (UsesCompetenceTable(drawing))
                 yield return Error(
                     null,
                     "matter",
@@ -38,9 +38,9 @@ internal sealed class BodyNotCompetent : DefinitionCheck
                     $"{At(node).En}: the competence table lets the {drawing.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level neither propose nor decide in this procedure ({parties[0].Basis})."
                 );
             else if (
-                use is MatterUse { Of: { CompetentAs: null } own }
-                && HasPart(own)
-                && !parties.Any(row => row.IsByGrade && row.Bodies.Contains((own.Of ?? Places.Cell, own.Kind)))
+                use is MatterUse { Of: { CompetentAs: null } voters }
+                && HasPart(voters)
+                && !parties.Any(row => row.IsByGrade && row.Bodies.Contains((voters.Of ?? Places.Cell, voters.Kind)))
             )
                 yield return Error(
                     node.Id,
@@ -66,10 +66,10 @@ internal sealed class BodyNotCompetent : DefinitionCheck
     }
 
     /// <summary>Checks whether a case would use the competence table to find a post, a body, a place or the issuer of a paper.</summary>
-    private static bool Asks(Drawing drawing) =>
+    private static bool UsesCompetenceTable(Drawing drawing) =>
         drawing.Uses.Any(use => use.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
-        || UnknownRoleOrPlace.Named(drawing).Any(each => each.Who.Of is Places.Proposer or Places.Decider)
-        || drawing.Papers.Any(each => each.Paper.Issuer is Places.Proposer or Places.Decider);
+        || UnknownRoleOrPlace.Named(drawing).Any(entry => entry.Who.Of is Places.Proposer or Places.Decider)
+        || drawing.Papers.Any(entry => entry.Paper.Issuer is Places.Proposer or Places.Decider);
 
     /// <summary>Checks whether every path from the start to the paper passes a successful vote of the deciding body.</summary>
     private static bool IsDecided(Drawing drawing, string paper)
@@ -82,8 +82,8 @@ internal sealed class BodyNotCompetent : DefinitionCheck
                 return false;
             if (!seen.Add(node))
                 continue;
-            var onward = drawing.Definition[node] is HumanStep { DecidesWith: { } decided }
-                ? drawing.Next(node).Except(drawing.Definition.Map.From(node, decided).Select(line => line.To))
+            var onward = drawing.Definition[node] is HumanStep { DecidesWith: { } decidingOutcome }
+                ? drawing.Next(node).Except(drawing.Definition.Map.From(node, decidingOutcome).Select(line => line.To))
                 : drawing.Next(node);
             foreach (var to in onward)
                 open.Push(to);

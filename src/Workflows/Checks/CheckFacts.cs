@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>The data that checks may read besides the drawing. A check finds nothing when the data that it needs is missing.</summary>
+/// <summary>The data that checks may read besides the workflow. A check finds nothing when the data that it needs is missing.</summary>
 /// <param name="Today">the day on which rule values, competence and posts are looked up</param>
 public sealed record CheckFacts(
     RuleBook? Rules = null,
@@ -20,7 +20,7 @@ public sealed record CheckFacts(
     /// <summary>The texts of printed papers by name.</summary>
     public IReadOnlyDictionary<string, PaperTemplate>? Templates { get; init; }
 
-    /// <summary>The same templates as text. With them, the limits of a paper that is reworded in its drawing are checked.</summary>
+    /// <summary>The same templates as text. With them, the limits of a paper that is reworded in its workflow are checked.</summary>
     public TemplateTexts? TemplateTexts { get; init; }
 
     /// <summary>Returns the display name of a template, or null if it has none.</summary>

@@ -14,10 +14,10 @@ internal sealed class ComparedWithWords : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var mention in drawing.Mentions.Where(mention => mention.Asks is not null))
-        foreach (var (asked, rows) in mention.Asks!.Comparisons(mention.Rows))
+        foreach (var (comparison, rows) in mention.Asks!.Comparisons(mention.Rows))
         {
             if (
-                asked
+                comparison
                     is not {
                         Field: PathTerm { Path: var path },
                         Operator: Operator.Is or Operator.IsNot or Operator.In or Operator.NotIn,

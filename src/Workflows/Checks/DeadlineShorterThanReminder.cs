@@ -7,7 +7,7 @@ namespace Procedures.Checks;
 
 /// <summary>
 /// Finds a reminder that is typed at a step and would be due before the deadline starts.
-/// A ladder serves deadlines of all lengths, so its early reminders are no defect of a drawing.
+/// A reminder schedule serves deadlines of all lengths, so its early reminders are no defect of a workflow.
 /// </summary>
 internal sealed class DeadlineShorterThanReminder : DefinitionCheck
 {
@@ -20,11 +20,11 @@ internal sealed class DeadlineShorterThanReminder : DefinitionCheck
         foreach (var step in drawing.Steps)
         {
             if (
-                step.Deadline is not { Plan.Designed: { } own } deadline
+                step.Deadline is not { Plan.Designed: { } schedule } deadline
                 || ShortestOf(drawing, deadline) is not { } allowed
             )
                 continue;
-            var early = own
+            var early = schedule
                 .Rungs.Where(rung => rung.Offset < 0)
                 .Select(rung => new Duration(-rung.Offset, rung.Unit))
                 .Where(before => WorkingDays.Of(before) >= WorkingDays.Of(allowed))

@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Looks for one kind of mistake in a drawing. Each check has its own file, and is tested with a good and a bad example in
-/// tests/Examples/checks. The designer also finds unfinished edits by itself (src/Designer/checks).
+/// Looks for one kind of mistake in a workflow. Each check has its own file, and is tested with a good and a bad example in
+/// tests/Examples/checks. The designer also finds unfinished edits itself (src/Designer/checks).
 /// </summary>
 public abstract class DefinitionCheck
 {
@@ -17,7 +17,7 @@ public abstract class DefinitionCheck
     /// <summary>True if the check reports only warnings, never errors.</summary>
     internal virtual bool OnlyWarns => false;
 
-    /// <summary>True if the check finds a state of the office, which no edit of the drawing mends.</summary>
+    /// <summary>True if the check finds a state of the office, which no edit of the workflow can fix.</summary>
     internal virtual bool IsAboutOffice => false;
 
     /// <summary>Returns all problems of this kind. Never throws for a definition that could be read, however broken it is.</summary>

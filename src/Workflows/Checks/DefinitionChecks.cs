@@ -73,11 +73,11 @@ public static class DefinitionChecks
     public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) =>
         Run(document, facts, All);
 
-    /// <summary>Only what an edit of the drawing can mend. Vacant posts and assumed rule values belong to the office.</summary>
+    /// <summary>Only what an edit of the workflow can fix. Vacant posts and assumed rule values belong to the office.</summary>
     public static ImmutableArray<DefinitionProblem> Defects(WorkflowDocument document, CheckFacts facts) =>
         Run(document, facts, All.Where(check => !check.IsAboutOffice));
 
-    /// <summary>Only the papers whose templates do not fit the drawing.</summary>
+    /// <summary>Only the papers whose templates do not fit the workflow.</summary>
     public static ImmutableArray<DefinitionProblem> TemplateErrors(WorkflowDocument document, CheckFacts facts) =>
         Run(document, facts, All.OfType<UnknownTemplate>());
 

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A definition that is being checked, with its file and the paths that a token can take.</summary>
+/// <summary>The input of every check: a definition, its file, and the paths that a token can take.</summary>
 public sealed class Drawing
 {
     private readonly ILookup<string, string> next;
@@ -12,10 +12,12 @@ public sealed class Drawing
 
     public Drawing(WorkflowDocument document, CheckFacts facts)
     {
-        (Definition, Document, Facts) = (document.ToDefinition(), document, facts);
-        next = Roads()
-            .Where(road => Definition.Nodes.ContainsKey(road.To))
-            .ToLookup(road => road.From, road => road.To);
+        Definition = document.ToDefinition();
+        Document = document;
+        Facts = facts;
+        next = Edges()
+            .Where(edge => Definition.Nodes.ContainsKey(edge.To))
+            .ToLookup(edge => edge.From, edge => edge.To);
         reach = new Reach([.. Definition.Nodes.Keys], next);
         Begins =
         [
@@ -45,7 +47,7 @@ public sealed class Drawing
     public WorkflowDocument Document { get; }
     public CheckFacts Facts { get; }
 
-    /// <summary>Every printed paper and where it is drawn: at its step, or in the procedure's own list.</summary>
+    /// <summary>Every printed paper and where it is defined: at its step, or in the procedure's own list.</summary>
     internal IEnumerable<(string? Node, string Path, PrintedPaper Paper)> Papers =>
         [
             .. Steps
@@ -72,7 +74,7 @@ public sealed class Drawing
 
     internal ImmutableArray<DrawnSchedule> Schedules { get; }
 
-    /// <summary>Every mail that a step sends.</summary>
+    /// <summary>Every email that a step sends.</summary>
     internal IEnumerable<(Node Node, MailUse Mail)> Mails =>
         [
             .. Uses.Where(use => use.Use is MailUse).Select(use => (use.Node, (MailUse)use.Use)),
@@ -100,7 +102,7 @@ public sealed class Drawing
     /// <summary>Checks whether a token at the first node can later reach the second node without an interrupt.</summary>
     internal bool CanReach(string from, string to) => reach.Leads(from, to);
 
-    private IEnumerable<(string From, string To)> Roads() =>
+    private IEnumerable<(string From, string To)> Edges() =>
         [
             .. Definition.Lines.Select(line => (line.From, line.To)),
             .. Steps.SelectMany(step =>

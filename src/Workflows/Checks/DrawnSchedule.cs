@@ -10,7 +10,7 @@ namespace Procedures.Checks;
 /// <param name="Name">names the step or span, for the start of a sentence</param>
 internal sealed record DrawnSchedule(string? Node, string Path, Text Name, ImmutableArray<LadderRung> Rows)
 {
-    /// <summary>Whether its reminders are about need-to-know work.</summary>
+    /// <summary>Whether its reminders are about restricted work.</summary>
     public bool IsRestricted { get; private init; }
     public bool CanBeLate { get; private init; } = true;
 
@@ -47,11 +47,11 @@ internal sealed record DrawnSchedule(string? Node, string Path, Text Name, Immut
     {
         foreach (var step in definition.Nodes.Values.OfType<HumanStep>())
         {
-            if (step.Deadline is not { Plan.Designed: { } own } deadline)
+            if (step.Deadline is not { Plan.Designed: { } schedule } deadline)
                 continue;
             var path = deadline.Schedule is null ? "deadline.remind" : "deadline.schedule";
             var name = new Text($"Bước “{step.Label.Vi}”", $"Step “{step.Label.En}”");
-            yield return new(step.Id, path, name, own.Rungs) { IsRestricted = IsSecret(step.Id) };
+            yield return new(step.Id, path, name, schedule.Rungs) { IsRestricted = IsSecret(step.Id) };
         }
         foreach (var (index, span) in definition.Spans.Index())
         {

@@ -29,7 +29,7 @@ internal sealed class DueInThePast : DefinitionCheck
         }
     }
 
-    /// <summary>Returns the latest possible due day, or null if the deadline is counted forwards.</summary>
+    /// <summary>Returns the latest possible due date, or null if the deadline is counted forwards.</summary>
     private static Term? LatestDay(StepDeadline deadline, CheckFacts facts) =>
         deadline.Due switch
         {

@@ -16,10 +16,10 @@ internal sealed class DuplicateIds : DefinitionCheck
         var definition = drawing.Definition;
         return
         [
-            .. Twice(null, "dossier", definition.Dossier.Select(line => line.Code)),
-            .. Twice(null, "spans", definition.Spans.Select(span => span.Id)),
+            .. Duplicates(null, "dossier", definition.Dossier.Select(line => line.Code)),
+            .. Duplicates(null, "spans", definition.Spans.Select(span => span.Id)),
             // Several interrupts of a command may share an id. The first one that fits is used, and paths use the same name for all.
-            .. Twice(
+            .. Duplicates(
                 null,
                 "interrupts",
                 definition.Nodes.Keys.Concat(definition.Interrupts.Select(interrupt => interrupt.Id).Distinct())
@@ -27,29 +27,31 @@ internal sealed class DuplicateIds : DefinitionCheck
             .. drawing.Steps.SelectMany(step =>
                 (IEnumerable<DefinitionProblem>)
                     [
-                        .. Twice(step.Id, "outcomes", step.Outcomes.Select(outcome => outcome.Id)),
-                        .. Twice(step.Id, "checks", step.Checks.Select(check => check.Id)),
-                        .. Fields(step.Id, "fields", step.Fields),
+                        .. Duplicates(step.Id, "outcomes", step.Outcomes.Select(outcome => outcome.Id)),
+                        .. Duplicates(step.Id, "checks", step.Checks.Select(check => check.Id)),
+                        .. DuplicateFields(step.Id, "fields", step.Fields),
                     ]
             ),
             .. definition
                 .Nodes.Values.OfType<FlowSwitch>()
                 .SelectMany(node =>
-                    Twice(node.Id, "cases", node.Cases.Select(each => each.Port).Append(FlowSwitch.Default))
+                    Duplicates(node.Id, "cases", node.Cases.Select(branch => branch.Port).Append(FlowSwitch.Default))
                 ),
-            .. definition.Nodes.Values.OfType<FlowFork>().SelectMany(node => Twice(node.Id, "branches", node.Branches)),
+            .. definition
+                .Nodes.Values.OfType<FlowFork>()
+                .SelectMany(node => Duplicates(node.Id, "branches", node.Branches)),
         ];
     }
 
-    private IEnumerable<DefinitionProblem> Fields(string node, string path, IEnumerable<Field> fields) =>
-        Twice(node, path, fields.Select(field => field.Id))
+    private IEnumerable<DefinitionProblem> DuplicateFields(string node, string path, IEnumerable<Field> fields) =>
+        Duplicates(node, path, fields.Select(field => field.Id))
             .Concat(
                 fields.SelectMany(field =>
-                    field.Fields.IsEmpty ? [] : Fields(node, $"{path}[{field.Id}].fields", field.Fields)
+                    field.Fields.IsEmpty ? [] : DuplicateFields(node, $"{path}[{field.Id}].fields", field.Fields)
                 )
             );
 
-    private IEnumerable<DefinitionProblem> Twice(string? node, string path, IEnumerable<string> ids) =>
+    private IEnumerable<DefinitionProblem> Duplicates(string? node, string path, IEnumerable<string> ids) =>
         ids.GroupBy(id => id)
             .Where(group => group.Count() > 1)
             .Select(group =>

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A mail that goes to nobody or says nothing; a suggestion or an alert that nobody gets.</summary>
+/// <summary>Finds an email without recipients, subject or text, and a suggestion or alert without recipients.</summary>
 internal sealed class EmptyMail : DefinitionCheck
 {
     public override string Id => "empty-mail";

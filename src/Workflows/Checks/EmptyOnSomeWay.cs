@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds a value in a mail that is empty on some path: the case can skip the step that fills it, or that step can end without it.
-/// The mail's sentence would have a gap. (A paper prints a dotted line there, to be filled in by hand.)
+/// Finds a value in an email that is empty on some path: the case can skip the step that fills it, or that step can end without it.
+/// The email's sentence would have a gap. (A paper prints a dotted line there, to be filled in by hand.)
 /// </summary>
 internal sealed class EmptyOnSomeWay : DefinitionCheck
 {
@@ -15,14 +15,14 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        var ways = new Dictionary<string, IReadOnlySet<string>>();
+        var reachableCache = new Dictionary<string, IReadOnlySet<string>>();
         foreach (var (node, path, words) in TextsOf(drawing))
         foreach (
             var name in words is null
                 ? []
                 : Merge.References(words).Where(reference => !reference.IsRule).Select(reference => reference.Name)
         )
-            if (Missed(drawing, node.Id, name, ways) is { } step)
+            if (SkippableStep(drawing, node.Id, name, reachableCache) is { } step)
                 yield return Warning(
                     node.Id,
                     path,
@@ -59,20 +59,20 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
         );
 
     /// <summary>Names the step that may leave the value empty. Returns null if the value is always set, or if no step fills it.</summary>
-    private static Text? Missed(
+    private static Text? SkippableStep(
         Drawing drawing,
         string node,
         string path,
-        Dictionary<string, IReadOnlySet<string>> ways
+        Dictionary<string, IReadOnlySet<string>> reachableCache
     ) =>
         Sources(drawing.Definition, Terms(drawing.Definition, path, []))
-            .FirstOrDefault(sources => IsMissed(drawing, node, sources, ways))
+            .FirstOrDefault(sources => CanBeSkipped(drawing, node, sources, reachableCache))
             is { IsDefaultOrEmpty: false } missed
             ? drawing.Definition[missed[0].Step].Label
             : null;
 
     /// <summary>A field, or a result that a step computes. If <c>Field</c> is null, the value exists whenever the step is done.</summary>
-    private readonly record struct Filled(string Step, Field? Field);
+    private readonly record struct ValueSource(string Step, Field? Field);
 
     /// <summary>
     /// Returns groups of paths. At least one path of each group must have a value.
@@ -81,7 +81,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
     private static IEnumerable<ImmutableArray<string>> Terms(
         Definition definition,
         string path,
-        ImmutableHashSet<string> asked
+        ImmutableHashSet<string> visited
     )
     {
         if (!path.StartsWith("terms.", StringComparison.Ordinal))
@@ -89,13 +89,13 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             [
                 [path],
             ];
-        return asked.Contains(path) || !definition.Terms.TryGetValue(path[6..], out var term) ? [] : Of(term);
+        return visited.Contains(path) || !definition.Terms.TryGetValue(path[6..], out var term) ? [] : Of(term);
 
         IEnumerable<ImmutableArray<string>> Of(Term term) =>
             term switch
             {
-                PathTerm otherTerm => Terms(definition, otherTerm.Path, asked.Add(path)),
-                LatestTerm several => [several.Paths],
+                PathTerm pathTerm => Terms(definition, pathTerm.Path, visited.Add(path)),
+                LatestTerm latest => [latest.Paths],
                 Least or Greatest => [],
                 ComputedTerm computed => computed.Parts.SelectMany(Of),
                 _ => [],
@@ -106,7 +106,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
     /// Returns the steps that fill the paths.
     /// Values that nobody types (the register, the case) are left out, because they do not depend on the route that the case took.
     /// </summary>
-    private static IEnumerable<ImmutableArray<Filled>> Sources(
+    private static IEnumerable<ImmutableArray<ValueSource>> Sources(
         Definition definition,
         IEnumerable<ImmutableArray<string>> terms
     ) =>
@@ -115,7 +115,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             .Where(found => found.All(filled => filled is not null))
             .Select(found => found.Select(filled => filled!.Value).ToImmutableArray());
 
-    private static Filled? Source(Definition definition, string path)
+    private static ValueSource? Source(Definition definition, string path)
     {
         if (path.Split('.') is not [var head, var rest, ..])
             return null;
@@ -133,11 +133,11 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
         return definition.Nodes.GetValueOrDefault(head) is HumanStep filled ? new(filled.Id, filled.Field(rest)) : null;
     }
 
-    private static bool IsMissed(
+    private static bool CanBeSkipped(
         Drawing drawing,
         string node,
-        ImmutableArray<Filled> sources,
-        Dictionary<string, IReadOnlySet<string>> ways
+        ImmutableArray<ValueSource> sources,
+        Dictionary<string, IReadOnlySet<string>> reachableCache
     )
     {
         if (sources.Any(source => source.Step == node))
@@ -146,8 +146,8 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             ' ',
             sources.Select(source => $"{source.Step}.{source.Field?.Id}").Order(StringComparer.Ordinal)
         );
-        if (!ways.TryGetValue(key, out var without))
-            ways[key] = without = WaysWithout.Of(drawing, (step, outcome) =>
+        if (!reachableCache.TryGetValue(key, out var without))
+            reachableCache[key] = without = WaysWithout.Of(drawing, (step, outcome) =>
                 sources.Any(source =>
                     source.Step == step && Fills(drawing.Definition.Step(step), source.Field, outcome)
                 )
@@ -163,15 +163,15 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             || step.Parts.Any(part => part.Id != step.Parts[^1].Id && part.Fields.Contains(field))
         )
             return true;
-        var ends = step.Outcomes.First(otherOutcome => otherOutcome.Id == outcome);
+        var chosenOutcome = step.Outcomes.First(candidate => candidate.Id == outcome);
         return Holds(field.ShownWhen, otherwise: true)
-            && (field.Required && !ends.Unfinished || Holds(field.RequiredWhen, otherwise: false));
+            && (field.Required && !chosenOutcome.Unfinished || Holds(field.RequiredWhen, otherwise: false));
 
         // a condition on form values is unknown here, so only a condition on the outcome can count as true
-        bool Holds(Condition? asked, bool otherwise) =>
-            asked is null
+        bool Holds(Condition? condition, bool otherwise) =>
+            condition is null
                 ? otherwise
-                : HumanStep.IsOfOutcome(asked) && asked.Holds(new FormValues(step, outcome, null!));
+                : HumanStep.IsOfOutcome(condition) && condition.Holds(new FormValues(step, outcome, null!));
     }
 
     private static Text Label(Definition definition, string path) =>

@@ -9,19 +9,19 @@ internal sealed class EndlessTerm : DefinitionCheck
     private const int MostDepth = 50;
 
     /// <summary>How many terms one value may need. A term that is named twice counts twice.</summary>
-    private const int MostTerms = 10_000;
+    private const int MaxTerms = 10_000;
 
     public override string Id => "endless-term";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;
-        var named = definition.Terms.ToDictionary(
+        var dependencies = definition.Terms.ToDictionary(
             pair => pair.Key,
             pair => definition.TermsNamedBy(pair.Value).ToArray()
         );
-        var costs = Costs(named);
-        foreach (var cycle in Cycles(named, costs))
+        var costs = Costs(dependencies);
+        foreach (var cycle in Cycles(dependencies, costs))
         {
             var chain = string.Join(" → ", cycle.Append(cycle[0]).Select(name => $"“{name}”"));
             yield return Error(
@@ -32,38 +32,38 @@ internal sealed class EndlessTerm : DefinitionCheck
             );
         }
         var tooLarge = costs.Keys.Where(name =>
-            costs[name].IsTooHigh && !named[name].Any(part => costs[part].IsTooHigh)
+            costs[name].IsTooHigh && !dependencies[name].Any(part => costs[part].IsTooHigh)
         );
         foreach (var name in tooLarge.Order(StringComparer.Ordinal))
         {
             yield return Error(
                 null,
                 $"terms.{name}",
-                $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MostDepth} tầng, {MostTerms} lượt).",
-                $"The term “{name}” stands on too many others ({MostDepth} levels and {MostTerms} uses at most)."
+                $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MostDepth} tầng, {MaxTerms} lượt).",
+                $"The term “{name}” stands on too many others ({MostDepth} levels and {MaxTerms} uses at most)."
             );
         }
     }
 
     private readonly record struct Cost(int Depth, long Terms)
     {
-        public bool IsTooHigh => Depth > MostDepth || Terms > MostTerms;
+        public bool IsTooHigh => Depth > MostDepth || Terms > MaxTerms;
     }
 
     /// <summary>The cost of every term that does not lead into a cycle. A chain may be thousands long, so nothing here recurses.</summary>
-    private static Dictionary<string, Cost> Costs(Dictionary<string, string[]> named)
+    private static Dictionary<string, Cost> Costs(Dictionary<string, string[]> dependencies)
     {
-        var users = named
+        var users = dependencies
             .SelectMany(pair => pair.Value.Select(part => (Part: part, User: pair.Key)))
             .ToLookup(use => use.Part, use => use.User);
-        var unknownParts = named.ToDictionary(pair => pair.Key, pair => pair.Value.Length);
-        var ready = new Queue<string>(named.Keys.Where(name => unknownParts[name] == 0));
+        var unknownParts = dependencies.ToDictionary(pair => pair.Key, pair => pair.Value.Length);
+        var ready = new Queue<string>(dependencies.Keys.Where(name => unknownParts[name] == 0));
         var costs = new Dictionary<string, Cost>();
         while (ready.TryDequeue(out var name))
         {
-            var depth = named[name].Select(part => costs[part].Depth).DefaultIfEmpty().Max();
-            var terms = named[name].Sum(part => costs[part].Terms);
-            costs[name] = new Cost(depth + 1, Math.Min(terms, MostTerms) + 1);
+            var depth = dependencies[name].Select(part => costs[part].Depth).DefaultIfEmpty().Max();
+            var terms = dependencies[name].Sum(part => costs[part].Terms);
+            costs[name] = new Cost(depth + 1, Math.Min(terms, MaxTerms) + 1);
             foreach (var user in users[name])
                 if (--unknownParts[user] == 0)
                     ready.Enqueue(user);
@@ -72,17 +72,20 @@ internal sealed class EndlessTerm : DefinitionCheck
     }
 
     /// <summary>Every term without a cost names another one without a cost. A walk along those ends in a cycle.</summary>
-    private static IEnumerable<List<string>> Cycles(Dictionary<string, string[]> named, Dictionary<string, Cost> costs)
+    private static IEnumerable<List<string>> Cycles(
+        Dictionary<string, string[]> dependencies,
+        Dictionary<string, Cost> costs
+    )
     {
         var seen = new HashSet<string>();
-        foreach (var first in named.Keys.Except(costs.Keys).Order(StringComparer.Ordinal))
+        foreach (var first in dependencies.Keys.Except(costs.Keys).Order(StringComparer.Ordinal))
         {
             var walk = new List<string>();
             var name = first;
             while (seen.Add(name))
             {
                 walk.Add(name);
-                name = named[name].First(part => !costs.ContainsKey(part));
+                name = dependencies[name].First(part => !costs.ContainsKey(part));
             }
             var start = walk.IndexOf(name);
             if (start >= 0)

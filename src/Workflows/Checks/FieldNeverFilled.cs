@@ -11,12 +11,12 @@ internal sealed class FieldNeverFilled : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
             .. drawing.Steps.SelectMany(step =>
-                Empty("fields", step.Fields).Select(found => Problem(step.Id, found.Path, found.Field))
+                UnfillableFields("fields", step.Fields).Select(found => Problem(step.Id, found.Path, found.Field))
             ),
             .. drawing
                 .Definition.Interrupts.Index()
                 .SelectMany(indexed =>
-                    Empty($"interrupts[#{indexed.Index}].fields", indexed.Item.Fields)
+                    UnfillableFields($"interrupts[#{indexed.Index}].fields", indexed.Item.Fields)
                         .Select(found => Problem(null, found.Path, found.Field))
                 ),
         ];
@@ -25,11 +25,11 @@ internal sealed class FieldNeverFilled : DefinitionCheck
         Error(
             node,
             path,
-            $"Trường “{field.Label}”: {Why(field).Vi}.",
-            $"The field “{field.Label.En}” {Why(field).En}."
+            $"Trường “{field.Label}”: {ReasonOf(field).Vi}.",
+            $"The field “{field.Label.En}” {ReasonOf(field).En}."
         );
 
-    private static Text Why(Field field) =>
+    private static Text ReasonOf(Field field) =>
         field switch
         {
             { ReadOnly: true } => new(
@@ -40,21 +40,21 @@ internal sealed class FieldNeverFilled : DefinitionCheck
             _ => new("để chọn nhưng chưa có lựa chọn nào", "is a choice and has no options"),
         };
 
-    /// <param name="filled">true if the fields are columns of prefilled rows</param>
-    private static IEnumerable<(string Path, Field Field)> Empty(
+    /// <param name="isPrefilled">true if the fields are columns of prefilled rows</param>
+    private static IEnumerable<(string Path, Field Field)> UnfillableFields(
         string path,
         IEnumerable<Field> fields,
-        bool filled = false
+        bool isPrefilled = false
     ) =>
         fields.SelectMany(field =>
             (
-                IsEmpty(field) && !(filled && field.ReadOnly)
+                IsUnfillable(field) && !(isPrefilled && field.ReadOnly)
                     ? [($"{path}[{field.Id}]", field)]
                     : Array.Empty<(string, Field)>()
-            ).Concat(Empty($"{path}[{field.Id}].fields", field.Fields, field.Prefill is not null))
+            ).Concat(UnfillableFields($"{path}[{field.Id}].fields", field.Fields, field.Prefill is not null))
         );
 
-    private static bool IsEmpty(Field field) =>
+    private static bool IsUnfillable(Field field) =>
         field switch
         {
             { IsFedByKind: true } => false,

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>Ids of steps and outcomes are ASCII kebab-case, those of fields camelCase without points: paths and addresses are made of them.</summary>
+/// <summary>Ids of steps and outcomes must be kebab-case, and ids of fields camelCase, because paths and URLs contain them.</summary>
 internal sealed partial class IdsInForm : DefinitionCheck
 {
     public override string Id => "ids-in-form";
@@ -33,21 +33,21 @@ internal sealed partial class IdsInForm : DefinitionCheck
                     )
             ),
             .. drawing.Steps.SelectMany(step =>
-                Bad("fields", step.Fields)
-                    .Select(bad =>
+                InvalidFieldIds("fields", step.Fields)
+                    .Select(field =>
                         Error(
                             step.Id,
-                            $"{bad.Path}.id",
-                            $"Mã trường “{bad.Id}” phải là chữ không dấu và số, bắt đầu bằng chữ thường.",
-                            $"The field id “{bad.Id}” must be camelCase ASCII."
+                            $"{field.Path}.id",
+                            $"Mã trường “{field.Id}” phải là chữ không dấu và số, bắt đầu bằng chữ thường.",
+                            $"The field id “{field.Id}” must be camelCase ASCII."
                         )
                     )
             ),
         ];
 
-    private static IEnumerable<(string Path, string Id)> Bad(string path, IEnumerable<Field> fields) =>
+    private static IEnumerable<(string Path, string Id)> InvalidFieldIds(string path, IEnumerable<Field> fields) =>
         fields.SelectMany(field =>
-            Bad($"{path}[{field.Id}].fields", field.Fields)
+            InvalidFieldIds($"{path}[{field.Id}].fields", field.Fields)
                 .Concat(Camel().IsMatch(field.Id) ? [] : [($"{path}[{field.Id}]", field.Id)])
         );
 

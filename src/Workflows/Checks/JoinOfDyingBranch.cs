@@ -15,17 +15,17 @@ internal sealed class JoinOfDyingBranch : DefinitionCheck
             var join in drawing.Definition.Nodes.Values.OfType<FlowJoin>().Where(join => join.Mode == JoinMode.WaitAll)
         )
         foreach (var line in lines[join.Id])
-            if (Dies(drawing, line, lines) is { } at)
+            if (FindExit(drawing, line, lines) is { } exitNode)
                 yield return Error(
                     join.Id,
                     "mode",
-                    $"Chỗ gộp “{join.Label}” chờ mọi nhánh, nhưng nhánh qua “{at.Label}” có thể đi nơi khác. Đề nghị chọn cách chờ “Mọi nhánh còn chạy”.",
-                    $"The join “{join.Label.En}” waits for every branch, but the one through “{at.Label.En}” may go elsewhere. Let it wait for the branches still running."
+                    $"Chỗ gộp “{join.Label}” chờ mọi nhánh, nhưng nhánh qua “{exitNode.Label}” có thể đi nơi khác. Đề nghị chọn cách chờ “Mọi nhánh còn chạy”.",
+                    $"The join “{join.Label.En}” waits for every branch, but the one through “{exitNode.Label.En}” may go elsewhere. Let it wait for the branches still running."
                 );
     }
 
     /// <summary>Searches back from the line to the fork. Returns the first node from which a token can miss the line.</summary>
-    private static Node? Dies(Drawing drawing, Line line, ILookup<string, Line> lines)
+    private static Node? FindExit(Drawing drawing, Line line, ILookup<string, Line> lines)
     {
         var nodes = drawing.Definition.Nodes;
         var seen = new HashSet<string>();
@@ -34,7 +34,7 @@ internal sealed class JoinOfDyingBranch : DefinitionCheck
         {
             if (!nodes.TryGetValue(id, out var node) || node is FlowFork || !seen.Add(id))
                 continue;
-            var ways = node
+            var exits = node
                 .Ports.Where(port => port != HumanStep.Overdue)
                 .SelectMany(port => drawing.Definition.Map.From(id, port))
                 .Concat(
@@ -44,7 +44,7 @@ internal sealed class JoinOfDyingBranch : DefinitionCheck
                         )
                         : []
                 );
-            if (ways.Any(way => way != line && way.To != line.From && !drawing.CanReach(way.To, line.From)))
+            if (exits.Any(exit => exit != line && exit.To != line.From && !drawing.CanReach(exit.To, line.From)))
                 return node;
             foreach (var before in lines[id])
                 open.Push(before.From);

@@ -39,7 +39,7 @@ internal sealed class JsonPaths(WorkflowDocument document)
         return found.ToString();
     }
 
-    /// <summary>"fields[since].notBefore" as (fields, since), (notBefore, null). A key may hold points: "dossier[1.KNĐ]".</summary>
+    /// <summary>"fields[since].notBefore" as (fields, since), (notBefore, null). A key may contain dots: "dossier[1.KNĐ]".</summary>
     private static IEnumerable<(string Name, string? Key)> Split(string path)
     {
         for (var at = 0; at < path.Length; )
@@ -80,8 +80,8 @@ internal sealed class JsonPaths(WorkflowDocument document)
         list switch
         {
             JsonArray array => array,
-            JsonObject other when Property(other, "$values") is JsonArray values => values,
-            JsonObject otherNode when Property(otherNode, "expression") is JsonObject expression => Items(
+            JsonObject wrapper when Property(wrapper, "$values") is JsonArray values => values,
+            JsonObject input when Property(input, "expression") is JsonObject expression => Items(
                 Property(expression, "value")
             ),
             JsonObject node => [node],

@@ -5,8 +5,8 @@ using Procedures.Rules;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds what would reveal a need-to-know case: a ladder or notice for somebody who has no work in the case, or cases that query each other
-/// across a circle. Nothing is revealed at run time, so that part of the drawing has no effect.
+/// Finds what would reveal a restricted case: a reminder schedule or notice for somebody who has no work in the case, or cases that query each other
+/// although one is restricted. Nothing is revealed at run time, so that part of the workflow has no effect.
 /// </summary>
 internal sealed class LeavesCircle : DefinitionCheck
 {
@@ -59,15 +59,15 @@ internal sealed class LeavesCircle : DefinitionCheck
                     $"{At(drawing, node).En}: the ladder “{id}” also tells others than who handles it; in this case only he is reminded."
                 );
 
-        var handles = drawing.Steps.SelectMany(step => step.Who).SelectMany(WithOther).ToArray();
+        var assignees = drawing.Steps.SelectMany(step => step.Who).SelectMany(WithFallbacks).ToArray();
         foreach (var notice in drawing.Definition.Nodes.Values)
         foreach (var (index, to) in notice.MailsTo.Index())
             if (
-                WithOther(to)
+                WithFallbacks(to)
                     .Any(who =>
                         who.Members is not null
                         || who.Every
-                        || !handles.Any(handler =>
+                        || !assignees.Any(handler =>
                             (handler.Role, handler.Of, handler.Person) == (who.Role, who.Of, who.Person)
                         )
                     )
@@ -95,6 +95,6 @@ internal sealed class LeavesCircle : DefinitionCheck
                 );
     }
 
-    private static IEnumerable<Who> WithOther(Who who) =>
-        who.OrElse is { } other ? WithOther(other).Prepend(who) : [who];
+    private static IEnumerable<Who> WithFallbacks(Who who) =>
+        who.OrElse is { } other ? WithFallbacks(other).Prepend(who) : [who];
 }

@@ -3,19 +3,23 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A loop in which nobody does anything: it would run without end in one instant.</summary>
+/// <summary>Finds a loop without a human step. It would run for ever.</summary>
 internal sealed class LoopWithoutPeople : DefinitionCheck
 {
     public override string Id => "loop-without-people";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        var idle = drawing.Definition.Nodes.Values.Where(node => node is not HumanStep).ToDictionary(node => node.Id);
+        var automaticNodes = drawing
+            .Definition.Nodes.Values.Where(node => node is not HumanStep)
+            .ToDictionary(node => node.Id);
         var next = drawing
-            .Definition.Lines.Where(line => idle.ContainsKey(line.From) && idle.ContainsKey(line.To))
+            .Definition.Lines.Where(line =>
+                automaticNodes.ContainsKey(line.From) && automaticNodes.ContainsKey(line.To)
+            )
             .ToLookup(line => line.From, line => line.To);
-        return idle
-            .Values.Where(node => Returns(node.Id, next))
+        return automaticNodes
+            .Values.Where(node => IsOnLoop(node.Id, next))
             .Select(node =>
                 Error(
                     node.Id,
@@ -26,7 +30,7 @@ internal sealed class LoopWithoutPeople : DefinitionCheck
             );
     }
 
-    private static bool Returns(string start, ILookup<string, string> next)
+    private static bool IsOnLoop(string start, ILookup<string, string> next)
     {
         var seen = new HashSet<string>();
         var open = new Stack<string>(next[start]);

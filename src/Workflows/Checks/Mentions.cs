@@ -30,18 +30,18 @@ internal static class Mentions
     {
         var definition = drawing.Definition;
         // Many steps can use a term, so it may name a field of any step without naming the step.
-        ImmutableArray<Field> every = [.. drawing.Steps.SelectMany(step => step.Fields)];
+        ImmutableArray<Field> allFields = [.. drawing.Steps.SelectMany(step => step.Fields)];
         return
         [
             .. definition.Terms.Select(pair => new Mention(
                 null,
                 $"terms.{pair.Key}",
                 [.. pair.Value.References],
-                every
+                allFields
             )),
             .. definition
                 .RulesOn.Index()
-                .SelectMany(bound => Of(null, $"rulesOn[#{bound.Index}].on", bound.Item.On, every)),
+                .SelectMany(bound => Of(null, $"rulesOn[#{bound.Index}].on", bound.Item.On, allFields)),
             .. definition
                 .Dossier.Index()
                 .SelectMany(line => Of(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
@@ -117,12 +117,12 @@ internal static class Mentions
                 [
                     new Mention(null, $"{path}.suggest", [.. Merge.References(suggest.Words)], []),
                     .. Posts(null, $"{path}.suggest.to", suggest.To),
-                    .. suggest.Data.SelectMany(given => Of(null, $"{path}.suggest.data.{given.Key}", given.Value, [])),
+                    .. suggest.Data.SelectMany(entry => Of(null, $"{path}.suggest.data.{entry.Key}", entry.Value, [])),
                 ]
                 : Array.Empty<Mention>(),
         ];
 
-    /// <summary>Fields that every interrupt has, and those drawn for it.</summary>
+    /// <summary>Fields that every interrupt has, and those defined for it.</summary>
     public static ImmutableArray<Field> FieldsOf(Interrupt interrupt) =>
         [
             new("reason", FieldType.LongText, new("Lý do")),
@@ -130,6 +130,17 @@ internal static class Mentions
             new("organisation", FieldType.Organisation, new("Nơi đến")),
             .. interrupt.Fields,
         ];
+
+    /// <summary>The fields of a step, or of all interrupts with this id.</summary>
+    public static ImmutableArray<Field> FieldsOf(Definition definition, string id) =>
+        definition.Nodes.GetValueOrDefault(id) is HumanStep step
+            ? step.Fields
+            :
+            [
+                .. definition
+                    .Interrupts.Where(interrupt => interrupt.Id == id)
+                    .SelectMany(interrupt => FieldsOf(interrupt)),
+            ];
 
     private static IEnumerable<Mention> OfInterrupt(Interrupt interrupt, string path)
     {
@@ -163,34 +174,9 @@ internal static class Mentions
                 ),
                 .. step.Checks.SelectMany(check =>
                     Of(step.Id, $"checks[{check.Id}].that", check.That, step.Fields)
-                        .Append(Merged(step.Id, $"checks[{check.Id}].vi", check.Sentence, RowsToo(step.Fields)))
+                        .Append(OfText(step.Id, $"checks[{check.Id}].vi", check.Sentence, WithRowFields(step.Fields)))
                 ),
-                .. step.Deadline is { } deadline
-                    ? Of(step.Id, "deadline.from", deadline.From, step.Fields)
-                        .Concat(Of(step.Id, "deadline.due", deadline.Due, step.Fields))
-                        .Concat(
-                            deadline
-                                .When.Index()
-                                .SelectMany(chosen =>
-                                    Of(step.Id, $"deadline.when[#{chosen.Index}].when", chosen.Item.When, step.Fields)
-                                        .Concat(
-                                            Of(
-                                                step.Id,
-                                                $"deadline.when[#{chosen.Index}].from",
-                                                chosen.Item.From,
-                                                step.Fields
-                                            )
-                                        )
-                                )
-                        )
-                        .Concat(
-                            deadline
-                                .Lasts.Index()
-                                .SelectMany(chosen =>
-                                    Of(step.Id, $"deadline.lasts[#{chosen.Index}].when", chosen.Item.When, step.Fields)
-                                )
-                        )
-                    : [],
+                .. step.Deadline is { } deadline ? OfDeadline(step, deadline) : [],
                 .. Of(step.Id, "together.when", step.Together?.When, []),
                 .. Of(step.Id, "together.group", step.Together?.Group, []),
                 .. Of(step.Id, "together.order", step.Together?.Order, []),
@@ -215,11 +201,11 @@ internal static class Mentions
                     new[]
                     {
                         InRow(
-                            Merged(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields),
+                            OfText(step.Id, $"reminders[{reminder.Id}].mail.subject", reminder.Subject, step.Fields),
                             reminder.Rows
                         ),
                         InRow(
-                            Merged(step.Id, $"reminders[{reminder.Id}].mail.text", reminder.Body, step.Fields),
+                            OfText(step.Id, $"reminders[{reminder.Id}].mail.text", reminder.Body, step.Fields),
                             reminder.Rows
                         ),
                     }
@@ -228,18 +214,32 @@ internal static class Mentions
             _ => [],
         };
 
+    private static IEnumerable<Mention> OfDeadline(HumanStep step, StepDeadline deadline) =>
+        [
+            .. Of(step.Id, "deadline.from", deadline.From, step.Fields),
+            .. Of(step.Id, "deadline.due", deadline.Due, step.Fields),
+            .. deadline.When.SelectMany(
+                (start, index) =>
+                    Of(step.Id, $"deadline.when[#{index}].when", start.When, step.Fields)
+                        .Concat(Of(step.Id, $"deadline.when[#{index}].from", start.From, step.Fields))
+            ),
+            .. deadline.Lasts.SelectMany(
+                (length, index) => Of(step.Id, $"deadline.lasts[#{index}].when", length.When, step.Fields)
+            ),
+        ];
+
     /// <summary>Returns what the properties of the step's kind read.</summary>
     private static IEnumerable<Mention> OfUse(string node, Use use) =>
         use switch
         {
-            LookUse seen => [new Mention(node, seen.Path, seen.References, seen.Beside) { Asks = seen.Asks }],
+            LookUse read => [new Mention(node, read.Path, read.References, read.Beside) { Asks = read.Asks }],
             PostsUse posts => Posts(node, posts.Path, posts.Who)
                 .Select(mention => posts.Each is { } rows ? InRow(mention, rows) : mention),
             _ => [],
         };
 
     /// <summary>Adds the fields of rows, because a sentence about a row names them without their repeat.</summary>
-    private static ImmutableArray<Field> RowsToo(ImmutableArray<Field> fields) =>
+    private static ImmutableArray<Field> WithRowFields(ImmutableArray<Field> fields) =>
         [.. fields, .. fields.SelectMany(field => field.Fields)];
 
     private static Mention InRow(Mention mention, string repeat) =>
@@ -249,7 +249,7 @@ internal static class Mentions
             Rows = mention.Rows.Insert(0, repeat),
         };
 
-    private static Mention Merged(string node, string path, Text? text, ImmutableArray<Field> fields) =>
+    private static Mention OfText(string node, string path, Text? text, ImmutableArray<Field> fields) =>
         new(node, path, [.. text is null ? [] : Merge.References(text)], fields);
 
     private static IEnumerable<Mention> Form(
@@ -320,8 +320,8 @@ internal static class Mentions
                 Of(node, $"{path}[#{indexed.Index}].when", indexed.Item.When, fields)
                     .Concat(Of(node, $"{path}[#{indexed.Index}].of", indexed.Item.Of, fields))
                     .Concat(
-                        indexed.Item.Data.SelectMany(given =>
-                            Of(node, $"{path}[#{indexed.Index}].data.{given.Key}", given.Value, fields)
+                        indexed.Item.Data.SelectMany(entry =>
+                            Of(node, $"{path}[#{indexed.Index}].data.{entry.Key}", entry.Value, fields)
                         )
                     )
                     .Select(mention => indexed.Item.Each is { } rows ? InRow(mention, rows) : mention)

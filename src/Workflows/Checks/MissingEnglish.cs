@@ -66,13 +66,13 @@ internal sealed class MissingEnglish : DefinitionCheck
             ),
         ];
         return texts
-            .Where(each => each.Text is { } text && string.IsNullOrWhiteSpace(text.English))
-            .Select(each =>
+            .Where(entry => entry.Text is { } text && string.IsNullOrWhiteSpace(text.English))
+            .Select(entry =>
                 Warning(
-                    each.Node,
-                    each.Path,
-                    $"“{each.Text!.Vi}” chưa có tiếng Anh.",
-                    $"“{each.Text!.Vi}” has no English."
+                    entry.Node,
+                    entry.Path,
+                    $"“{entry.Text!.Vi}” chưa có tiếng Anh.",
+                    $"“{entry.Text!.Vi}” has no English."
                 )
             );
     }

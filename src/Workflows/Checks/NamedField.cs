@@ -47,7 +47,8 @@ internal static class NamedField
         return found;
     }
 
-    private static ImmutableArray<Field> FormOf(Definition definition, string step) =>
+    /// <summary>The fields of a step, or of the first interrupt with this id.</summary>
+    public static ImmutableArray<Field> FormOf(Definition definition, string step) =>
         definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
         : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt
             ? Mentions.FieldsOf(interrupt)

@@ -29,13 +29,13 @@ internal sealed class NoWayToAnEnd : DefinitionCheck
     internal static HashSet<string> Ending(Drawing drawing)
     {
         var nodes = drawing.Definition.Nodes;
-        var before = nodes
+        var predecessors = nodes
             .Keys.SelectMany(node => drawing.Next(node).Select(to => (From: node, To: to)))
-            .ToLookup(road => road.To, road => road.From);
+            .ToLookup(edge => edge.To, edge => edge.From);
         var found = nodes.Values.Where(IsEnd).Select(node => node.Id).ToHashSet();
         var open = new Stack<string>(found);
         while (open.TryPop(out var node))
-            foreach (var from in before[node])
+            foreach (var from in predecessors[node])
                 if (found.Add(from))
                     open.Push(from);
         return found;

@@ -32,10 +32,10 @@ internal sealed class NotAPerson : DefinitionCheck
         var fields = drawing.Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
         Field? found = null;
         foreach (var name in names.Skip(1))
-            (found, fields) = (
-                fields.FirstOrDefault(field => field.Id == name),
-                fields.FirstOrDefault(field => field.Id == name)?.Fields ?? []
-            );
+        {
+            found = fields.FirstOrDefault(field => field.Id == name);
+            fields = found?.Fields ?? [];
+        }
         return found is null ? null : FieldKind.IdOf(found.Type);
     }
 }

@@ -47,9 +47,9 @@ internal sealed class OpenedProcedure : DefinitionCheck
                             ? drawing.Definition
                             : latest(indexed.Item.Procedure)
                     )
-                        is not { } opened
+                        is not { } target
                         ? [NotPublished(drawing, node, $"{path}[#{indexed.Index}].procedure", indexed.Item.Procedure)]
-                        : Unasked(drawing, node, $"{path}[#{indexed.Index}]", opened, indexed.Item.Data.Keys)
+                        : UnknownFields(drawing, node, $"{path}[#{indexed.Index}]", target, indexed.Item.Data.Keys)
                 );
 
     private DefinitionProblem NotPublished(Drawing drawing, string? node, string path, string procedure) =>
@@ -61,23 +61,23 @@ internal sealed class OpenedProcedure : DefinitionCheck
         );
 
     /// <summary>Reports values that are passed to fields which the first form does not have.</summary>
-    private IEnumerable<DefinitionProblem> Unasked(
+    private IEnumerable<DefinitionProblem> UnknownFields(
         Drawing drawing,
         string? node,
         string path,
-        Definition opened,
-        IEnumerable<string> given
+        Definition target,
+        IEnumerable<string> fieldIds
     ) =>
-        FirstForm(opened) is not { } form
+        FirstForm(target) is not { } form
             ? []
-            : given
+            : fieldIds
                 .Where(field => form.Field(field) is null)
                 .Select(field =>
                     Error(
                         node,
                         $"{path}.data.{field}",
-                        $"{At(drawing, node).Vi}: biểu mẫu đầu của “{opened.Name.Vi}” không có mục “{field}”.",
-                        $"{At(drawing, node).En}: the first form of “{opened.Name.En}” has no field “{field}”."
+                        $"{At(drawing, node).Vi}: biểu mẫu đầu của “{target.Name.Vi}” không có mục “{field}”.",
+                        $"{At(drawing, node).En}: the first form of “{target.Name.En}” has no field “{field}”."
                     )
                 );
 
@@ -126,54 +126,54 @@ internal sealed class OpenedProcedure : DefinitionCheck
                 );
                 continue;
             }
-            if ((opens.Drawn ?? latest(opens.Procedure)) is not { } opened)
+            if ((opens.Drawn ?? latest(opens.Procedure)) is not { } target)
             {
                 yield return NotPublished(drawing, node.Id, $"opens[#{index}].procedure", opens.Procedure);
                 continue;
             }
-            foreach (var problem in Unasked(drawing, node.Id, $"opens[#{index}]", opened, opens.Data.Keys))
+            foreach (var problem in UnknownFields(drawing, node.Id, $"opens[#{index}]", target, opens.Data.Keys))
                 yield return problem;
-            foreach (var problem in Milestones(node, campaign, opened))
+            foreach (var problem in Milestones(node, campaign, target))
                 yield return problem;
             foreach (
                 var (column, path) in campaign
                     .Table?.Columns.SelectMany(column =>
                         new[] { column.Of, column.Typed }.Distinct().Select(path => (column, path))
                     )
-                    .Where(entry => !IsFilled(entry.path, opened, drawing.Facts.Known.Roles))
+                    .Where(entry => !IsFilled(entry.path, target, drawing.Facts.Known.Roles))
                     ?? []
             )
                 yield return Error(
                     node.Id,
                     $"table.columns[{column.Id}].{(path == column.Of ? "of" : "typed")}",
-                    $"{At(node).Vi}: “{opened.Name.Vi}” không có “{path}”.",
-                    $"{At(node).En}: “{opened.Name.En}” has no “{path}”."
+                    $"{At(node).Vi}: “{target.Name.Vi}” không có “{path}”.",
+                    $"{At(node).En}: “{target.Name.En}” has no “{path}”."
                 );
         }
     }
 
-    private IEnumerable<DefinitionProblem> Milestones(Node node, Campaign campaign, Definition opened)
+    private IEnumerable<DefinitionProblem> Milestones(Node node, Campaign campaign, Definition target)
     {
         string? before = null;
-        foreach (var milestone in campaign.Milestones.Where(milestone => Campaign.IsOf(milestone.Of, opened.Id)))
+        foreach (var milestone in campaign.Milestones.Where(milestone => Campaign.IsOf(milestone.Of, target.Id)))
         {
-            foreach (var reached in milestone.Reached.Where(reached => !Exists(opened, reached)))
+            foreach (var reached in milestone.Reached.Where(reached => !Exists(target, reached)))
                 yield return Error(
                     node.Id,
                     $"milestones[{milestone.Id}].reached",
-                    $"{At(node).Vi}: “{opened.Name.Vi}” không có bước “{reached}”.",
-                    $"{At(node).En}: “{opened.Name.En}” has no step “{reached}”."
+                    $"{At(node).Vi}: “{target.Name.Vi}” không có bước “{reached}”.",
+                    $"{At(node).En}: “{target.Name.En}” has no step “{reached}”."
                 );
             if (
-                milestone.Reached.Select(reached => reached.Split('.')[0]).FirstOrDefault(opened.Nodes.ContainsKey)
+                milestone.Reached.Select(reached => reached.Split('.')[0]).FirstOrDefault(target.Nodes.ContainsKey)
                 is not { } step
             )
                 continue;
             if (
                 before is not null
                 && before != step
-                && opened.Map.Leads(step, before)
-                && !opened.Map.Leads(before, step)
+                && target.Map.Leads(step, before)
+                && !target.Map.Leads(before, step)
             )
                 yield return Warning(
                     node.Id,
@@ -185,36 +185,36 @@ internal sealed class OpenedProcedure : DefinitionCheck
         }
     }
 
-    private static bool IsFilled(string path, Definition opened, Organisations.Roles roles) =>
+    private static bool IsFilled(string path, Definition target, Organisations.Roles roles) =>
         SystemPaths.Find(path, roles) is not null
         || path.Split('.', 2) is [var step, var field]
             && (
                 step == "terms"
-                    ? opened.Terms.ContainsKey(field)
-                    : opened.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field) is not null
+                    ? target.Terms.ContainsKey(field)
+                    : target.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field) is not null
             );
 
-    private static bool Exists(Definition opened, string reached) =>
+    private static bool Exists(Definition target, string reached) =>
         (
             reached.StartsWith(Milestone.Opened, StringComparison.Ordinal)
                 ? [reached[Milestone.Opened.Length..]]
                 : reached.Split('.')
         )
             is [var step, .. var rest]
-        && opened.Nodes.GetValueOrDefault(step) is HumanStep human
+        && target.Nodes.GetValueOrDefault(step) is HumanStep human
         && (rest is not [var outcome] || human.Outcome(outcome) is not null);
 
-    private static HumanStep? FirstForm(Definition opened)
+    private static HumanStep? FirstForm(Definition target)
     {
-        var node = opened[opened.First];
+        var node = target[target.First];
         for (
             var steps = 0;
             node is not HumanStep
-                && opened.Map.Onward(node.Id).FirstOrDefault() is { } next
-                && steps < opened.Nodes.Count;
+                && target.Map.Onward(node.Id).FirstOrDefault() is { } next
+                && steps < target.Nodes.Count;
             steps++
         )
-            node = opened[next];
+            node = target[next];
         return node as HumanStep;
     }
 }

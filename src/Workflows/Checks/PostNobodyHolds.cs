@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Checks;
 
-/// <summary>Finds a post of the drawing that has no holder and no stand-in today in some units.</summary>
+/// <summary>Finds a post of the workflow that has no holder and no stand-in today in some units.</summary>
 internal sealed class PostNobodyHolds : DefinitionCheck
 {
     public override string Id => "post-nobody-holds";
@@ -16,7 +16,7 @@ internal sealed class PostNobodyHolds : DefinitionCheck
     {
         if (drawing.Facts is not { Organisations: { } directory, Today: { } today })
             yield break;
-        var known = new Dictionary<(string, string), Text?>();
+        var vacancies = new Dictionary<(string, string), Text?>();
         foreach (var (node, path, who) in UnknownRoleOrPlace.Named(drawing))
         {
             if (
@@ -27,8 +27,8 @@ internal sealed class PostNobodyHolds : DefinitionCheck
                 || !Places.IsKnown(of)
             )
                 continue;
-            if (!known.TryGetValue((role, of), out var vacancy))
-                known[(role, of)] = vacancy = Vacancy(role, of, drawing, directory, today);
+            if (!vacancies.TryGetValue((role, of), out var vacancy))
+                vacancies[(role, of)] = vacancy = Vacancy(role, of, drawing, directory, today);
             if (vacancy is not null)
                 yield return Warning(
                     node,

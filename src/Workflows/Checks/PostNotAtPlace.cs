@@ -48,7 +48,7 @@ internal sealed class PostNotAtPlace : DefinitionCheck
     private static bool Exists(string role, string[] types, Roles roles) =>
         roles.Find(role)?.At.Intersect(types).Any() == true;
 
-    /// <summary>Returns the organisation types that a place can have. Empty if the drawing does not determine them.</summary>
+    /// <summary>Returns the organisation types that a place can have. Empty if the workflow does not determine them.</summary>
     private static string[] TypesAt(string? place, Definition definition, Roles roles) =>
         place switch
         {

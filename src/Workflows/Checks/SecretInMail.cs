@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds a mail or a case title that contains an identity number, or something that only the circle of a step may know.
-/// Mails leave the system, and mails and lists show the title.
+/// Finds an email or a case title that contains an identity number, or something that only people with access to a step may know.
+/// Emails leave the system, and emails and lists show the title.
 /// </summary>
 internal sealed class SecretInMail : DefinitionCheck
 {
@@ -15,41 +15,44 @@ internal sealed class SecretInMail : DefinitionCheck
     {
         foreach (var problem in drawing.Schedules.SelectMany(schedule => InReminders(drawing.Definition, schedule)))
             yield return problem;
-        // The mails of a case that is itself need-to-know name its number and nothing else.
+        // The emails of a case that is itself restricted name its number and nothing else.
         if (drawing.Definition.Class.IsNeedToKnow())
             yield break;
-        if (drawing.Definition.Title is { } title && Secret(drawing.Definition, null, title, []) is { } hidden)
+        if (
+            drawing.Definition.Title is { } title
+            && SecrecyReason(drawing.Definition, null, title, []) is { } titleReason
+        )
             yield return Error(
                 null,
                 "title",
-                $"Tên gọi của hồ sơ nêu “{title}”, {hidden.Vi}.",
-                $"The title of a case tells “{title}”, {hidden.En}."
+                $"Tên gọi của hồ sơ nêu “{title}”, {titleReason.Vi}.",
+                $"The title of a case tells “{title}”, {titleReason.En}."
             );
         foreach (var (node, path, text) in Mails(drawing))
-        foreach (var merged in Merge.References(text).Where(reference => !reference.IsRule))
-            if (Secret(drawing.Definition, node, merged.Name, []) is { } why)
+        foreach (var mergeField in Merge.References(text).Where(reference => !reference.IsRule))
+            if (SecrecyReason(drawing.Definition, node, mergeField.Name, []) is { } why)
                 yield return Error(
                     node.Id,
                     path,
-                    $"{At(node).Vi}: thư nêu “{merged.Name}”, {why.Vi}.",
-                    $"{At(node).En}: the mail tells “{merged.Name}”, {why.En}."
+                    $"{At(node).Vi}: thư nêu “{mergeField.Name}”, {why.Vi}.",
+                    $"{At(node).En}: the mail tells “{mergeField.Name}”, {why.En}."
                 );
     }
 
     private IEnumerable<DefinitionProblem> InReminders(Definition definition, DrawnSchedule schedule)
     {
         // the history names the recipients, so an open reminder must not take them from a secret field
-        var told = schedule.Mentions.Where(mention =>
+        var mentions = schedule.Mentions.Where(mention =>
             !schedule.IsRestricted || schedule.Notes.Any(note => note.Path == mention.Path)
         );
-        foreach (var mention in told)
-        foreach (var merged in mention.References.Where(reference => !reference.IsRule))
-            if (Secret(definition, null, merged.Name, []) is { } why)
+        foreach (var mention in mentions)
+        foreach (var mergeField in mention.References.Where(reference => !reference.IsRule))
+            if (SecrecyReason(definition, null, mergeField.Name, []) is { } why)
                 yield return Error(
                     schedule.Node,
                     mention.Path,
-                    $"{schedule.Name.Vi}: thư nhắc nêu “{merged.Name}”, {why.Vi}.",
-                    $"{schedule.Name.En}: the reminder tells “{merged.Name}”, {why.En}."
+                    $"{schedule.Name.Vi}: thư nhắc nêu “{mergeField.Name}”, {why.Vi}.",
+                    $"{schedule.Name.En}: the reminder tells “{mergeField.Name}”, {why.En}."
                 );
     }
 
@@ -70,15 +73,15 @@ internal sealed class SecretInMail : DefinitionCheck
                 .Where(text => text.Item3 is not null),
         ];
 
-    /// <summary>Returns why a value must not be in a mail, or null if it may. A term is as secret as its inputs.</summary>
-    private static Text? Secret(Definition definition, Node? at, string path, ImmutableHashSet<string> asked)
+    /// <summary>Returns why a value must not be in an email, or null if it may. A term is as secret as its inputs.</summary>
+    private static Text? SecrecyReason(Definition definition, Node? at, string path, ImmutableHashSet<string> visited)
     {
         var names = path.Split('.');
         if (names[0] == "terms" && names.Length > 1)
-            return !asked.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term)
+            return !visited.Contains(path) && definition.Terms.TryGetValue(path[6..], out var term)
                 ? term
                     .References.Where(reference => !reference.IsRule)
-                    .Select(reference => Secret(definition, at, reference.Name, asked.Add(path)))
+                    .Select(reference => SecrecyReason(definition, at, reference.Name, visited.Add(path)))
                     .FirstOrDefault(why => why is not null)
                 : null;
         if (

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A step would send to another system what must stay inside.</summary>
+/// <summary>Finds a step that would send restricted or private data to another system.</summary>
 internal sealed class SecretSentOut : DefinitionCheck
 {
     public override string Id => "secret-sent-out";

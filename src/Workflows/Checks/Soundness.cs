@@ -9,7 +9,7 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class Soundness : DefinitionCheck
 {
-    /// <summary>The limit on explored states. A drawing of two hundred steps has a few hundred states.</summary>
+    /// <summary>The limit on explored states. A workflow of two hundred steps has a few hundred states.</summary>
     internal const int MostStates = 20_000;
 
     public override string Id => "soundness";
@@ -19,8 +19,8 @@ internal sealed class Soundness : DefinitionCheck
         if (!drawing.Definition.Nodes.ContainsKey(drawing.Definition.First))
             yield break;
         var walk = Walk(drawing);
-        var dying = new JoinOfDyingBranch().Find(drawing).Select(problem => problem.Node).ToHashSet();
-        foreach (var join in walk.Starved.Where(join => !dying.Contains(join)))
+        var reportedJoins = new JoinOfDyingBranch().Find(drawing).Select(problem => problem.Node).ToHashSet();
+        foreach (var join in walk.Starved.Where(join => !reportedJoins.Contains(join)))
             yield return Error(
                 join,
                 "mode",
@@ -84,7 +84,7 @@ internal sealed class Soundness : DefinitionCheck
         var starved = new SortedSet<string>(StringComparer.Ordinal);
         var stuck = new SortedSet<string>(StringComparer.Ordinal);
         var twice = new SortedSet<string>(StringComparer.Ordinal);
-        var left = MostStates;
+        var statesLeft = MostStates;
         foreach (var (node, host) in drawing.Begins.Select(node => (node, (string?)null)).Concat(SidePaths(definition)))
         {
             var seen = new HashSet<string>();
@@ -95,7 +95,7 @@ internal sealed class Soundness : DefinitionCheck
                     starved.Add(join);
                 if (!seen.Add(state.Key))
                     continue;
-                if (--left < 0)
+                if (--statesLeft < 0)
                     return new(space.Visited, starved, stuck, twice, false);
                 var acting = space.Acting(state);
                 if (acting.Length == 0 && state is { Starved: null, IsParked: false })

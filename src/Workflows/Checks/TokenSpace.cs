@@ -69,7 +69,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// </summary>
     public IEnumerable<State> Next(State state, int[] acting, string? host = null)
     {
-        var alone = Array.FindIndex(acting, at => IsQuiet(state.Tokens[at]) && !IsStopped(state.Tokens[at].Node));
+        var alone = Array.FindIndex(acting, at => IsIndependent(state.Tokens[at]) && !IsStopped(state.Tokens[at].Node));
         return (alone < 0 ? acting : [acting[alone]])
             .SelectMany(at => After(state, at, host))
             .Select(next => next.State);
@@ -121,11 +121,12 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// Checks whether completing the node moves only this token, inside its branch.
     /// If so, the other tokens can wait without changing what can happen later.
     /// </summary>
-    private bool IsQuiet(Token token) => token.Scope is { } scope && quiet.GetOrAdd((scope.Fork, token.Node), IsQuiet);
+    private bool IsIndependent(Token token) =>
+        token.Scope is { } scope && independence.GetOrAdd((scope.Fork, token.Node), IsIndependent);
 
-    private readonly Memo<(string Fork, string Node), bool> quiet = [];
+    private readonly Memo<(string Fork, string Node), bool> independence = [];
 
-    private bool IsQuiet((string Fork, string Node) at) =>
+    private bool IsIndependent((string Fork, string Node) at) =>
         definition[at.Node] switch
         {
             HumanStep step => step.Reroute is null
@@ -135,15 +136,15 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                     )
                     && definition.Map.From(at.Node, outcome.Id) is var lines
                     && lines.Length <= 1
-                    && lines.All(line => StaysQuiet(at.Fork, line.To, []))
+                    && lines.All(line => StaysIndependent(at.Fork, line.To, []))
                 ),
             { Holds: true } node => node.Ports.All(port =>
-                definition.Map.From(at.Node, port) is [var line] && StaysQuiet(at.Fork, line.To, [])
+                definition.Map.From(at.Node, port) is [var line] && StaysIndependent(at.Fork, line.To, [])
             ),
             _ => false,
         };
 
-    private bool StaysQuiet(string fork, string node, ImmutableHashSet<string> seen) =>
+    private bool StaysIndependent(string fork, string node, ImmutableHashSet<string> seen) =>
         definition[node] switch
         {
             { Holds: true } => true,
@@ -152,7 +153,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             { Ports.IsEmpty: false }
             and not (FlowJoin or FlowFork) when definition[node].Ways.All(way => way.Length == 1) => definition[node]
                 .Ports.All(port =>
-                    definition.Map.From(node, port) is [var line] && StaysQuiet(fork, line.To, seen.Add(node))
+                    definition.Map.From(node, port) is [var line] && StaysIndependent(fork, line.To, seen.Add(node))
                 ),
             _ => false,
         };
@@ -166,12 +167,12 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     private ImmutableArray<Token>? Onward(Token token, IReadOnlyCollection<string> ports)
     {
         var lines = ports.Select(port => definition.Map.From(token.Node, port)).ToArray();
-        if (lines.Length == 0 || lines.Any(each => each.IsEmpty))
+        if (lines.Length == 0 || lines.Any(portLines => portLines.IsEmpty))
             return null;
         if (lines is [[var only]] && definition[token.Node] is not FlowFork)
             return [new(only.To, token.Scope, Via(only))];
         var scope = new Scope(token.Node, token.Scope);
-        return [.. lines.SelectMany(each => each).Select(line => new Token(line.To, scope, Via(line)))];
+        return [.. lines.SelectMany(portLines => portLines).Select(line => new Token(line.To, scope, Via(line)))];
     }
 
     private string? Via(Line line) => definition[line.To] is FlowJoin { Mode: JoinMode.WaitAll } ? line.From : null;
@@ -202,9 +203,9 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
 
     /// <summary>A branch that leads back to its own fork opens scope within scope, and each state takes longer than the last.</summary>
     private static bool IsNestedEndlessly(Token token) =>
-        Around(token.Scope).Count(scope => scope.Fork == token.Scope!.Fork) > MostNestings;
+        Around(token.Scope).Count(scope => scope.Fork == token.Scope!.Fork) > MaxNestings;
 
-    private const int MostNestings = 3;
+    private const int MaxNestings = 3;
 
     private static bool IsIn(Token token, Scope? scope) => scope is null || token.Scope?.IsWithin(scope) == true;
 
@@ -222,7 +223,11 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         var open = new Stack<(ImmutableArray<Token> Waiting, ImmutableArray<Token> Arriving)>([(waiting, arriving)]);
         while (open.TryPop(out var at))
         {
-            if (at.Waiting.Length + at.Arriving.Length > MostTokens || at.Arriving.Any(IsNestedEndlessly) || --left < 0)
+            if (
+                at.Waiting.Length + at.Arriving.Length > MaxTokens
+                || at.Arriving.Any(IsNestedEndlessly)
+                || --movesLeft < 0
+            )
             {
                 IsExhausted = true;
                 continue;
@@ -272,10 +277,10 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         return [.. found.Values];
     }
 
-    /// <summary>No sensible drawing has this many tokens. It happens when a fork inside a loop keeps creating them.</summary>
-    private const int MostTokens = 40;
+    /// <summary>No sensible workflow has this many tokens. It happens when a fork inside a loop keeps creating them.</summary>
+    private const int MaxTokens = 40;
 
-    private int left = 500_000;
+    private int movesLeft = 500_000;
 
     /// <summary>Fires one join that is ready. If none is ready, the tokens stay unchanged.</summary>
     private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) Join(ImmutableArray<Token> tokens)
@@ -290,10 +295,10 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             var (node, scope) = gathered.Key;
             var mode = ((FlowJoin)definition[node]).Mode;
             var here = gathered.ToArray();
-            var left = tokens;
+            var remaining = tokens;
             foreach (var token in here)
-                left = left.Remove(token);
-            var others = left.Where(token => IsIn(token, scope)).ToArray();
+                remaining = remaining.Remove(token);
+            var others = remaining.Where(token => IsIn(token, scope)).ToArray();
             var coming = others
                 .Where(token =>
                     token.Node == node
@@ -306,26 +311,26 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 .ToArray();
             var gathers = scope is not null && forks.Gathers(scope.Fork, node);
             var ends = scope is not null && forks.Ends(scope.Fork, node);
-            var full = mode switch
+            var isReady = mode switch
             {
                 JoinMode.WaitAllActive => coming.Length == 0,
                 JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node)
                     || (!gathers && coming.Length == 0),
                 JoinMode.WaitAny => true,
             };
-            if (!full && coming.Length > 0)
+            if (!isReady && coming.Length > 0)
                 continue;
-            if (!full)
-                return (new State(left, node), null);
+            if (!isReady)
+                return (new State(remaining, node), null);
             if (mode == JoinMode.WaitAny)
                 foreach (
                     var other in ends ? others
                     : gathers ? coming
                     : []
                 )
-                    left = left.Remove(other);
+                    remaining = remaining.Remove(other);
             var onward = here[0] with { Scope = ends ? scope!.Around : scope };
-            return Onward(onward, ["Done"]) is { } next ? (null, (left, next)) : (Parked(left), null);
+            return Onward(onward, ["Done"]) is { } next ? (null, (remaining, next)) : (Parked(remaining), null);
         }
         return (new State(tokens), null);
     }

@@ -20,25 +20,25 @@ internal sealed class UnfinishedStep : DefinitionCheck
                 $"{At(node).Vi}: đề nghị chọn “{VoteInputs.Quorum.Label.Vi}”. Thiếu mục này thì không nhập được kết quả biểu quyết.",
                 $"{At(node).En}: choose the quorum. Without it nobody can enter the vote."
             ),
-            FlowDecision { Condition: All { Conditions.IsEmpty: true } } => Ask(
+            FlowDecision { Condition: All { Conditions.IsEmpty: true } } => WarningAt(
                 node,
                 "condition",
                 "đề nghị đặt điều kiện. Hiện mọi hồ sơ đều đi theo nhánh “Đúng”.",
                 "set the condition. Now every case takes “Yes”."
             ),
-            FlowSwitch { Cases.IsEmpty: true } => Ask(
+            FlowSwitch { Cases.IsEmpty: true } => WarningAt(
                 node,
                 "cases",
                 "đề nghị thêm các trường hợp. Hiện mọi hồ sơ đều đi theo nhánh “Còn lại”.",
                 "add the branches. Now every case takes “Otherwise”."
             ),
-            WaitStep { Until: PathTerm { Path: "today" } } => Ask(
+            WaitStep { Until: PathTerm { Path: "today" } } => WarningAt(
                 node,
                 "until",
                 "đề nghị chọn ngày phải chờ tới. Hiện hồ sơ đi tiếp ngay.",
                 "choose the day to wait for. Now a case continues at once."
             ),
-            RegisterChange { Effects.IsEmpty: true } => Ask(
+            RegisterChange { Effects.IsEmpty: true } => WarningAt(
                 node,
                 "effects",
                 "đề nghị chọn thay đổi cần ghi vào danh sách.",
@@ -47,6 +47,6 @@ internal sealed class UnfinishedStep : DefinitionCheck
             _ => null,
         };
 
-    private DefinitionProblem Ask(Node node, string path, string vi, string en) =>
+    private DefinitionProblem WarningAt(Node node, string path, string vi, string en) =>
         Warning(node.Id, path, $"{At(node).Vi}: {vi}", $"{At(node).En}: {en}");
 }

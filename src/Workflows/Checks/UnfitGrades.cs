@@ -23,11 +23,11 @@ internal sealed class UnfitGrades : DefinitionCheck
         {
             if (drawing.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades)
                 continue;
-            if (drawing.Facts.Rule(ballot.Threshold)?.Content is ThresholdRule { Threshold: var decides })
+            if (drawing.Facts.Rule(ballot.Threshold)?.Content is ThresholdRule { Threshold: var toDecide })
                 foreach (var grade in grades.Grades)
                     if (
-                        drawing.Facts.Rule(grade.ToPropose)?.Content is ThresholdRule { Threshold: var proposes }
-                        && IsLower(proposes, decides)
+                        drawing.Facts.Rule(grade.ToPropose)?.Content is ThresholdRule { Threshold: var toPropose }
+                        && IsLower(toPropose, toDecide)
                     )
                         yield return Error(
                             node.Id,
@@ -81,7 +81,7 @@ internal sealed class UnfitGrades : DefinitionCheck
     /// <summary>Checks whether the share is smaller. For equal shares, "at least" is lower than "more than".</summary>
     private static bool IsLower(Threshold threshold, Threshold other)
     {
-        var beyond = (long)threshold.Part * other.Whole - (long)other.Part * threshold.Whole;
-        return beyond < 0 || beyond == 0 && other.Strict && !threshold.Strict;
+        var difference = (long)threshold.Part * other.Whole - (long)other.Part * threshold.Whole;
+        return difference < 0 || difference == 0 && other.Strict && !threshold.Strict;
     }
 }

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// The posts, bodies and rules that procedures need on a day, each with the first procedure that needs it. It follows from the drawings and
+/// The posts, bodies and rules that procedures need on a day, each with the first procedure that needs it. It follows from the workflows and
 /// the competence table, for a case about an ordinary member. No case is read.
 /// </summary>
 public sealed class UnitNeeds
@@ -31,11 +31,13 @@ public sealed class UnitNeeds
         this.table = table;
         this.day = day;
         var groups = AlikeOrganisations();
-        foreach (var drawing in drawings)
+        foreach (var definition in drawings)
         {
-            var users = Array.FindAll(groups, alike => HasCasesAt(drawing, alike[0]) && isInUse(drawing, alike[0]));
+            var users = Array.FindAll(groups, peers =>
+                HasCasesAt(definition, peers[0]) && isInUse(definition, peers[0])
+            );
             if (users.Length > 0)
-                Add(drawing, users);
+                Add(definition, users);
         }
     }
 
@@ -48,9 +50,9 @@ public sealed class UnitNeeds
     /// <summary>The ids of the rules that votes and deadlines read.</summary>
     public IReadOnlyDictionary<string, Definition> Rules => rules;
 
-    private void Add(Definition drawing, OrganisationId[][] users)
+    private void Add(Definition definition, OrganisationId[][] users)
     {
-        var steps = drawing.Nodes.Values.OfType<HumanStep>().ToArray();
+        var steps = definition.Nodes.Values.OfType<HumanStep>().ToArray();
         var handlers = steps
             .SelectMany(step => step.Who)
             .Where(who => who is { Role: not null, Of: not null })
@@ -59,30 +61,30 @@ public sealed class UnitNeeds
             .ToArray();
         var voters = steps.Select(BodyOf).OfType<VotingBody>().Distinct().ToArray();
         foreach (var rule in steps.SelectMany(RulesOf).OfType<string>())
-            rules.TryAdd(rule, drawing);
+            rules.TryAdd(rule, definition);
 
-        foreach (var alike in users)
+        foreach (var peers in users)
         {
-            var competence = table.Find(drawing.Matter, alike[0], day, directory, CompetenceTargets.IsUsual);
+            var competence = table.Find(definition.Matter, peers[0], day, directory, CompetenceTargets.IsUsual);
             foreach (var (role, place) in handlers)
             {
                 if (
-                    PlaceOf(place, alike[0], competence) is not { } at
+                    PlaceOf(place, peers[0], competence) is not { } at
                     || directory.Roles.Find(role)?.At.Contains(TypeOf(at)) != true
                 )
                     continue;
-                foreach (var organisation in at == alike[0] ? alike : [at])
-                    posts.TryAdd((organisation, role), drawing);
+                foreach (var organisation in at == peers[0] ? peers : [at])
+                    posts.TryAdd((organisation, role), definition);
             }
-            foreach (var seat in voters.SelectMany(body => SeatsOf(body, alike[0], competence)).Where(HasSeats))
+            foreach (var seat in voters.SelectMany(body => SeatsOf(body, peers[0], competence)).Where(HasSeats))
             {
-                foreach (var organisation in seat.Organisation == alike[0] ? alike : [seat.Organisation])
-                    bodies.TryAdd(seat with { Organisation = organisation }, drawing);
+                foreach (var organisation in seat.Organisation == peers[0] ? peers : [seat.Organisation])
+                    bodies.TryAdd(seat with { Organisation = organisation }, definition);
             }
         }
     }
 
-    /// <summary>Like cells of one committee have the same needs, so a province works them out once for each group.</summary>
+    /// <summary>Similar cells of one committee have the same needs, so they are grouped and computed once.</summary>
     private OrganisationId[][] AlikeOrganisations() =>
         [
             .. from organisation in directory.All
@@ -95,13 +97,13 @@ public sealed class UnitNeeds
                 type,
                 organisation.KindAt(day),
                 string.Join(',', organisation.MarksAt(day))
-            ) into alike
-            select alike.ToArray(),
+            ) into peers
+            select peers.ToArray(),
         ];
 
-    private bool HasCasesAt(Definition drawing, OrganisationId organisation) =>
-        drawing.SubjectKind == Subject.OrganisationKind
-            ? drawing.Start.For.IsEmpty || drawing.Start.For.Contains(TypeOf(organisation))
+    private bool HasCasesAt(Definition definition, OrganisationId organisation) =>
+        definition.SubjectKind == Subject.OrganisationKind
+            ? definition.Start.For.IsEmpty || definition.Start.For.Contains(TypeOf(organisation))
             : OrganisationTypes.IsCell(TypeOf(organisation));
 
     private static VotingBody? BodyOf(HumanStep step) =>

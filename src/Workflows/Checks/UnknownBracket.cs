@@ -5,7 +5,7 @@ using Procedures.Papers;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Finds a name in square brackets in a paper or a mail. The designer shows fields in brackets and stores them as paths,
+/// Finds a name in square brackets in a paper or an email. The designer shows fields in brackets and stores them as paths,
 /// so a name that is still in brackets matches no field.
 /// </summary>
 internal sealed partial class UnknownBracket : DefinitionCheck

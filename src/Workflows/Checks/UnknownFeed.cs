@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A drawing feeds a figure that does not exist, or counts by an outcome that it does not have. The figure would silently be wrong.</summary>
+/// <summary>A workflow feeds a figure that does not exist, or counts by an outcome that it does not have. The figure would silently be wrong.</summary>
 internal sealed class UnknownFeed : DefinitionCheck
 {
     public override string Id => "unknown-feed";

@@ -20,28 +20,28 @@ internal sealed class UnknownPaper : DefinitionCheck
             )
             .Concat(definition.Interrupts.Select(interrupt => interrupt.Document).OfType<string>())
             .ToHashSet();
-        var either = lines.Union(issued).ToHashSet();
+        var allCodes = lines.Union(issued).ToHashSet();
 
-        IEnumerable<(string? Node, string Path, string Code, HashSet<string> Known)> named =
+        IEnumerable<(string? Node, string Path, string Code, HashSet<string> Known)> uses =
         [
             .. drawing.Steps.SelectMany(step =>
                 step.Dossier.Select(line => ((string?)step.Id, $"dossier[{line.Code}]", line.Code, lines))
             ),
             .. drawing.Steps.SelectMany(step =>
                 step.Outcomes.SelectMany(outcome =>
-                    outcome.Lapse.Select(code => ((string?)step.Id, $"outcomes[{outcome.Id}].lapse", code, either))
+                    outcome.Lapse.Select(code => ((string?)step.Id, $"outcomes[{outcome.Id}].lapse", code, allCodes))
                 )
             ),
             .. definition
                 .Interrupts.Index()
                 .SelectMany(indexed =>
                     indexed.Item.Lapse.Select(code =>
-                        ((string?)null, $"interrupts[#{indexed.Index}].lapse", code, either)
+                        ((string?)null, $"interrupts[#{indexed.Index}].lapse", code, allCodes)
                     )
                 ),
             .. drawing
                 .Uses.Where(use => use.Use is PaperUse)
-                .Select(use => ((string?)use.Node.Id, use.Use.Path, ((PaperUse)use.Use).Code, either)),
+                .Select(use => ((string?)use.Node.Id, use.Use.Path, ((PaperUse)use.Use).Code, allCodes)),
             .. drawing.Mentions.SelectMany(mention =>
                 mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "dossier."), lines))
             ),
@@ -51,14 +51,13 @@ internal sealed class UnknownPaper : DefinitionCheck
                 )
             ),
         ];
-        return named
-            .Where(each => each.Code.Length > 0 && !each.Known.Contains(each.Code))
-            .Select(each =>
+        return uses.Where(entry => entry.Code.Length > 0 && !entry.Known.Contains(entry.Code))
+            .Select(entry =>
                 Error(
-                    each.Node,
-                    each.Path,
-                    $"{At(drawing, each.Node).Vi}: không có giấy tờ, văn bản mã “{each.Code}”.",
-                    $"{At(drawing, each.Node).En}: there is no paper with the code “{each.Code}”."
+                    entry.Node,
+                    entry.Path,
+                    $"{At(drawing, entry.Node).Vi}: không có giấy tờ, văn bản mã “{entry.Code}”.",
+                    $"{At(drawing, entry.Node).En}: there is no paper with the code “{entry.Code}”."
                 )
             );
     }

@@ -7,10 +7,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A path in a term, condition or mail that is never filled: no such step, field, term or word.</summary>
+/// <summary>A path in a term, condition or email that is never filled: no such step, field, term or word.</summary>
 internal sealed class UnknownPath : DefinitionCheck
 {
-    private static readonly Dictionary<string, HashSet<string>> Words = new()
+    private static readonly Dictionary<string, HashSet<string>> PropertiesByRoot = new()
     {
         ["subject"] =
         [
@@ -82,31 +82,10 @@ internal sealed class UnknownPath : DefinitionCheck
         var path = reference.Name;
         if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty)
             return true;
-        var ofRow = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path;
-        // a column of a record's row
-        if (
-            reference.Rows.Any(row =>
-                row.StartsWith("records.", StringComparison.Ordinal) && IsRecord(drawing, $"{row[8..]}.{ofRow}")
-            )
-        )
+        var column = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path;
+        if (reference.Rows.Any(rows => IsColumn(drawing, mention, rows, column)))
             return true;
-        if (reference.Rows.Any(row => FieldsAt(definition, mention, row).Any(field => Has([field], ofRow))))
-            return true;
-        // a column of a row that a term takes from the register
-        if (reference.Rows.Any(row => IsColumnOfTerm(drawing, row, ofRow)))
-            return true;
-        if (ofRow == "organisation" && reference.Rows.Contains("subject.committees"))
-            return true;
-        // a column of a row that the step's kind computes
-        if (
-            reference.Rows.Any(row =>
-                row.Split('.', 2) is [var step, var found] && IsFound(definition, step, $"{found}.{ofRow}")
-            )
-        )
-            return true;
-        if (reference.Rows.Any(row => IsOfFilteredRows(definition, row, ofRow)))
-            return true;
-        if (Has(mention.Fields, path))
+        if (HasField(mention.Fields, path))
             return true;
 
         var dot = path.IndexOf('.', StringComparison.Ordinal);
@@ -118,7 +97,7 @@ internal sealed class UnknownPath : DefinitionCheck
         {
             "terms" => definition.Terms.ContainsKey(rest),
             "records" => IsRecord(drawing, rest),
-            Opening.RecordPath when !Steps(definition, head) => definition.Start.Openings.Any(opening =>
+            Opening.RecordPath when !IsStepOrInterrupt(definition, head) => definition.Start.Openings.Any(opening =>
                 opening.Records is { } kind && HasColumn(drawing, kind, rest)
             ),
             "previous" => rest.Split('.', 2) is [var before, var value]
@@ -126,10 +105,10 @@ internal sealed class UnknownPath : DefinitionCheck
                     definition.Nodes.GetValueOrDefault(before)?.Campaign is not null
                         && value.Split('.')[0] == SubCases.Left
                     || value is "outcome" or "eventDate"
-                        ? Steps(definition, before)
-                        : Has(FieldsOf(definition, before), value)
+                        ? IsStepOrInterrupt(definition, before)
+                        : HasField(Mentions.FieldsOf(definition, before), value)
                 ),
-            "visits" => Steps(definition, rest.Split('.')[0]),
+            "visits" => IsStepOrInterrupt(definition, rest.Split('.')[0]),
             "opened" => definition.Nodes.ContainsKey(rest),
             "from" => definition.Nodes.ContainsKey(rest) || AnyStepHas(definition, rest),
             "deadline" => rest.EndsWith(".due", StringComparison.Ordinal)
@@ -140,28 +119,40 @@ internal sealed class UnknownPath : DefinitionCheck
             "document" => rest.LastIndexOf('.') is > 0 and var end && rest[(end + 1)..] is "number" or "date",
             // the campaign that launches the case defines the milestones, so any name is accepted
             "campaign" => !rest.Contains('.', StringComparison.Ordinal),
-            "related" => rest.Split('.') is [var id, .. var asked]
+            "related" => rest.Split('.') is [var id, .. var question]
                 && definition.Related.Any(related => related.Id == id)
-                && Campaigns.Related.Answers(asked),
-            "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => Words[head]
+                && Campaigns.Related.Answers(question),
+            "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => PropertiesByRoot[head]
                 .Contains(rest[..^CaseValues.NameOfPlace.Length]),
-            _ when Words.TryGetValue(head, out var words) => words.Contains(rest),
-            _ => rest is "outcome" or "eventDate" or "handler" ? Steps(definition, head)
-            : rest.StartsWith("outcomes.", StringComparison.Ordinal) ? Steps(definition, head)
-            : Has(FieldsOf(definition, head), rest) || IsFound(definition, head, rest),
+            _ when PropertiesByRoot.TryGetValue(head, out var properties) => properties.Contains(rest),
+            _ when rest is "outcome" or "eventDate" or "handler" => IsStepOrInterrupt(definition, head),
+            _ when rest.StartsWith("outcomes.", StringComparison.Ordinal) => IsStepOrInterrupt(definition, head),
+            _ => HasField(Mentions.FieldsOf(definition, head), rest) || IsComputedResult(definition, head, rest),
         };
     }
 
+    /// <summary>Whether the rows at a path have the column. Rows come from the register, a form, a term or a step's result.</summary>
+    private static bool IsColumn(Drawing drawing, Mention mention, string rows, string column) =>
+        (rows.StartsWith("records.", StringComparison.Ordinal) && IsRecord(drawing, $"{rows[8..]}.{column}"))
+        || HasField(FieldsAt(drawing.Definition, mention, rows), column)
+        || IsColumnOfTerm(drawing, rows, column)
+        || (rows == "subject.committees" && column == "organisation")
+        || (
+            rows.Split('.', 2) is [var step, var result]
+            && IsComputedResult(drawing.Definition, step, $"{result}.{column}")
+        )
+        || IsOfFilteredRows(drawing.Definition, rows, column);
+
     /// <summary>Whether the members or records that a named term lists have the column.</summary>
-    private static bool IsColumnOfTerm(Drawing drawing, string row, string column, int deep = 0) =>
-        deep <= 5
+    private static bool IsColumnOfTerm(Drawing drawing, string row, string column, int depth = 0) =>
+        depth <= 5
         && row.StartsWith("terms.", StringComparison.Ordinal)
         && drawing.Definition.Terms.GetValueOrDefault(row[6..]) switch
         {
             MembersTerm members => members.Has(column),
             RecordsTerm { Give: null } records => HasColumn(drawing, records.Kind, column),
-            ValuesTerm { Column: null } some => some.With.ContainsKey(column)
-                || IsColumnOfTerm(drawing, some.Path, column, deep + 1),
+            ValuesTerm { Column: null } values => values.With.ContainsKey(column)
+                || IsColumnOfTerm(drawing, values.Path, column, depth + 1),
             _ => false,
         };
 
@@ -182,12 +173,12 @@ internal sealed class UnknownPath : DefinitionCheck
         && picked.Path.Split('.') is [var step, var list]
         && (
             picked.With.ContainsKey(column)
-            || IsFound(definition, step, $"{list}.{column}")
-            || Has(FieldsOf(definition, step), $"{list}.{column}")
+            || IsComputedResult(definition, step, $"{list}.{column}")
+            || HasField(Mentions.FieldsOf(definition, step), $"{list}.{column}")
         );
 
     /// <summary>Checks whether the path names a result that the step's kind computes, or a column of that result's rows.</summary>
-    private static bool IsFound(Definition definition, string step, string path) =>
+    private static bool IsComputedResult(Definition definition, string step, string path) =>
         definition.Nodes.GetValueOrDefault(step) is HumanStep human
         && human.Paths.Any(found =>
             path == found.Path
@@ -205,21 +196,11 @@ internal sealed class UnknownPath : DefinitionCheck
             || kind.Values.Any(value => value.Id == parts[1])
         );
 
-    private static bool Steps(Definition definition, string id) =>
+    private static bool IsStepOrInterrupt(Definition definition, string id) =>
         definition.Nodes.ContainsKey(id) || definition.Interrupts.Any(interrupt => interrupt.Id == id);
 
     private static bool AnyStepHas(Definition definition, string path) =>
-        definition.Nodes.Values.OfType<HumanStep>().Any(step => Has(step.Fields, path));
-
-    private static ImmutableArray<Field> FieldsOf(Definition definition, string step) =>
-        definition.Nodes.TryGetValue(step, out var node) && node is HumanStep human
-            ? human.Fields
-            :
-            [
-                .. definition
-                    .Interrupts.Where(interrupt => interrupt.Id == step)
-                    .SelectMany(interrupt => Mentions.FieldsOf(interrupt)),
-            ];
+        definition.Nodes.Values.OfType<HumanStep>().Any(step => HasField(step.Fields, path));
 
     /// <summary>Returns the fields of a repeat's rows, in whichever form the repeat is.</summary>
     private static ImmutableArray<Field> FieldsAt(Definition definition, Mention mention, string repeat)
@@ -236,12 +217,12 @@ internal sealed class UnknownPath : DefinitionCheck
                         .Nodes.Values.OfType<HumanStep>()
                         .Select(step => step.Field(names[1]))
                         .FirstOrDefault(field => field is not null)
-                : FieldsOf(definition, names[0]).FirstOrDefault(field => field.Id == names[1])
+                : Mentions.FieldsOf(definition, names[0]).FirstOrDefault(field => field.Id == names[1])
             );
         return found?.Fields ?? [];
     }
 
-    private static bool Has(IEnumerable<Field> fields, string path)
+    private static bool HasField(IEnumerable<Field> fields, string path)
     {
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         var name = dot < 0 ? path : path[..dot];
@@ -249,7 +230,7 @@ internal sealed class UnknownPath : DefinitionCheck
             field.Id == name
             && (
                 dot < 0
-                || Has(field.Fields, path[(dot + 1)..])
+                || HasField(field.Fields, path[(dot + 1)..])
                 || field.Scores is not null && Scores.Holds(path[(dot + 1)..])
             )
         );

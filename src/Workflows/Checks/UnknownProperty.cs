@@ -3,7 +3,7 @@ using Procedures.Formats;
 
 namespace Procedures.Checks;
 
-/// <summary>Finds a property that no reader takes, such as "requierd". Whatever it should have done does not happen.</summary>
+/// <summary>Finds a property that the program never reads, such as "requierd". Whatever it should have done does not happen.</summary>
 internal sealed class UnknownProperty : DefinitionCheck
 {
     public override string Id => "unknown-property";

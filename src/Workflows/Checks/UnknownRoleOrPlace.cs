@@ -10,7 +10,10 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
 {
     public override string Id => "unknown-role-or-place";
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        InPosts(drawing).Concat(InStepsAndPapers(drawing));
+
+    private IEnumerable<DefinitionProblem> InPosts(Drawing drawing)
     {
         var known = drawing.Facts.Known;
         foreach (var (node, path, who) in Named(drawing))
@@ -25,7 +28,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             if (who.Members is { } members)
             {
                 if (!Places.IsKnown(members))
-                    yield return NoPlace(drawing, node, $"{path}.members", members);
+                    yield return UnknownPlace(drawing, node, $"{path}.members", members);
                 else if (node is null || drawing.Definition[node].MailsTo.IsEmpty)
                     yield return Error(
                         node,
@@ -49,13 +52,18 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                     $"{At(drawing, node).En}: only a notice goes to every cell or every grassroots committee."
                 );
             if (who.Under is { } under && !Places.IsKnown(under))
-                yield return NoPlace(drawing, node, $"{path}.under", under);
+                yield return UnknownPlace(drawing, node, $"{path}.under", under);
             if (who.Of is { } of && !Places.IsKnown(of) && !Places.IsPath(of))
-                yield return NoPlace(drawing, node, $"{path}.of", of);
+                yield return UnknownPlace(drawing, node, $"{path}.of", of);
         }
+    }
+
+    private IEnumerable<DefinitionProblem> InStepsAndPapers(Drawing drawing)
+    {
+        var known = drawing.Facts.Known;
         foreach (var (node, use) in drawing.Uses)
             if (use is PlaceUse { Word: var place } && !Places.IsKnown(place))
-                yield return NoPlace(drawing, node.Id, use.Path, place);
+                yield return UnknownPlace(drawing, node.Id, use.Path, place);
             else if (
                 use is KindUse { OfBody: { } body, Votes: var votes }
                 && !(votes ? known.Bodies.Drawn.Contains(body) : known.Bodies.IsKnown(body))
@@ -79,7 +87,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                 paper.Issuer is not (IssuedDocument.Handler or PrintedPaper.Body or "")
                 && !Places.IsKnown(paper.Issuer)
             )
-                yield return NoPlace(drawing, node, $"{path}.issuer", paper.Issuer);
+                yield return UnknownPlace(drawing, node, $"{path}.issuer", paper.Issuer);
             if (paper.Signs is { } signs && !known.Roles.IsKnown(signs))
                 yield return Error(
                     node,
@@ -137,7 +145,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             yield return (schedule.Node, path, who);
     }
 
-    private DefinitionProblem NoPlace(Drawing drawing, string? node, string path, string place) =>
+    private DefinitionProblem UnknownPlace(Drawing drawing, string? node, string path, string place) =>
         Error(
             node,
             path,

@@ -15,13 +15,13 @@ internal sealed class UnknownRule : DefinitionCheck
             :
             [
                 .. Named(drawing)
-                    .Where(each => !rules.Knows(each.Rule))
-                    .Select(each =>
+                    .Where(reference => !rules.Knows(reference.Rule))
+                    .Select(reference =>
                         Error(
-                            each.Node,
-                            each.Path,
-                            $"{At(drawing, each.Node).Vi}: không có quy định “{each.Rule}”.",
-                            $"{At(drawing, each.Node).En}: there is no rule “{each.Rule}”."
+                            reference.Node,
+                            reference.Path,
+                            $"{At(drawing, reference.Node).Vi}: không có quy định “{reference.Rule}”.",
+                            $"{At(drawing, reference.Node).En}: there is no rule “{reference.Rule}”."
                         )
                     ),
                 .. drawing
@@ -92,6 +92,8 @@ internal sealed class UnknownRule : DefinitionCheck
                     .Select(reference => (mention.Node, mention.Path, (string?)reference.Name))
             ),
         ];
-        return named.Where(each => !string.IsNullOrEmpty(each.Rule)).Select(each => (each.Node, each.Path, each.Rule!));
+        return named
+            .Where(entry => !string.IsNullOrEmpty(entry.Rule))
+            .Select(entry => (entry.Node, entry.Path, entry.Rule!));
     }
 }

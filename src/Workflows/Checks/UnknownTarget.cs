@@ -11,11 +11,14 @@ internal sealed class UnknownTarget : DefinitionCheck
 {
     public override string Id => "unknown-target";
 
-    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        MissingSteps(drawing).Concat(StepsOfWrongKind(drawing)).Concat(MissingWithinSteps(drawing));
+
+    private IEnumerable<DefinitionProblem> MissingSteps(Drawing drawing)
     {
         var definition = drawing.Definition;
         var steps = definition.Nodes.Keys.ToHashSet();
-        var done = steps.Concat(definition.Interrupts.Select(interrupt => interrupt.Id)).ToHashSet();
+        var stepsAndInterrupts = steps.Concat(definition.Interrupts.Select(interrupt => interrupt.Id)).ToHashSet();
 
         IEnumerable<(string? Node, string Path, string? Target, HashSet<string> Known)> named =
         [
@@ -34,12 +37,17 @@ internal sealed class UnknownTarget : DefinitionCheck
                 .SelectMany(span =>
                     (IEnumerable<(string?, string, string?, HashSet<string>)>)
                         [
-                            (null, $"spans[#{span.Index}].startsAt", span.Item.StartsAt, done),
+                            (null, $"spans[#{span.Index}].startsAt", span.Item.StartsAt, stepsAndInterrupts),
                             .. span.Item.Until.Select(step =>
-                                ((string?)null, $"spans[#{span.Index}].until", (string?)step.Split('.')[0], done)
+                                (
+                                    (string?)null,
+                                    $"spans[#{span.Index}].until",
+                                    (string?)step.Split('.')[0],
+                                    stepsAndInterrupts
+                                )
                             ),
                             .. span.Item.Without.Select(step =>
-                                ((string?)null, $"spans[#{span.Index}].without", (string?)step, done)
+                                ((string?)null, $"spans[#{span.Index}].without", (string?)step, stepsAndInterrupts)
                             ),
                         ]
                 ),
@@ -52,8 +60,8 @@ internal sealed class UnknownTarget : DefinitionCheck
                                 ((string?)null, $"interrupts[#{indexed.Index}].at", (string?)step, steps)
                             ),
                             (null, $"interrupts[#{indexed.Index}].goTo", indexed.Item.GoTo, steps),
-                            (null, $"interrupts[#{indexed.Index}].after", indexed.Item.After, done),
-                            (null, $"interrupts[#{indexed.Index}].before", indexed.Item.Before, done),
+                            (null, $"interrupts[#{indexed.Index}].after", indexed.Item.After, stepsAndInterrupts),
+                            (null, $"interrupts[#{indexed.Index}].before", indexed.Item.Before, stepsAndInterrupts),
                         ]
                 ),
             .. drawing.Steps.Select(step => ((string?)step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps)),
@@ -73,11 +81,14 @@ internal sealed class UnknownTarget : DefinitionCheck
                     $"{At(drawing, node).Vi}: không có bước “{target}”.",
                     $"{At(drawing, node).En}: there is no step “{target}”."
                 );
+    }
 
+    private IEnumerable<DefinitionProblem> StepsOfWrongKind(Drawing drawing)
+    {
         foreach (var (node, use) in drawing.Uses.Select(use => (use.Node, Use: use.Use as StepUse)))
             if (
                 use is { Kinds.IsEmpty: false }
-                && definition.Nodes.TryGetValue(use.Id, out var other)
+                && drawing.Definition.Nodes.TryGetValue(use.Id, out var other)
                 && !use.Kinds.Contains(other.Kind)
                 && NameOf(use.Kinds[0]) is { } kind
             )
@@ -87,10 +98,13 @@ internal sealed class UnknownTarget : DefinitionCheck
                     $"{At(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
                     $"{At(drawing, node.Id).En}: the step “{other.Label.En}” is no “{kind.En}”."
                 );
+    }
 
+    private IEnumerable<DefinitionProblem> MissingWithinSteps(Drawing drawing)
+    {
         foreach (var step in drawing.Steps)
         {
-            if (step.Foresees is { } later && definition.Nodes.GetValueOrDefault(later) is not HumanStep)
+            if (step.Foresees is { } later && drawing.Definition.Nodes.GetValueOrDefault(later) is not HumanStep)
                 yield return Error(
                     step.Id,
                     "foresees",

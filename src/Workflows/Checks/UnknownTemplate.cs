@@ -6,7 +6,7 @@ namespace Procedures.Checks;
 
 /// <summary>
 /// Finds a paper whose template is missing, is unreadable or names a value that is never filled.
-/// Also finds a paper printed from a missing step, and a letter that an outcome or interrupt sends but the drawing does not define.
+/// Also finds a paper printed from a missing step, and a letter that an outcome or interrupt sends but the workflow does not define.
 /// </summary>
 internal sealed class UnknownTemplate : DefinitionCheck
 {
@@ -55,22 +55,22 @@ internal sealed class UnknownTemplate : DefinitionCheck
             .. drawing.Papers.SelectMany(paper =>
                 InHtml(drawing, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
             ),
-            .. Sent(definition)
-                .Where(sent =>
-                    !definition.Papers.Any(paper => paper.Code == sent.Code && paper.IsOf(sent.Of, sent.Outcome))
+            .. LettersOf(definition)
+                .Where(letter =>
+                    !definition.Papers.Any(paper => paper.Code == letter.Code && paper.IsOf(letter.Of, letter.Outcome))
                 )
-                .Select(sent =>
+                .Select(letter =>
                     Error(
-                        sent.Node,
-                        sent.Path,
-                        $"Chưa vẽ văn bản “{sent.Code}” gửi đi ở “{sent.Of}”.",
-                        $"The letter “{sent.Code}” that “{sent.Of}” sends is not drawn."
+                        letter.Node,
+                        letter.Path,
+                        $"Chưa vẽ văn bản “{letter.Code}” gửi đi ở “{letter.Of}”.",
+                        $"The letter “{letter.Code}” that “{letter.Of}” sends is not drawn."
                     )
                 ),
         ];
     }
 
-    private static IEnumerable<(string? Node, string Path, string Of, string Outcome, string Code)> Sent(
+    private static IEnumerable<(string? Node, string Path, string Of, string Outcome, string Code)> LettersOf(
         Definition definition
     ) =>
         [
@@ -123,11 +123,11 @@ internal sealed class UnknownTemplate : DefinitionCheck
 
     private IEnumerable<DefinitionProblem> InHtml(
         Drawing drawing,
-        (string? Node, string Path, PrintedPaper Paper) of,
+        (string? Node, string Path, PrintedPaper Paper) location,
         IReadOnlyDictionary<string, PaperTemplate> templates
     )
     {
-        var (node, path, paper) = of;
+        var (node, path, paper) = location;
         if (paper.Html is not { } html)
             return [];
         var name = paper.Template ?? TemplateTexts.Plain;
@@ -144,7 +144,7 @@ internal sealed class UnknownTemplate : DefinitionCheck
         return
         [
             .. template.Faults.Concat(TemplateHtml.Faults(html)).Concat(unknown).Select(ErrorOf),
-            .. template.Parts.SelectMany(part => InTemplate(drawing, of, part.Name, templates, [])),
+            .. template.Parts.SelectMany(part => InTemplate(drawing, location, part.Name, templates, [])),
         ];
 
         DefinitionProblem ErrorOf(TemplateFault fault) =>
@@ -153,13 +153,13 @@ internal sealed class UnknownTemplate : DefinitionCheck
 
     private IEnumerable<DefinitionProblem> InTemplate(
         Drawing drawing,
-        (string? Node, string Path, PrintedPaper Paper) of,
+        (string? Node, string Path, PrintedPaper Paper) location,
         string name,
         IReadOnlyDictionary<string, PaperTemplate> templates,
         HashSet<string> seen
     )
     {
-        var (node, path, paper) = of;
+        var (node, path, paper) = location;
         if (!templates.TryGetValue(name, out var template))
         {
             yield return Error(
@@ -172,13 +172,13 @@ internal sealed class UnknownTemplate : DefinitionCheck
         }
         if (!seen.Add(name))
             yield break;
-        var called = drawing.Facts.TemplateName(name) ?? new(name);
+        var displayName = drawing.Facts.TemplateName(name) ?? new(name);
         foreach (var fault in template.Faults)
             yield return Error(
                 node,
                 path,
-                $"Mẫu “{called.Vi}”, dòng {fault.Line}: {fault.Vi}",
-                $"Template “{called.En}”, line {fault.Line}: {fault.En}"
+                $"Mẫu “{displayName.Vi}”, dòng {fault.Line}: {fault.Vi}",
+                $"Template “{displayName.En}”, line {fault.Line}: {fault.En}"
             );
         foreach (
             var place in template
@@ -188,10 +188,12 @@ internal sealed class UnknownTemplate : DefinitionCheck
             yield return Error(
                 node,
                 path,
-                $"Mẫu “{called.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}. {Remedy.Vi}",
-                $"Template “{called.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}. {Remedy.En}"
+                $"Mẫu “{displayName.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}. {Remedy.Vi}",
+                $"Template “{displayName.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}. {Remedy.En}"
             );
-        foreach (var problem in template.Parts.SelectMany(part => InTemplate(drawing, of, part.Name, templates, seen)))
+        foreach (
+            var problem in template.Parts.SelectMany(part => InTemplate(drawing, location, part.Name, templates, seen))
+        )
             yield return problem;
     }
 }

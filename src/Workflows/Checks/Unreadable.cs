@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>What could not be read in the file: broken lines, missing properties, wrong values, two steps of one id.</summary>
+/// <summary>What could not be read in the file: broken lines, missing properties, wrong values, duplicate step ids.</summary>
 internal sealed partial class Unreadable : DefinitionCheck
 {
     public override string Id => "unreadable";
@@ -27,9 +27,9 @@ internal sealed partial class Unreadable : DefinitionCheck
         var path = Numbered().Replace(problem.Path, "[#$1]");
         if (Step().Match(path) is { Success: true } step)
             return problem with { Path = path[step.Length..] };
-        const string own = "$.customProperties.procedure.";
-        if (path.StartsWith(own, StringComparison.Ordinal))
-            return problem with { Path = path[own.Length..], Node = null };
+        const string prefix = "$.customProperties.procedure.";
+        if (path.StartsWith(prefix, StringComparison.Ordinal))
+            return problem with { Path = path[prefix.Length..], Node = null };
         // A line is not stored inside its source step, so it has no path there.
         return problem with { Path = "" };
     }

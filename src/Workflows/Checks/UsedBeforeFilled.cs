@@ -24,7 +24,7 @@ internal sealed class UsedBeforeFilled : DefinitionCheck
             )
                 continue;
             // A parallel branch may have been quicker, and an interrupt may have brought the case here.
-            if (drawing.CanReach(from, mention.Node!) || Interrupted(drawing, mention.Node!))
+            if (drawing.CanReach(from, mention.Node!) || FollowsInterrupt(drawing, mention.Node!))
                 continue;
             yield return Warning(
                 mention.Node,
@@ -35,6 +35,6 @@ internal sealed class UsedBeforeFilled : DefinitionCheck
         }
     }
 
-    private static bool Interrupted(Drawing drawing, string node) =>
+    private static bool FollowsInterrupt(Drawing drawing, string node) =>
         drawing.Begins.Skip(1).Any(target => target == node || drawing.CanReach(target, node));
 }

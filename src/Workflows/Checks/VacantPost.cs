@@ -24,12 +24,12 @@ public sealed record VacantPost(
     )
     {
         var named =
-            from drawing in drawings
-            from step in drawing.Nodes.Values.OfType<HumanStep>()
+            from definition in drawings
+            from step in definition.Nodes.Values.OfType<HumanStep>()
             from who in step.Who
             where who.Role is not null && directory.Roles.IsKnown(who.Role) && !directory.Roles.IsCasePerson(who.Role)
             where who.Of is not null && Places.IsKnown(who.Of)
-            group who.Role! by (Place: who.Of!, Matter: who.Of is "decider" or "proposer" ? drawing.Matter : "");
+            group who.Role! by (Place: who.Of!, Matter: who.Of is "decider" or "proposer" ? definition.Matter : "");
         var needed =
             from roles in named
             from organisation in PostCoverage

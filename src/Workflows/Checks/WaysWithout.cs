@@ -7,19 +7,19 @@ namespace Procedures.Checks;
 internal static class WaysWithout
 {
     /// <summary>The limit on explored states. Anything beyond it is not reported.</summary>
-    private const int MostStates = 5_000;
+    private const int MaxStates = 5_000;
 
-    /// <param name="done">true for the steps and outcomes that count as done</param>
-    public static IReadOnlySet<string> Of(Drawing drawing, Func<string, string, bool> done)
+    /// <param name="isDone">true for the steps and outcomes that count as done</param>
+    public static IReadOnlySet<string> Of(Drawing drawing, Func<string, string, bool> isDone)
     {
         var definition = drawing.Definition;
         if (!definition.Nodes.ContainsKey(definition.First))
             return new HashSet<string>();
-        var space = new TokenSpace(definition, done);
-        var left = MostStates;
+        var space = new TokenSpace(definition, isDone);
+        var statesLeft = MaxStates;
         Follow(definition.First, null);
         // a side path or an interrupt is followed only if the case can reach its starting point while the thing is not done
-        var later = definition
+        var entryPoints = definition
             .Lines.Where(line => line.Port == HumanStep.Overdue)
             .Select(line =>
                 (line.To, Host: (string?)line.From, From: (Func<bool>)(() => space.Visited.Contains(line.From)))
@@ -28,32 +28,32 @@ internal static class WaysWithout
                 definition
                     .Interrupts.Where(interrupt => interrupt.GoTo is { } to && definition.Nodes.ContainsKey(to))
                     .Select(interrupt =>
-                        (To: interrupt.GoTo!, Host: (string?)null, From: (Func<bool>)(() => MayCome(interrupt)))
+                        (To: interrupt.GoTo!, Host: (string?)null, From: (Func<bool>)(() => CanBeRaised(interrupt)))
                     )
             )
             .ToList();
-        while (later.FirstOrDefault(road => road.From()) is { To: not null } next)
+        while (entryPoints.FirstOrDefault(entry => entry.From()) is { To: not null } next)
         {
-            later.Remove(next);
+            entryPoints.Remove(next);
             Follow(next.To, next.Host);
         }
         return space.Visited;
 
-        bool MayCome(Interrupt interrupt) =>
+        bool CanBeRaised(Interrupt interrupt) =>
             (interrupt.At.IsEmpty || interrupt.At.Any(space.Visited.Contains))
             && (interrupt.After is not { } after || space.Visited.Contains(after) && CanEnd(after));
         bool CanEnd(string step) =>
-            definition[step] is not HumanStep human || human.Outcomes.Any(outcome => !done(step, outcome.Id));
+            definition[step] is not HumanStep human || human.Outcomes.Any(outcome => !isDone(step, outcome.Id));
 
         void Follow(string node, string? host)
         {
             var seen = new HashSet<string>();
             var open = new Queue<TokenSpace.State>(space.Begin(node, host));
-            while (open.TryDequeue(out var state) && left > 0)
+            while (open.TryDequeue(out var state) && statesLeft > 0)
             {
                 if (!seen.Add(state.Key) || state.Tokens.GroupBy(token => token.Node).Any(same => same.Count() > 1))
                     continue;
-                left--;
+                statesLeft--;
                 foreach (var next in space.Next(state, space.Acting(state), host))
                     open.Enqueue(next);
             }

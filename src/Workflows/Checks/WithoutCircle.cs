@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>Finds a need-to-know procedure that defines no circle. Whoever once had work in a case would keep access to it for ever.</summary>
+/// <summary>Finds a restricted procedure that does not say who has access. Whoever once had work in a case would keep access to it for ever.</summary>
 internal sealed class WithoutCircle : DefinitionCheck
 {
     public override string Id => "without-circle";

@@ -3,7 +3,7 @@ namespace Procedures.Definitions;
 /// <summary>
 /// Counts the cases of a procedure since a day, in the case's organisation and below: <c>{"cases": "cell-meeting", "since": term}</c>. With
 /// <c>"ended": ["held"]</c> it counts only the cases with that result. With <c>"give"</c> it returns a figure of their meetings:
-/// <c>attendance</c> (the share of the expected people who came, 90,90 %) or <c>score</c>. Need-to-know cases are never included.
+/// <c>attendance</c> (the share of the expected people who came, 90,90 %) or <c>score</c>. Restricted cases are never included.
 /// </summary>
 /// <param name="Ended">the results to count; empty: all cases, open ones too</param>
 /// <param name="Give">null: the number of cases</param>

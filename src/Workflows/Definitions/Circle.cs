@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Procedures.Definitions;
 
-/// <summary>Says who may know a need-to-know case besides its handlers, who must never know it, and who reads it after it is closed.</summary>
+/// <summary>Says who may know a restricted case besides its assignees, who must never know it, and who reads it after it is closed.</summary>
 /// <param name="Never">paths to persons, or to rows that name persons. They learn nothing of the case, and their work in it goes to
 /// others</param>
 /// <param name="AfterClose">a rule: how long the people who knew the case at its end can still read it. After that, only the inspection posts of

@@ -162,10 +162,10 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
         var right = Value?.Of(values) ?? Definitions.Value.Empty;
         return Operator switch
         {
-            Operator.Is => Same(left, right),
-            Operator.IsNot => !Same(left, right),
-            Operator.In => Within(left, right),
-            Operator.NotIn => !Within(left, right),
+            Operator.Is => AreEqual(left, right),
+            Operator.IsNot => !AreEqual(left, right),
+            Operator.In => IsAmong(left, right),
+            Operator.NotIn => !IsAmong(left, right),
             _ when left.IsEmpty || right.IsEmpty => false,
             Operator.AtLeast => left.CompareTo(right) is >= 0 and not Definitions.Value.NotComparable,
             Operator.AtMost => left.CompareTo(right) <= 0,
@@ -174,7 +174,7 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
         };
     }
 
-    private static bool Same(Value left, Value right) =>
+    private static bool AreEqual(Value left, Value right) =>
         !left.IsList && !right.IsList
             ? left.IsSameAs(right)
             : !left.IsEmpty
@@ -185,7 +185,7 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
                     || right.Items is [var value] && left.Items.Any(item => item.IsSameAs(value))
                 );
 
-    private static bool Within(Value left, Value right) =>
+    private static bool IsAmong(Value left, Value right) =>
         left.IsList ? left.Items.Any(item => right.Items.Any(item.IsSameAs)) : right.Items.Any(left.IsSameAs);
 
     public override IEnumerable<Reference> References =>

@@ -24,15 +24,15 @@ internal static class ConditionJson
         if (json.ValueKind != JsonValueKind.Object)
             throw new DefinitionException(path, "Cần một điều kiện.", "A condition is needed.");
         if (json.TryGetProperty("all", out var all))
-            return new All(Many(all, $"{path}.all"));
+            return new All(ParseList(all, $"{path}.all"));
         if (json.TryGetProperty("any", out var any))
-            return new Any(Many(any, $"{path}.any"));
+            return new Any(ParseList(any, $"{path}.any"));
         if (json.TryGetProperty("not", out var not))
             return new Not(Parse(not, $"{path}.not"));
         if (json.TryGetProperty("each", out var each))
-            return new Each(Text(each, $"{path}.each"), That(json, path));
+            return new Each(TermJson.Text(each, $"{path}.each"), ParseRowCondition(json, path));
         if (json.TryGetProperty("some", out var some))
-            return new Some(Text(some, $"{path}.some"), That(json, path));
+            return new Some(TermJson.Text(some, $"{path}.some"), ParseRowCondition(json, path));
         if (!json.TryGetProperty("field", out var field))
             throw new DefinitionException(
                 path,
@@ -41,7 +41,7 @@ internal static class ConditionJson
             );
 
         var term = Term.Parse(field, $"{path}.field");
-        var name = json.TryGetProperty("op", out var op) ? Text(op, $"{path}.op") : "";
+        var name = json.TryGetProperty("op", out var op) ? TermJson.Text(op, $"{path}.op") : "";
         var found = Array.FindIndex(Operators, pair => pair.Name == name);
         if (found < 0)
             throw new DefinitionException(
@@ -58,19 +58,19 @@ internal static class ConditionJson
                 "Thiếu giá trị để so sánh.",
                 "The value to compare with is missing."
             );
-        return new Compare(term, @operator, Right(value, $"{path}.value"));
+        return new Compare(term, @operator, ParseOperand(value, $"{path}.value"));
     }
 
-    private static Term Right(JsonElement json, string path)
+    private static Term ParseOperand(JsonElement json, string path)
     {
         if (json.ValueKind != JsonValueKind.Object)
             return new LiteralTerm(json.Clone());
         return json.TryGetProperty("field", out var field)
-            ? new PathTerm(Text(field, $"{path}.field"))
+            ? new PathTerm(TermJson.Text(field, $"{path}.field"))
             : Term.Parse(json, path);
     }
 
-    private static Condition That(JsonElement json, string path) =>
+    private static Condition ParseRowCondition(JsonElement json, string path) =>
         json.TryGetProperty("that", out var that)
             ? Parse(that, $"{path}.that")
             : throw new DefinitionException(
@@ -79,13 +79,8 @@ internal static class ConditionJson
                 "The condition for the rows is missing."
             );
 
-    private static ImmutableArray<Condition> Many(JsonElement json, string path) =>
+    private static ImmutableArray<Condition> ParseList(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.Array
             ? [.. json.EnumerateArray().Select((item, i) => Parse(item, $"{path}[{i}]"))]
             : throw new DefinitionException(path, "Cần một danh sách điều kiện.", "A list of conditions is needed.");
-
-    private static string Text(JsonElement json, string path) =>
-        json.ValueKind == JsonValueKind.String && json.GetString() is { Length: > 0 } text
-            ? text
-            : throw new DefinitionException(path, "Cần một tên.", "A name is needed.");
 }

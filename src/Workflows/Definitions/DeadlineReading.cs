@@ -6,26 +6,26 @@ namespace Procedures.Definitions;
 /// <summary>Reads how long a step may take.</summary>
 internal static class DeadlineReading
 {
-    /// <summary>Longer than any deadline that an office sets, and short enough that the due day is always a valid date.</summary>
-    private const int Longest = 1000,
-        MostReminders = 12;
+    /// <summary>Longer than any deadline that an office sets, and short enough that the due date is always a valid date.</summary>
+    private const int MaxAmount = 1000,
+        MaxReminders = 12;
 
-    private const int LongestNote = 1000;
+    private const int MaxNoteLength = 1000;
 
     public static StepDeadline? Read(Source source)
     {
         if (!source.IsObject)
             return null;
-        var chosen = source["when"]
-            .Items.Select(each =>
-                each["when"].Condition is { } when && each["from"].Term is { } from ? new ChosenStart(when, from) : null
+        var starts = source["when"]
+            .Items.Select(item =>
+                item["when"].Condition is { } when && item["from"].Term is { } from ? new ChosenStart(when, from) : null
             )
             .OfType<ChosenStart>();
         var rule = source["rule"].Text is { Length: > 0 } named ? named : null;
         var deadline = new StepDeadline(
             rule,
             source["from"].Term,
-            [.. chosen],
+            [.. starts],
             source["due"].Term,
             source["statutory"].Flag,
             source["ladder"].Text is { Length: > 0 } ladder ? ladder : null,
@@ -48,12 +48,12 @@ internal static class DeadlineReading
 
     private static ChosenLength? Length(Source source)
     {
-        if (source["amount"].Whole is not (> 0 and <= Longest and var amount))
+        if (source["amount"].Whole is not (> 0 and <= MaxAmount and var amount))
         {
             source["amount"]
                 .Error(
-                    $"Độ dài là số nguyên từ 1 đến {Longest}.",
-                    $"The length is a whole number from 1 to {Longest}."
+                    $"Độ dài là số nguyên từ 1 đến {MaxAmount}.",
+                    $"The length is a whole number from 1 to {MaxAmount}."
                 );
             return null;
         }
@@ -80,12 +80,12 @@ internal static class DeadlineReading
     {
         if (source.IsNothing)
             return null;
-        if (source.Items.Count() > MostReminders)
+        if (source.Items.Count() > MaxReminders)
             source.Error(
-                $"Một thời hạn có nhiều nhất {MostReminders} lần nhắc.",
-                $"A deadline has {MostReminders} reminders at most."
+                $"Một thời hạn có nhiều nhất {MaxReminders} lần nhắc.",
+                $"A deadline has {MaxReminders} reminders at most."
             );
-        return [.. source.Items.Take(MostReminders).Select(Row)];
+        return [.. source.Items.Take(MaxReminders).Select(Row)];
     }
 
     private static LadderRung Row(Source source)
@@ -105,11 +105,11 @@ internal static class DeadlineReading
 
     private static int Offset(Source source)
     {
-        if (source.Whole is >= -Longest and <= Longest and var offset)
+        if (source.Whole is >= -MaxAmount and <= MaxAmount and var offset)
             return offset;
         source.Error(
-            $"Nhập số ngày nhắc trước hoặc sau hạn: số nguyên, không quá {Longest}.",
-            $"Enter the days before or after the due day: a whole number up to {Longest}."
+            $"Nhập số ngày nhắc trước hoặc sau hạn: số nguyên, không quá {MaxAmount}.",
+            $"Enter the days before or after the due day: a whole number up to {MaxAmount}."
         );
         return 0;
     }
@@ -125,7 +125,7 @@ internal static class DeadlineReading
     private static string? Repeat(Source source)
     {
         var text = source.Text;
-        if (text is null || LadderRepeat.TryParse(text) is { Every.Amount: <= Longest })
+        if (text is null || LadderRepeat.TryParse(text) is { Every.Amount: <= MaxAmount })
             return text;
         source.Error("Cách nhắc lại không đọc được.", "Write the repetition as “5 working-days digest”.");
         return null;
@@ -136,10 +136,10 @@ internal static class DeadlineReading
     {
         var vietnamese = (source.IsObject ? source["vi"] : source).Text?.Trim() ?? "";
         var english = source["en"].Text?.Trim() ?? "";
-        if (Math.Max(vietnamese.Length, english.Length) > LongestNote)
+        if (Math.Max(vietnamese.Length, english.Length) > MaxNoteLength)
             source.Error(
-                $"Lời nhắc dài quá {LongestNote} ký tự.",
-                $"The sentence is longer than {LongestNote} characters."
+                $"Lời nhắc dài quá {MaxNoteLength} ký tự.",
+                $"The sentence is longer than {MaxNoteLength} characters."
             );
         if (vietnamese.Length == 0)
             return english.Length == 0 ? null : new Text(english);
@@ -150,12 +150,12 @@ internal static class DeadlineReading
     {
         if (source.IsNothing)
             return null;
-        ImmutableArray<int?> given = [.. source.Items.Select(day => day.Whole)];
-        if (given.Length <= MostReminders && given.All(day => day is >= -Longest and <= Longest))
-            return [.. given.OfType<int>().Distinct().Order()];
+        ImmutableArray<int?> offsets = [.. source.Items.Select(day => day.Whole)];
+        if (offsets.Length <= MaxReminders && offsets.All(day => day is >= -MaxAmount and <= MaxAmount))
+            return [.. offsets.OfType<int>().Distinct().Order()];
         source.Error(
-            $"Ngày nhắc là số ngày làm việc trước hoặc sau hạn, nhiều nhất {MostReminders} lần.",
-            $"Reminders are working days before or after the due day, {MostReminders} at most."
+            $"Ngày nhắc là số ngày làm việc trước hoặc sau hạn, nhiều nhất {MaxReminders} lần.",
+            $"Reminders are working days before or after the due day, {MaxReminders} at most."
         );
         return null;
     }

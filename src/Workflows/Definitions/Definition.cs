@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>A procedure as drawn: the typed view of one version of a workflow definition. Immutable; see docs/reference/procedure-format.md.</summary>
+/// <summary>The typed view of one version of a workflow definition. Immutable; see docs/reference/procedure-format.md.</summary>
 public sealed record Definition
 {
     /// <summary>Stable identity of the procedure, e.g. "admission".</summary>
@@ -22,7 +22,7 @@ public sealed record Definition
     /// <summary>The group in which lists show it.</summary>
     public Topic Topic { get; init; } = Topic.Other;
 
-    /// <summary>The situations in which somebody starts the procedure. A drawing that lists none has one, named like the procedure.</summary>
+    /// <summary>The situations in which somebody starts the procedure. A workflow that lists none has one, named like the procedure.</summary>
     public ImmutableArray<Situation> Situations { get; init; } = [];
 
     /// <summary>Letters of the case number: KN, CT.</summary>
@@ -35,7 +35,7 @@ public sealed record Definition
     /// <summary>Until when its cases have <see cref="Class"/>; null: forever.</summary>
     public PassingClass? Passing { get; init; }
 
-    /// <summary>Who may know its need-to-know cases. Null: the people who have or had work in the case.</summary>
+    /// <summary>Who may know its restricted cases. Null: the people who have or had work in the case.</summary>
     public Circle? Circle { get; init; }
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
 
@@ -52,10 +52,10 @@ public sealed record Definition
     public Figures.FigureFeed? Feeds { get; init; }
     public required StartRule Start { get; init; }
 
-    /// <summary>Whether its cases may be discarded. By default they may, unless they are need-to-know.</summary>
+    /// <summary>Whether its cases may be discarded. By default they may, unless they are restricted.</summary>
     public bool AllowsDiscarding { get; init; } = true;
 
-    /// <summary>Path to the field whose text names a case in lists, mails and papers; null: the subject's name is used.</summary>
+    /// <summary>Path to the field whose text names a case in lists, emails and papers; null: the subject's name is used.</summary>
     public string? Title { get; init; }
     public required FrozenDictionary<string, Term> Terms { get; init; }
 
@@ -109,7 +109,7 @@ public sealed record Definition
 
     /// <summary>Checks whether the span with this id limits the work of a step. See <see cref="Span.Covers"/>.</summary>
     public bool SpanCovers(string span, string step) =>
-        Spans.Any(drawn => drawn.Id == span && drawn.Covers(step, this));
+        Spans.Any(candidate => candidate.Id == span && candidate.Covers(step, this));
 
     /// <summary>
     /// Checks whether only posts of this place may do the step or raise the interrupt. If so, its handler is always that place.
@@ -120,7 +120,7 @@ public sealed record Definition
             ?? Interrupts.FirstOrDefault(interrupt => interrupt.Id == id)?.Who
         )
             is { IsEmpty: false } who
-        && who.All(otherWho => otherWho.Of == place);
+        && who.All(assignee => assignee.Of == place);
 
     public DossierLine? DossierLine(string code) => Dossier.FirstOrDefault(line => line.Code == code);
 
@@ -187,7 +187,7 @@ public sealed record Line(string From, string Port, string To);
 
 /// <summary>A line of the dossier checklist.</summary>
 /// <param name="When">The line is asked for only while this condition holds.</param>
-/// <param name="Class">C: seen only by the circle of the steps of that class.</param>
+/// <param name="Class">C: seen only by the people with access to the steps of that class.</param>
 public sealed record DossierLine(
     string Code,
     Text Name,
@@ -217,7 +217,7 @@ public sealed record Span(
 {
     public Term? Due { get; init; }
 
-    /// <summary>The span's own reminder rows, used instead of a ladder.</summary>
+    /// <summary>The span's own reminder rows, used instead of a reminder schedule.</summary>
     public ImmutableArray<LadderRung>? Schedule { get; init; }
 
     internal ReminderPlan Plan => new(Schedule, null, Ladder);
@@ -242,7 +242,7 @@ public sealed record Span(
     {
         if (ComesByItself || (IsSecret(StartsAt) && !IsSecret(step) && !definition.Class.IsNeedToKnow()))
             return false;
-        return LeadsToEnd(step) || !definition.Lines.Any(IsBranchBeside);
+        return LeadsToEnd(step) || !definition.Lines.Any(IsParallelBranch);
 
         bool IsSecret(string? node) =>
             definition.Nodes.GetValueOrDefault(node ?? "") is HumanStep human && human.Class.IsNeedToKnow();
@@ -251,7 +251,7 @@ public sealed record Span(
 
         bool LeadsToEnd(string node) => Until.Any(end => Leads(node, end.Split('.')[0]));
 
-        bool IsBranchBeside(Line line) =>
+        bool IsParallelBranch(Line line) =>
             definition.Forks.Opens(line.From) && LeadsToEnd(line.From) && !LeadsToEnd(line.To) && Leads(line.To, step);
     }
 }
@@ -284,11 +284,11 @@ public sealed record Interrupt(
     /// </summary>
     public bool ByRegister { get; init; }
 
-    /// <summary>Whoever raises it decides the matter from then on: his organisation, or the one above it that is allowed to decide.</summary>
+    /// <summary>Whoever raises it decides the matter from then on: their organisation, or the one above it that is allowed to decide.</summary>
     public bool TakesOver { get; init; }
     public ImmutableArray<Effect> Effects { get; init; } = [];
 
-    /// <summary>The case is suspended where it is, and its handlers are reminded on this day. Null: the case continues.</summary>
+    /// <summary>The case is suspended where it is, and its assignees are reminded on this day. Null: the case continues.</summary>
     public Term? SuspendsUntil { get; init; }
 
     /// <summary>Cases of other procedures that open with it.</summary>
@@ -307,14 +307,14 @@ public sealed record Who(string? Role, string? Of, string? Person, Who? OrElse, 
     /// <summary>With <see cref="Every"/>: at this place and below; null: in the whole province.</summary>
     public string? Under { get; init; }
 
-    /// <summary>Includes the person concerned in his own case. Otherwise he is left out.</summary>
+    /// <summary>Includes the person concerned in their own case. Otherwise they are left out.</summary>
     public bool Own { get; init; }
 
     /// <summary>For a step with parts: applies only to this part; null: to all parts.</summary>
     public string? Part { get; init; }
 }
 
-/// <summary>Class of a case, a step or an event: A public, B internal, C need-to-know. (D and E are not used by these procedures.)</summary>
+/// <summary>Class of a case, a step or an event: A public, B internal, C restricted. (D and E are not used by these procedures.)</summary>
 public enum Confidentiality
 {
     A,
@@ -334,14 +334,26 @@ public sealed class LineMap
 
     public LineMap(IEnumerable<string> nodes, ImmutableArray<Line> lines, IEnumerable<(string From, string To)> returns)
     {
-        from = lines.GroupBy(line => (line.From, line.Port)).ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
-        incoming = lines.GroupBy(line => line.To).ToFrozenDictionary(g => g.Key, g => g.Count());
-        var roads = lines.Where(line => line.Port != HumanStep.Overdue).Select(line => (line.From, line.To)).ToArray();
-        next = roads.Concat(returns).ToLookup(pair => pair.Item1, pair => pair.Item2);
-        onward = roads.ToLookup(pair => pair.From, pair => pair.To);
+        from = lines
+            .GroupBy(line => (line.From, line.Port))
+            .ToFrozenDictionary(group => group.Key, group => group.ToImmutableArray());
+        incoming = lines.GroupBy(line => line.To).ToFrozenDictionary(group => group.Key, group => group.Count());
+        var edges = lines.Where(line => line.Port != HumanStep.Overdue).Select(line => (line.From, line.To)).ToArray();
+        next = edges.Concat(returns).ToLookup(pair => pair.Item1, pair => pair.Item2);
+        onward = edges.ToLookup(pair => pair.From, pair => pair.To);
         string[] ids = [.. nodes];
         reach = new Reach(ids, next);
         forward = new Reach(ids, onward);
+    }
+
+    internal static LineMap Of(IReadOnlyDictionary<string, Node> nodes, ImmutableArray<Line> lines)
+    {
+        var returns =
+            from step in nodes.Values.OfType<HumanStep>()
+            from outcome in step.Outcomes
+            from target in outcome.ReturnsTo
+            select (step.Id, target);
+        return new(nodes.Keys, lines, returns);
     }
 
     public ImmutableArray<Line> From(string node, string port) =>
@@ -355,7 +367,7 @@ public sealed class LineMap
     /// </summary>
     public bool CanReach(string node, string target) => reach.Leads(node, target);
 
-    /// <summary>Whether the drawn lines alone, without returns, lead from one node to the other.</summary>
+    /// <summary>Whether the lines alone, without returns, lead from one node to the other.</summary>
     public bool Leads(string node, string target) => forward.Leads(node, target);
 
     /// <summary>Whether lines lead from the first node to the target, and all of them pass the step.</summary>

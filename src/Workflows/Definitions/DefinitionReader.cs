@@ -31,13 +31,7 @@ internal sealed class DefinitionReader(Source source)
             root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
 
         var all = nodes.ToFrozenDictionary();
-        var map = new LineMap(
-            nodes.Keys,
-            lines,
-            nodes
-                .Values.OfType<HumanStep>()
-                .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
-        );
+        var map = LineMap.Of(nodes, lines);
         var @class = Confidential(StepReader.Class(Procedure)) ?? Confidentiality.B;
         var id = source["definitionId"].RequiredText("definitionId");
         var name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text);
@@ -68,34 +62,10 @@ internal sealed class DefinitionReader(Source source)
             Terms = ReadTerms(Procedure["terms"]),
             TermNames = ReadTermNames(Procedure["termNames"]),
             RulesOn = [.. Procedure["rulesOn"].Items.Select(ReadRulesOn).OfType<RulesOn>()],
-            Dossier =
-            [
-                .. Procedure["dossier"]
-                    .Items.Select(line =>
-                        line["code"].RequiredText("code") is var code
-                            ? new DossierLine(
-                                code,
-                                line.Label(code),
-                                line["required"].Flag,
-                                line["basis"].Text,
-                                line["when"].Condition,
-                                Confidential(line["class"])
-                            )
-                            : null!
-                    ),
-            ],
+            Dossier = [.. Procedure["dossier"].Items.Select(ReadDossierLine)],
             Spans = [.. Procedure["spans"].Items.Select(ReadSpan)],
             Interrupts = [.. Procedure["interrupts"].Items.Select(ReadInterrupt)],
-            Related =
-            [
-                .. Procedure["related"]
-                    .Items.Select(item => new Campaigns.Related(
-                        item["id"].RequiredText("id"),
-                        item["procedure"].RequiredText("procedure"),
-                        item["of"].RequiredText("of"),
-                        item["when"].Condition
-                    )),
-            ],
+            Related = [.. Procedure["related"].Items.Select(ReadRelated)],
             Papers =
             [
                 .. nodes
@@ -127,19 +97,40 @@ internal sealed class DefinitionReader(Source source)
         return NeedToKnow.From;
     }
 
+    private static DossierLine ReadDossierLine(Source line)
+    {
+        var code = line["code"].RequiredText("code");
+        return new(
+            code,
+            line.Label(code),
+            line["required"].Flag,
+            line["basis"].Text,
+            line["when"].Condition,
+            Confidential(line["class"])
+        );
+    }
+
+    private static Campaigns.Related ReadRelated(Source item) =>
+        new(
+            item["id"].RequiredText("id"),
+            item["procedure"].RequiredText("procedure"),
+            item["of"].RequiredText("of"),
+            item["when"].Condition
+        );
+
     private static StartRule ReadStart(Source source)
     {
         var daily = source["daily"];
-        var opened =
+        var dailyStart =
             daily.IsObject && daily["members"].Condition is { } members && daily["on"].Term is { } on
                 ? new DailyStart(members, on, daily["once"].Texts)
                 : null;
-        if (daily.IsObject && opened is null)
+        if (daily.IsObject && dailyStart is null)
             daily.Error(
                 "Việc mở hồ sơ hằng ngày cần điều kiện chọn đảng viên và ngày mở.",
                 "A daily opening needs a condition over members and a day."
             );
-        return new StartRule(StepReader.Who(source["who"]), opened)
+        return new StartRule(StepReader.Who(source["who"]), dailyStart)
         {
             Openings = [.. source["openings"].Items.Select(Opening.Read).OfType<Opening>()],
             Single = source["single"].IsNothing || source["single"].Flag,

@@ -2,11 +2,11 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>The activities of a drawing as JSON, used to find which of them another version has changed.</summary>
+/// <summary>The activities of a workflow as JSON, used to find which of them another version has changed.</summary>
 internal readonly record struct DrawnNodes(JsonElement Activities)
 {
     /// <summary>Properties that may change without changing what a node asks for and does.</summary>
-    private static readonly string[] BesideTheForm =
+    private static readonly string[] IgnoredProperties =
     [
         "metadata",
         "nodeId",
@@ -33,7 +33,9 @@ internal readonly record struct DrawnNodes(JsonElement Activities)
         return [.. redrawn.Select(node => node.Id).Order(StringComparer.Ordinal)];
 
         bool IsSame(string id) =>
-            before.TryGetValue(id, out var was) && after.TryGetValue(id, out var now) && DoSame(was, now);
+            before.TryGetValue(id, out var oldNode)
+            && after.TryGetValue(id, out var newNode)
+            && AreEquivalent(oldNode, newNode);
     }
 
     /// <summary>Whether both versions have the same nodes, and each asks for and does the same.</summary>
@@ -42,22 +44,24 @@ internal readonly record struct DrawnNodes(JsonElement Activities)
         var before = version.Sources.ById();
         var after = next.Sources.ById();
         return before.Count == after.Count
-            && before.All(was => after.TryGetValue(was.Key, out var now) && DoSame(was.Value, now));
+            && before.All(oldNode =>
+                after.TryGetValue(oldNode.Key, out var newNode) && AreEquivalent(oldNode.Value, newNode)
+            );
     }
 
-    private static bool DoSame(JsonElement was, JsonElement now) =>
-        Contains(was, now, BesideTheForm) && Contains(now, was, BesideTheForm);
+    private static bool AreEquivalent(JsonElement oldNode, JsonElement newNode) =>
+        Contains(oldNode, newNode, IgnoredProperties) && Contains(newNode, oldNode, IgnoredProperties);
 
     private static bool Contains(JsonElement node, JsonElement other, string[] ignored) =>
         other
             .EnumerateObject()
             .Where(part => !ignored.Contains(part.Name) && part.Value.ValueKind != JsonValueKind.Null)
-            .All(part => node.TryGetProperty(part.Name, out var own) && HasSame(own, part));
+            .All(part => node.TryGetProperty(part.Name, out var value) && HasSame(value, part));
 
-    private static bool HasSame(JsonElement own, JsonProperty part) =>
-        part is { Name: "document", Value.ValueKind: JsonValueKind.Object } && own.ValueKind == JsonValueKind.Object
-            ? Contains(own, part.Value, WordsOfPaper)
-            : JsonElement.DeepEquals(own, part.Value);
+    private static bool HasSame(JsonElement value, JsonProperty part) =>
+        part is { Name: "document", Value.ValueKind: JsonValueKind.Object } && value.ValueKind == JsonValueKind.Object
+            ? Contains(value, part.Value, WordsOfPaper)
+            : JsonElement.DeepEquals(value, part.Value);
 
     private Dictionary<string, JsonElement> ById()
     {

@@ -18,34 +18,35 @@ public sealed class Forks
 
     internal Forks(FrozenDictionary<string, Node> nodes, LineMap map)
     {
-        (this.nodes, this.map) = (nodes, map);
+        this.nodes = nodes;
+        this.map = map;
         joins = [.. nodes.Values.OfType<FlowJoin>().Select(join => join.Id)];
     }
 
     /// <summary>A join gathers a fork when at least two of the fork's branches lead to it. Otherwise the join only merges lines.</summary>
     internal bool Gathers(string fork, string join) =>
-        Ask("gathers", fork, "", join, () => map.Onward(fork).Count(branch => LeadsWithin(fork, branch, join)) > 1);
+        Cached("gathers", fork, "", join, () => map.Onward(fork).Count(branch => LeadsWithin(fork, branch, join)) > 1);
 
     /// <summary>A gathering join ends the scope, unless a branch that bypasses it meets the others at a later join.</summary>
     internal bool Ends(string fork, string join) =>
-        Ask("ends", fork, "", join, () =>
+        Cached("ends", fork, "", join, () =>
             Gathers(fork, join)
             && !map.Onward(fork)
                 .Where(branch => !LeadsWithin(fork, branch, join))
-                .Any(left =>
+                .Any(bypass =>
                     joins.Any(later =>
-                        later != join && LeadsWithin(fork, left, later) && LeadsWithin(fork, join, later)
+                        later != join && LeadsWithin(fork, bypass, later) && LeadsWithin(fork, join, later)
                     )
                 )
         );
 
     /// <summary>Whether a token of the scope can come to the join, by lines and returns, without leaving the scope on the way.</summary>
     internal bool CanComeTo(string fork, string from, string join) =>
-        Ask("comes", fork, from, join, () => Reaches(from, join, map.OnwardOrBack, node => IsBorder(fork, node)));
+        Cached("comes", fork, from, join, () => Reaches(from, join, map.OnwardOrBack, node => IsBorder(fork, node)));
 
-    /// <summary>Whether the node lies in a branch of the fork.</summary>
+    /// <summary>Whether the node is in a branch of the fork.</summary>
     internal bool IsInside(string fork, string node) =>
-        Ask("inside", fork, "", node, () =>
+        Cached("inside", fork, "", node, () =>
             map.Onward(fork)
                 .Any(branch => branch == node || Reaches(branch, node, map.Onward, at => IsBorder(fork, at)))
         );
@@ -61,7 +62,7 @@ public sealed class Forks
             && (
                 around is null
                     ? map.Leads(target, fork)
-                    : Ask("before", around, target, fork, () =>
+                    : Cached("before", around, target, fork, () =>
                         Reaches(target, fork, map.Onward, node => IsBorder(around, node))
                     )
             )
@@ -87,12 +88,12 @@ public sealed class Forks
     private bool IsBorder(string fork, string node) => node == fork || (nodes[node] is FlowJoin && Ends(fork, node));
 
     private bool LeadsWithin(string fork, string from, string to) =>
-        from == to || Ask("leads", fork, from, to, () => Reaches(from, to, map.Onward, node => node == fork));
+        from == to || Cached("leads", fork, from, to, () => Reaches(from, to, map.Onward, node => node == fork));
 
-    private bool Ask(string question, string fork, string from, string to, Func<bool> work)
+    private bool Cached(string question, string fork, string from, string to, Func<bool> compute)
     {
         var key = (question, fork, from, to);
-        return answers.TryGetValue(key, out var known) ? known : answers[key] = work();
+        return answers.TryGetValue(key, out var known) ? known : answers[key] = compute();
     }
 
     /// <summary>Searches for the target along the lines. The search may enter a border node, but does not continue from it.</summary>

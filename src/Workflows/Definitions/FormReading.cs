@@ -7,35 +7,37 @@ internal static class FormReading
 {
     public static ImmutableArray<Field> Fields(Source source) => Fields(source, []);
 
-    /// <summary>Reads the drawn fields. A field with the id of one of the kind's own fields need not repeat its type and label.</summary>
-    public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> own) =>
-        [.. source.Items.Select(item => Read(item, own))];
+    /// <summary>Reads the custom fields. A field with the id of one of the kind's own fields need not repeat its type and label.</summary>
+    public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> builtIn) =>
+        [.. source.Items.Select(item => Read(item, builtIn))];
 
-    /// <summary>The kind's own fields in front of the drawn ones; a drawn field of the same id adds its properties to the kind's.</summary>
-    public static ImmutableArray<Field> WithOwn(ImmutableArray<Field> own, ImmutableArray<Field> drawn) =>
+    /// <summary>The kind's own fields in front of the custom ones; a custom field of the same id adds its properties to the kind's.</summary>
+    public static ImmutableArray<Field> WithOwn(ImmutableArray<Field> builtIn, ImmutableArray<Field> custom) =>
         [
-            .. own.Select(field =>
-                drawn.FirstOrDefault(each => each.Id == field.Id) is { } more ? Merged(field, more) : field
+            .. builtIn.Select(field =>
+                custom.FirstOrDefault(candidate => candidate.Id == field.Id) is { } overrides
+                    ? Merged(field, overrides)
+                    : field
             ),
-            .. drawn.Where(each => own.All(field => field.Id != each.Id)),
+            .. custom.Where(candidate => builtIn.All(field => field.Id != candidate.Id)),
         ];
 
     /// <summary>
-    /// Adds the drawn fields to the kind's parts. A field with the id of a part's own field goes to that part. Any other field goes to the
+    /// Adds the custom fields to the kind's parts. A field with the id of a part's own field goes to that part. Any other field goes to the
     /// part that it names, or else to the last part.
     /// </summary>
-    public static ImmutableArray<Part> Parts(ImmutableArray<Part> own, ImmutableArray<Field> drawn) =>
+    public static ImmutableArray<Part> Parts(ImmutableArray<Part> builtIn, ImmutableArray<Field> custom) =>
         [
-            .. own.Select(part =>
+            .. builtIn.Select(part =>
                 part with
                 {
                     Fields = WithOwn(
                         part.Fields,
                         [
-                            .. drawn.Where(field =>
-                                own.Any(each => Has(each, field))
+                            .. custom.Where(field =>
+                                builtIn.Any(candidate => Has(candidate, field))
                                     ? Has(part, field)
-                                    : (field.Part ?? own[^1].Id) == part.Id
+                                    : (field.Part ?? builtIn[^1].Id) == part.Id
                             ),
                         ]
                     ),
@@ -43,40 +45,40 @@ internal static class FormReading
             ),
         ];
 
-    private static bool Has(Part part, Field field) => part.Fields.Any(own => own.Id == field.Id);
+    private static bool Has(Part part, Field field) => part.Fields.Any(builtIn => builtIn.Id == field.Id);
 
-    private static Field Merged(Field own, Field drawn) =>
-        drawn with
+    private static Field Merged(Field builtIn, Field custom) =>
+        custom with
         {
-            Type = own.Type,
-            Required = own.Required || drawn.Required,
-            Help = drawn.Help ?? own.Help,
-            Options = drawn.Options.IsEmpty ? own.Options : drawn.Options,
-            OptionsFrom = drawn.OptionsFrom ?? own.OptionsFrom,
-            Min = drawn.Min ?? own.Min,
-            Max = drawn.Max ?? own.Max,
-            Whole = own.Whole || drawn.Whole,
-            MinItems = drawn.MinItems ?? own.MinItems,
-            MaxItems = drawn.MaxItems ?? own.MaxItems,
-            Fields = drawn.Fields.IsEmpty ? own.Fields : drawn.Fields,
-            Scores = drawn.Scores ?? own.Scores,
-            NotBefore = [.. own.NotBefore, .. drawn.NotBefore],
-            NotAfter = [.. own.NotAfter, .. drawn.NotAfter],
-            Future = own.Future || drawn.Future,
-            RequiredWhen = drawn.RequiredWhen ?? own.RequiredWhen,
-            ShownWhen = drawn.ShownWhen ?? own.ShownWhen,
-            Prefill = drawn.Prefill ?? own.Prefill,
-            Example = drawn.Example ?? own.Example,
-            ReadOnly = own.ReadOnly || drawn.ReadOnly,
-            Private = own.Private || drawn.Private,
+            Type = builtIn.Type,
+            Required = builtIn.Required || custom.Required,
+            Help = custom.Help ?? builtIn.Help,
+            Options = custom.Options.IsEmpty ? builtIn.Options : custom.Options,
+            OptionsFrom = custom.OptionsFrom ?? builtIn.OptionsFrom,
+            Min = custom.Min ?? builtIn.Min,
+            Max = custom.Max ?? builtIn.Max,
+            Whole = builtIn.Whole || custom.Whole,
+            MinItems = custom.MinItems ?? builtIn.MinItems,
+            MaxItems = custom.MaxItems ?? builtIn.MaxItems,
+            Fields = custom.Fields.IsEmpty ? builtIn.Fields : custom.Fields,
+            Scores = custom.Scores ?? builtIn.Scores,
+            NotBefore = [.. builtIn.NotBefore, .. custom.NotBefore],
+            NotAfter = [.. builtIn.NotAfter, .. custom.NotAfter],
+            Future = builtIn.Future || custom.Future,
+            RequiredWhen = custom.RequiredWhen ?? builtIn.RequiredWhen,
+            ShownWhen = custom.ShownWhen ?? builtIn.ShownWhen,
+            Prefill = custom.Prefill ?? builtIn.Prefill,
+            Example = custom.Example ?? builtIn.Example,
+            ReadOnly = builtIn.ReadOnly || custom.ReadOnly,
+            Private = builtIn.Private || custom.Private,
         };
 
-    private static Field Read(Source source, ImmutableArray<Field> own)
+    private static Field Read(Source source, ImmutableArray<Field> builtIn)
     {
         var id = source["id"].RequiredText("id");
-        var kinds = own.FirstOrDefault(field => field.Id == id);
-        var type = kinds is not null && source["type"].IsNothing ? kinds.Type : Type(source["type"]);
-        var label = kinds is not null && source["vi"].IsNothing ? kinds.Label : source.Label(id);
+        var builtInField = builtIn.FirstOrDefault(field => field.Id == id);
+        var type = builtInField is not null && source["type"].IsNothing ? builtInField.Type : Type(source["type"]);
+        var label = builtInField is not null && source["vi"].IsNothing ? builtInField.Label : source.Label(id);
         return new Field(id, type, label)
         {
             Required = source["required"].Flag,

@@ -1,6 +1,6 @@
 namespace Procedures.Definitions;
 
-/// <summary>Says which node of a drawing comes before which. A return, or a line back to an earlier node, does not count.</summary>
+/// <summary>Says which node of a workflow comes before which. A return, or a line back to an earlier node, does not count.</summary>
 internal sealed class ForwardOrder
 {
     private readonly Dictionary<string, HashSet<string>> following = [];
@@ -8,15 +8,15 @@ internal sealed class ForwardOrder
     public ForwardOrder(Definition definition)
     {
         var targets = definition.Lines.ToLookup(line => line.From, line => line.To);
-        // a depth-first search without recursion, because a drawing may have thousands of steps in a row
-        var way = new Stack<string>([definition.First]);
+        // a depth-first search without recursion, because a workflow may have thousands of steps in a row
+        var path = new Stack<string>([definition.First]);
         var seen = new HashSet<string> { definition.First };
-        while (way.TryPeek(out var node))
+        while (path.TryPeek(out var node))
         {
             if (targets[node].FirstOrDefault(seen.Add) is { } next)
-                way.Push(next);
+                path.Push(next);
             else
-                following[way.Pop()] = [.. targets[node].Where(following.ContainsKey)];
+                following[path.Pop()] = [.. targets[node].Where(following.ContainsKey)];
         }
     }
 

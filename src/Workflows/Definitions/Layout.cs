@@ -17,16 +17,16 @@ public sealed record Layout(
     /// <summary>Whether the administrator has named any phase.</summary>
     public bool HasPhases { get; internal init; }
 
-    /// <summary>All steps of the whole drawing except the start, numbered. In a drawing for outsiders, some of them have no node.</summary>
+    /// <summary>All steps of the whole workflow except the start, numbered. In a workflow for outsiders, some of them have no node.</summary>
     public ImmutableArray<Phase> Phases => Reading.Value;
 
     internal Lazy<ImmutableArray<Phase>> Reading { get; init; } = new(() => []);
 }
 
-/// <summary>A point of a drawing in the drawing's own units; y grows downwards.</summary>
+/// <summary>A point of a diagram in the diagram's own units; y grows downwards.</summary>
 public readonly record struct Spot(double X, double Y)
 {
-    /// <summary>Returns null for anything that is not a point, so that a drawing can be read whatever an editor left in it.</summary>
+    /// <summary>Returns null for anything that is not a point, so that a workflow can be read whatever an editor left in it.</summary>
     internal static Spot? Read(Source source) =>
         Coordinate(source["x"].Json) is { } x && Coordinate(source["y"].Json) is { } y ? new Spot(x, y) : null;
 

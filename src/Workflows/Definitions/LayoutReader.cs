@@ -18,7 +18,7 @@ internal static class LayoutReader
         var spots = new Dictionary<string, Spot>();
         var ports = new Dictionary<(string, string), Text>();
         var phases = new Dictionary<string, Text>();
-        var mainWays = new Dictionary<string, string>();
+        var mainPorts = new Dictionary<string, string>();
         foreach (var activity in file["root"]["activities"].Items)
         {
             if (StringOf(activity["id"]) is not { Length: > 0 } id)
@@ -28,8 +28,8 @@ internal static class LayoutReader
                 spots.TryAdd(id, spot);
             if (StringOf(metadata["phase"]["vi"])?.Trim() is { Length: > 0 } phase)
                 phases.TryAdd(id, new(phase, StringOf(metadata["phase"]["en"])));
-            if (StringOf(metadata["mainWay"]) is { } mainWay)
-                mainWays.TryAdd(id, mainWay);
+            if (StringOf(metadata["mainWay"]) is { } mainPort)
+                mainPorts.TryAdd(id, mainPort);
             if (metadata["ports"] is { IsObject: true } names)
                 foreach (var port in names.Json.EnumerateObject())
                     if (StringOf(names[port.Name]["vi"]) is not null)
@@ -40,7 +40,7 @@ internal static class LayoutReader
         return new Layout(spots.ToFrozenDictionary(), bends.ToFrozenDictionary(), ports.ToFrozenDictionary())
         {
             HasPhases = phases.Count > 0,
-            Reading = new(() => new ReadingOrder(nodes, lines, mainWays, end).Phases(first, phases)),
+            Reading = new(() => new ReadingOrder(nodes, lines, mainPorts, end).Phases(first, phases)),
         };
     }
 

@@ -26,9 +26,9 @@ public static partial class Merge
             text.English is { } english ? Filled(english, words => words.En) : null
         );
 
-        string Filled(string of, Func<Text, string> language) =>
-            Place()
-                .Replace(of, match =>
+        string Filled(string template, Func<Text, string> language) =>
+            Placeholder()
+                .Replace(template, match =>
                     match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
                         ? language(inWords(name[Rule.Length..]))
                         : match.Value
@@ -37,7 +37,7 @@ public static partial class Merge
 
     /// <summary>The paths and rules that a text merges.</summary>
     public static IEnumerable<Reference> References(Text text) =>
-        Place()
+        Placeholder()
             .Matches($"{text.Vi} {text.English}")
             .Select(match => match.Groups[1].Value)
             .Distinct()
@@ -48,7 +48,7 @@ public static partial class Merge
             );
 
     private static string Fill(string text, IValues values, Func<Text, string> language) =>
-        Place()
+        Placeholder()
             .Replace(text, match =>
                 match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
                     ? language(values.RuleInWords(name[Rule.Length..]))
@@ -56,5 +56,5 @@ public static partial class Merge
             );
 
     [GeneratedRegex(@"\{([A-Za-z][\w.-]*)\}", RegexOptions.CultureInvariant)]
-    private static partial Regex Place();
+    private static partial Regex Placeholder();
 }

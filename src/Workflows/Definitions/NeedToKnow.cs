@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Frozen;
 using System.Runtime.CompilerServices;
 using Procedures.Running;
 using Procedures.Steps;
@@ -6,31 +7,32 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// Decides whether something is known only to a circle. For everybody else such a thing does not exist. Other code must not compare classes
+/// Decides whether something is restricted ("need to know") to the people with access. For everybody else such a thing does not exist. Other code must not compare classes
 /// itself, so that a stricter class that is added later also stays secret.
 /// </summary>
 public static class NeedToKnow
 {
-    /// <summary>The lowest need-to-know class. Tables store classes as numbers, and queries compare them with this value.</summary>
+    /// <summary>The lowest restricted class. Tables store classes as numbers, and queries compare them with this value.</summary>
     public const Confidentiality From = Confidentiality.C;
 
-    private static readonly ConditionalWeakTable<Definition, Definition> ForOutsidersByDrawing = [];
-    private static readonly ConditionalWeakTable<Definition, ImmutableHashSet<string>> Secret = [];
-    private static readonly ConditionalWeakTable<Definition, ConcurrentDictionary<string, Definition>> Opened = [],
-        Shown = [];
+    private static readonly ConditionalWeakTable<Definition, Definition> OutsiderCache = [];
+    private static readonly ConditionalWeakTable<Definition, ImmutableHashSet<string>> SecretStepsCache = [];
+    private static readonly ConditionalWeakTable<Definition, ConcurrentDictionary<string, Definition>> DisclosingCache =
+        [],
+        ShowingCache = [];
 
     public static bool IsNeedToKnow(this Confidentiality @class) => @class >= From;
 
     /// <summary>Null means no class of its own: the thing is as secret as whatever contains it.</summary>
     public static bool IsNeedToKnow(this Confidentiality? @class) => @class >= From;
 
-    /// <summary>Returns the need-to-know steps of a procedure that is not need-to-know itself.</summary>
+    /// <summary>Returns the restricted steps of a procedure that is not restricted itself.</summary>
     public static ImmutableHashSet<string> SecretSteps(this Definition definition) =>
         definition.Class.IsNeedToKnow()
             ? []
-            : Secret.GetValue(definition, otherDefinition =>
+            : SecretStepsCache.GetValue(definition, key =>
                 [
-                    .. otherDefinition
+                    .. key
                         .Nodes.Values.OfType<HumanStep>()
                         .Where(step => step.Class.IsNeedToKnow())
                         .Select(step => step.Id),
@@ -41,39 +43,37 @@ public static class NeedToKnow
     public static ImmutableHashSet<string> SecretStepsIn(this Definition definition, CaseState @case) =>
         definition.Disclosing(@case.Disclosed).SecretSteps();
 
-    /// <summary>Returns the drawing for a case in which these steps are no longer secret.</summary>
+    /// <summary>Returns the workflow for a case in which these steps are no longer secret.</summary>
     public static Definition Disclosing(this Definition definition, IReadOnlyCollection<string>? steps)
     {
         if (steps is not { Count: > 0 })
             return definition;
-        return Opened
+        return DisclosingCache
             .GetOrCreateValue(definition)
             .GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ =>
                 definition with
                 {
-                    Nodes = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
-                        definition.Nodes.ToDictionary(
-                            node => node.Key,
-                            node =>
-                                node.Value is HumanStep step && steps.Contains(step.Id)
-                                    ? step with
-                                    {
-                                        Class = null,
-                                        Neutral = null,
-                                    }
-                                    : node.Value
-                        )
+                    Nodes = definition.Nodes.ToFrozenDictionary(
+                        node => node.Key,
+                        node =>
+                            node.Value is HumanStep step && steps.Contains(step.Id)
+                                ? step with
+                                {
+                                    Class = null,
+                                    Neutral = null,
+                                }
+                                : node.Value
                     ),
                 }
             );
     }
 
     /// <summary>
-    /// Returns the drawing for somebody who may know only these steps of a case. The case becomes internal, and all other steps become
+    /// Returns the workflow for somebody who may know only these steps of a case. The case becomes internal, and all other steps become
     /// secret.
     /// </summary>
     public static Definition Showing(this Definition definition, IReadOnlyCollection<string> steps) =>
-        Shown
+        ShowingCache
             .GetOrCreateValue(definition)
             .GetOrAdd(string.Join(',', steps.Order(StringComparer.Ordinal)), _ =>
                 definition with
@@ -81,17 +81,15 @@ public static class NeedToKnow
                     Class = Confidentiality.B,
                     Passing = null,
                     Circle = null,
-                    Nodes = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
-                        definition.Nodes.ToDictionary(
-                            node => node.Key,
-                            node =>
-                                node.Value is HumanStep step
-                                    ? step with
-                                    {
-                                        Class = steps.Contains(step.Id) ? null : From,
-                                    }
-                                    : node.Value
-                        )
+                    Nodes = definition.Nodes.ToFrozenDictionary(
+                        node => node.Key,
+                        node =>
+                            node.Value is HumanStep step
+                                ? step with
+                                {
+                                    Class = steps.Contains(step.Id) ? null : From,
+                                }
+                                : node.Value
                     ),
                     Dossier =
                     [
@@ -100,7 +98,7 @@ public static class NeedToKnow
                                 definition.Nodes.GetValueOrDefault(id) is HumanStep step
                                 && (
                                     step.Issues?.Code == line.Code
-                                    || step.Dossier.Any(otherLine => otherLine.Code == line.Code)
+                                    || step.Dossier.Any(stepLine => stepLine.Code == line.Code)
                                 )
                             )
                                 ? line
@@ -114,44 +112,77 @@ public static class NeedToKnow
             );
 
     /// <summary>
-    /// Returns the drawing as people outside every circle see it: without need-to-know steps, outcomes and papers, and without the paths
-    /// that lead only to them. It is only for reading. Cases run on the whole drawing.
+    /// Returns the workflow as people without access see it: without restricted steps, outcomes and papers, and without the paths
+    /// that lead only to them. It is only for reading. Cases run on the whole workflow.
     /// </summary>
     public static Definition ForOutsiders(this Definition definition) =>
-        ForOutsidersByDrawing.GetValue(definition, Without);
+        OutsiderCache.GetValue(definition, WithoutSecrets);
 
-    private static Definition Without(Definition whole)
+    private static Definition WithoutSecrets(Definition whole)
     {
         var secret = whole.SecretSteps();
         var papers = whole.Dossier.Where(line => line.Class.IsNeedToKnow()).Select(line => line.Code).ToHashSet();
-        if (
-            whole.Class.IsNeedToKnow()
-            || (
-                secret.IsEmpty
-                && papers.Count == 0
-                && !whole
-                    .Nodes.Values.OfType<HumanStep>()
-                    .Any(step => step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow()))
-            )
-        )
+        var outcomes = whole.Nodes.Values.OfType<HumanStep>().SelectMany(step => step.Outcomes);
+        var hasSecrets = !secret.IsEmpty || papers.Count > 0 || outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
+        if (whole.Class.IsNeedToKnow() || !hasSecrets)
             return whole;
+        return WithoutSecretNodes(whole, secret, papers) with
+        {
+            Dossier = [.. whole.Dossier.Where(line => !papers.Contains(line.Code))],
+            Spans =
+            [
+                .. whole
+                    .Spans.Where(span => !secret.Contains(span.StartsAt ?? ""))
+                    .Select(span =>
+                        span with
+                        {
+                            Until = [.. span.Until.Where(IsVisible)],
+                            Without = [.. span.Without.Where(IsVisible)],
+                        }
+                    ),
+            ],
+            Interrupts =
+            [
+                .. whole
+                    .Interrupts.Where(interrupt =>
+                        IsVisible(interrupt.GoTo ?? "") && (interrupt.At.IsEmpty || interrupt.At.Any(IsVisible))
+                    )
+                    .Select(interrupt => interrupt with { At = [.. interrupt.At.Where(IsVisible)] }),
+            ],
+            Papers =
+            [
+                .. whole
+                    .Papers.Where(paper => paper.Of.IsEmpty || paper.Of.Any(IsVisible))
+                    .Where(paper => !papers.Contains(paper.Code))
+                    .Select(paper => paper with { Of = [.. paper.Of.Where(IsVisible)] }),
+            ],
+        };
 
+        bool IsVisible(string step) => !secret.Contains(step);
+    }
+
+    private static Definition WithoutSecretNodes(
+        Definition whole,
+        ImmutableHashSet<string> secret,
+        HashSet<string> papers
+    )
+    {
         // drop the lines of a secret outcome that is shown as an open outcome: outsiders see the lines of the open one
         var lines = whole
             .Lines.Where(line => !secret.Contains(line.From) && !secret.Contains(line.To))
             .Select(line =>
                 (
-                    Drawn: line,
+                    Original: line,
                     Visible: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.Told(line.Port) } : line
                 )
             )
-            .Where(line => line.Drawn == line.Visible || line.Visible.Port == Outcome.Veiled)
+            .Where(line => line.Original == line.Visible || line.Visible.Port == Outcome.Veiled)
             .ToList();
         var nodes = whole.Nodes.Where(node => !secret.Contains(node.Key)).ToDictionary();
         // remove the routing nodes to which no line leads any more
         while (
             nodes.Values.FirstOrDefault(node =>
-                Steers(node)
+                IsRoutingNode(node)
                 && node.Id != whole.First
                 && whole.Map.Incoming(node.Id) > 0
                 && lines.All(line => line.Visible.To != node.Id)
@@ -165,7 +196,7 @@ public static class NeedToKnow
         foreach (var (id, node) in nodes.ToArray())
             nodes[id] = node switch
             {
-                HumanStep step => Without(step, secret, papers),
+                HumanStep step => WithoutSecrets(step, secret, papers),
                 FlowFork fork => fork with
                 {
                     Branches =
@@ -179,62 +210,25 @@ public static class NeedToKnow
                 _ => node,
             };
         ImmutableArray<Line> visibleLines = [.. lines.Select(line => line.Visible)];
-        var all = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(nodes);
-        var map = new LineMap(
-            nodes.Keys,
-            visibleLines,
-            nodes
-                .Values.OfType<HumanStep>()
-                .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
-        );
+        var all = nodes.ToFrozenDictionary();
+        var map = LineMap.Of(nodes, visibleLines);
         return whole with
         {
             Nodes = all,
             Lines = visibleLines,
             Map = map,
             Forks = new Forks(all, map),
-            Dossier = [.. whole.Dossier.Where(line => !papers.Contains(line.Code))],
-            Spans =
-            [
-                .. whole
-                    .Spans.Where(span => !secret.Contains(span.StartsAt ?? ""))
-                    .Select(span =>
-                        span with
-                        {
-                            Until = [.. span.Until.Where(Open)],
-                            Without = [.. span.Without.Where(Open)],
-                        }
-                    ),
-            ],
-            Interrupts =
-            [
-                .. whole
-                    .Interrupts.Where(interrupt =>
-                        Open(interrupt.GoTo ?? "") && (interrupt.At.IsEmpty || interrupt.At.Any(Open))
-                    )
-                    .Select(interrupt => interrupt with { At = [.. interrupt.At.Where(Open)] }),
-            ],
-            Papers =
-            [
-                .. whole
-                    .Papers.Where(paper => paper.Of.IsEmpty || paper.Of.Any(Open))
-                    .Where(paper => !papers.Contains(paper.Code))
-                    .Select(paper => paper with { Of = [.. paper.Of.Where(Open)] }),
-            ],
+
             Layout = whole.Layout with
             {
-                Bends = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
-                    lines
-                        .Where(line => whole.Layout.Bends.ContainsKey(line.Drawn))
-                        .ToDictionary(line => line.Visible, line => whole.Layout.Bends[line.Drawn])
-                ),
+                Bends = lines
+                    .Where(line => whole.Layout.Bends.ContainsKey(line.Original))
+                    .ToFrozenDictionary(line => line.Visible, line => whole.Layout.Bends[line.Original]),
             },
         };
-
-        bool Open(string step) => !secret.Contains(step);
     }
 
-    private static HumanStep Without(HumanStep step, ImmutableHashSet<string> secret, HashSet<string> papers) =>
+    private static HumanStep WithoutSecrets(HumanStep step, ImmutableHashSet<string> secret, HashSet<string> papers) =>
         step with
         {
             Outcomes =
@@ -253,5 +247,6 @@ public static class NeedToKnow
             Dossier = [.. step.Dossier.Where(line => !papers.Contains(line.Code))],
         };
 
-    private static bool Steers(Node node) => node is EndNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin;
+    private static bool IsRoutingNode(Node node) =>
+        node is EndNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin;
 }

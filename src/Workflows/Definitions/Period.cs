@@ -43,7 +43,7 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
         Year = "year";
     public static readonly ImmutableArray<string> Units = [Month, Quarter, HalfYear, Year];
 
-    /// <summary>The month, quarter, half-year or year that a day lies in. Null if the days come from a rule.</summary>
+    /// <summary>The month, quarter, half-year or year that a day is in. Null if the days come from a rule.</summary>
     public Period? InCalendar(DateOnly day) =>
         Unit switch
         {
@@ -54,7 +54,7 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
             _ => null,
         };
 
-    /// <summary>The period that a day lies in; null when the rule names no days.</summary>
+    /// <summary>The period that a day is in; null when the rule names no days.</summary>
     internal Period? On(DateOnly day, IValues values) =>
         InCalendar(day) ?? Round(day, [.. values.Rule(Rounds!).Items.Select(item => item.Print())]);
 
@@ -116,10 +116,10 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
             .ToArray();
         if (ends.Length == 0)
             return null;
-        var end = ends.First(otherDay => otherDay >= day);
+        var end = ends.First(roundEnd => roundEnd >= day);
         return new(
             end.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            ends.Last(otherDay => otherDay < day).AddDays(1),
+            ends.Last(roundEnd => roundEnd < day).AddDays(1),
             end
         );
     }

@@ -2,7 +2,7 @@ namespace Procedures.Definitions;
 
 /// <summary>A group of steps that makes a procedure easier to read. It has no effect on a case.</summary>
 /// <param name="Number">from 1</param>
-/// <param name="Steps">each step of the main way is followed by the steps that branch off from it</param>
+/// <param name="Steps">each step of the main path is followed by the steps that branch off from it</param>
 public sealed record Phase(int Number, Text Name, ImmutableArray<NumberedStep> Steps)
 {
     private static readonly string[] Units = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
@@ -18,9 +18,9 @@ public sealed record Phase(int Number, Text Name, ImmutableArray<NumberedStep> S
     }
 }
 
-/// <param name="Number">"8" on the main way, "8a" beside it</param>
-/// <param name="Next">the step that follows on the same way</param>
-/// <param name="Branch">for a step with a letter: the line by which its branch leaves the main way</param>
+/// <param name="Number">"8" on the main path, "8a" on a side path</param>
+/// <param name="Next">the step that follows on the same path</param>
+/// <param name="Branch">for a step with a letter: the line by which its branch leaves the main path</param>
 public sealed record NumberedStep(string Id, string Number, string? Next, Line? Branch)
 {
     public bool IsMain => Branch is null;

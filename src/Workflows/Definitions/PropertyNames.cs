@@ -3,7 +3,7 @@ using System.Collections.Frozen;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// The screen names of a drawing's required properties, used when the step's kind has no label for them. When you read a new required
+/// The screen names of a workflow's required properties, used when the step's kind has no label for them. When you read a new required
 /// property, add its name here.
 /// </summary>
 internal static class PropertyNames

@@ -3,36 +3,36 @@ using System.Collections.Frozen;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// Finds which nodes can be reached from a node. The result is computed on first use and stored as one bit per node, so a drawing with
+/// Finds which nodes can be reached from a node. The result is computed on first use and stored as one bit per node, so a workflow with
 /// thousands of steps stays cheap.
 /// </summary>
 internal sealed class Reach
 {
-    private readonly FrozenDictionary<string, int> place;
+    private readonly FrozenDictionary<string, int> indexes;
     private readonly int[][] next;
-    private readonly ulong[]?[] found;
+    private readonly ulong[]?[] cache;
 
-    public Reach(string[] nodes, ILookup<string, string> roads)
+    public Reach(string[] nodes, ILookup<string, string> edges)
     {
-        place = nodes.Distinct().Index().ToFrozenDictionary(pair => pair.Item, pair => pair.Index);
-        next = new int[place.Count][];
-        foreach (var (node, at) in place)
-            next[at] = [.. roads[node].Where(place.ContainsKey).Select(to => place[to]).Distinct()];
-        found = new ulong[place.Count][];
+        indexes = nodes.Distinct().Index().ToFrozenDictionary(pair => pair.Item, pair => pair.Index);
+        next = new int[indexes.Count][];
+        foreach (var (node, at) in indexes)
+            next[at] = [.. edges[node].Where(indexes.ContainsKey).Select(to => indexes[to]).Distinct()];
+        cache = new ulong[indexes.Count][];
     }
 
     /// <summary>Checks whether a path with at least one edge leads from one node to the other.</summary>
     public bool Leads(string from, string to) =>
-        place.TryGetValue(from, out var start)
-        && place.TryGetValue(to, out var end)
+        indexes.TryGetValue(from, out var start)
+        && indexes.TryGetValue(to, out var end)
         && (From(start)[end >> 6] >> (end & 63) & 1) != 0;
 
     // Two threads may compute this at the same time. Both get the same result.
     private ulong[] From(int start)
     {
-        if (Volatile.Read(ref found[start]) is { } known)
+        if (Volatile.Read(ref cache[start]) is { } known)
             return known;
-        var seen = new ulong[(place.Count + 63) / 64];
+        var seen = new ulong[(indexes.Count + 63) / 64];
         var open = new Stack<int>(next[start]);
         while (open.TryPop(out var at))
         {
@@ -42,7 +42,7 @@ internal sealed class Reach
             foreach (var to in next[at])
                 open.Push(to);
         }
-        Volatile.Write(ref found[start], seen);
+        Volatile.Write(ref cache[start], seen);
         return seen;
     }
 }

@@ -3,15 +3,15 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// Finds the main way of a drawing, numbers its steps and groups them into phases. The designer does the same (<c>outline/rows.ts</c>,
+/// Finds the main path of a workflow, numbers its steps and groups them into phases. The designer does the same (<c>outline/rows.ts</c>,
 /// <c>phases/order.ts</c>). Both are tested against <c>tests/Examples/drawings/phases.txt</c>.
 /// </summary>
-/// <param name="mainWays">the ports that the administrator chose, by step</param>
+/// <param name="mainPorts">the ports that the administrator chose, by step</param>
 /// <param name="end">the step with the procedure's first result</param>
 internal sealed class ReadingOrder(
     IReadOnlyDictionary<string, Node> nodes,
     ImmutableArray<Line> lines,
-    IReadOnlyDictionary<string, string> mainWays,
+    IReadOnlyDictionary<string, string> mainPorts,
     string? end
 )
 {
@@ -21,10 +21,10 @@ internal sealed class ReadingOrder(
     private static readonly Text Other = new("Trường hợp khác", "Other cases");
 
     private readonly ILookup<string, Line> linesFrom = lines.ToLookup(line => line.From);
-    private readonly HashSet<string> met = [];
+    private readonly HashSet<string> visited = [];
     private readonly List<NumberedStep> steps = [];
-    private int main;
-    private int beside;
+    private int mainCount;
+    private int sideCount;
 
     /// <param name="names">by the step at which each phase begins</param>
     public ImmutableArray<Phase> Phases(string first, IReadOnlyDictionary<string, Text> names)
@@ -61,7 +61,11 @@ internal sealed class ReadingOrder(
     private void Walk(string first, Line? branch)
     {
         var trunk = new List<Node>();
-        for (var id = first; id is not null && nodes.TryGetValue(id, out var node) && met.Add(id); id = Onward(node))
+        for (
+            var id = first;
+            id is not null && nodes.TryGetValue(id, out var node) && visited.Add(id);
+            id = Onward(node)
+        )
             trunk.Add(node);
         foreach (var (index, node) in trunk.Index().Where(indexed => indexed.Item is not StartNode))
         {
@@ -75,11 +79,11 @@ internal sealed class ReadingOrder(
     {
         if (isMain)
         {
-            beside = 0;
-            return $"{++main}";
+            sideCount = 0;
+            return $"{++mainCount}";
         }
-        var (round, letter) = Math.DivRem(beside++, Letters);
-        return $"{main}{(char)('a' + letter)}{round:#}";
+        var (round, letter) = Math.DivRem(sideCount++, Letters);
+        return $"{mainCount}{(char)('a' + letter)}{round:#}";
     }
 
     /// <summary>The line of each port; null where a port has none.</summary>
@@ -87,40 +91,40 @@ internal sealed class ReadingOrder(
         [.. node.Ports.Select(port => linesFrom[node.Id].LastOrDefault(line => line.Port == port))];
 
     /// <summary>
-    /// Returns the next step of the way: the one that the administrator chose, or else the one straight ahead. If only another exit leads
+    /// Returns the next step of the path: the one that the administrator chose, or else the one straight ahead. If only another exit leads
     /// to the procedure's first result, that exit is taken instead of the straight one.
     /// </summary>
     private string? Onward(Node node)
     {
         var exits = Exits(node);
-        var chosen = exits.OfType<Line>().FirstOrDefault(exit => exit.Port == mainWays.GetValueOrDefault(node.Id));
-        if (chosen is not null && !met.Contains(chosen.To))
+        var chosen = exits.OfType<Line>().FirstOrDefault(exit => exit.Port == mainPorts.GetValueOrDefault(node.Id));
+        if (chosen is not null && !visited.Contains(chosen.To))
             return chosen.To;
         var targets = exits.OfType<Line>().Select(exit => exit.To).ToArray();
         var first = exits.FirstOrDefault()?.To;
         var straight = node switch
         {
-            FlowFork => Meeting(targets),
-            FlowDecision or FlowSwitch => Meeting(targets) ?? first,
+            FlowFork => FirstCommonStep(targets),
+            FlowDecision or FlowSwitch => FirstCommonStep(targets) ?? first,
             _ => first,
         };
-        if (end is null || met.Contains(end) || targets.All(id => id == straight))
+        if (end is null || visited.Contains(end) || targets.All(id => id == straight))
             return straight;
-        var candidates = targets.Prepend(straight).OfType<string>().Except(met);
-        return candidates.FirstOrDefault(id => Reached(id).Contains(end)) ?? straight;
+        var candidates = targets.Prepend(straight).OfType<string>().Except(visited);
+        return candidates.FirstOrDefault(id => ReachableFrom(id).Contains(end)) ?? straight;
     }
 
     /// <summary>Returns the first step that all branches reach.</summary>
-    private string? Meeting(string[] starts) =>
+    private string? FirstCommonStep(string[] starts) =>
         starts.Length < 2
             ? null
-            : starts.Select(Reached).Aggregate((common, next) => [.. common.Intersect(next)]).FirstOrDefault();
+            : starts.Select(ReachableFrom).Aggregate((common, next) => [.. common.Intersect(next)]).FirstOrDefault();
 
     /// <summary>Returns the reachable steps, nearest first. The search does not pass steps that were already visited.</summary>
-    private List<string> Reached(string start)
+    private List<string> ReachableFrom(string start)
     {
         List<string> found = [start];
-        HashSet<string> seen = [start, .. met];
+        HashSet<string> seen = [start, .. visited];
         for (var index = 0; index < found.Count; index++)
             found.AddRange(linesFrom[found[index]].Select(line => line.To).Where(seen.Add));
         return found;

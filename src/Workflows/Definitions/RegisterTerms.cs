@@ -24,9 +24,9 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
                     rows.Add(Row(member));
             }
             // collect the missing facts of all members, so that they are requested together
-            catch (FactMissing otherMissing)
+            catch (FactMissing exception)
             {
-                missing.AddRange(otherMissing.Keys);
+                missing.AddRange(exception.Keys);
             }
         return missing.Count == 0 ? Value.Of(rows.ToImmutable()) : throw new FactMissing([.. missing.Distinct()]);
     }
@@ -60,7 +60,7 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
     }
 }
 
-/// <summary>Whether an organisation is another one or lies below it today: <c>{"within": ["request.toCell", "place.grassroots"]}</c>. Empty when one of them is not known.</summary>
+/// <summary>Whether an organisation is another one or is below it today: <c>{"within": ["request.toCell", "place.grassroots"]}</c>. Empty when one of them is not known.</summary>
 public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
 {
     internal override string Name => "within";

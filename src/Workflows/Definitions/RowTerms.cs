@@ -13,18 +13,18 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
                 .At(Path)
                 .Items.Select(Condition.Row)
                 .Where(row => That?.Holds(values.InRow(row)) != false)
-                .Select(row => Column is null ? Written(row, values) : Value.At(row.Json, Column))
+                .Select(row => Column is null ? WithColumns(row, values) : Value.At(row.Json, Column))
                 .Where(value => !value.IsEmpty),
         ]);
 
-    private ObjectValue Written(ObjectValue row, IValues values)
+    private ObjectValue WithColumns(ObjectValue row, IValues values)
     {
         if (With.IsEmpty)
             return row;
-        var written = (JsonObject)row.ToJson()!;
+        var result = (JsonObject)row.ToJson()!;
         foreach (var (column, term) in With)
-            written[column] = term.Of(values.InRow(row)).ToJson();
-        return new ObjectValue(JsonSerializer.SerializeToElement(written));
+            result[column] = term.Of(values.InRow(row)).ToJson();
+        return new ObjectValue(JsonSerializer.SerializeToElement(result));
     }
 
     public override IEnumerable<Reference> References =>

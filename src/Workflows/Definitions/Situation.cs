@@ -31,14 +31,17 @@ public sealed record Situation(string Id, Text Name)
             Data.Replace(MemberPlaceholder, JsonSerializer.Serialize(member?.Value), StringComparison.Ordinal)
         );
 
-    /// <param name="byName">the situation to use when the drawing lists none</param>
+    /// <param name="byName">the situation to use when the workflow lists none</param>
     internal static ImmutableArray<Situation> ReadAll(Source source, Situation byName)
     {
         if (source.IsNothing)
             return [byName];
         ImmutableArray<Situation> all = [.. source.Items.Select(Read)];
-        foreach (var twice in all.CountBy(situation => situation.Id).Where(id => id.Value > 1))
-            source.Error($"Có hai tình huống cùng mã “{twice.Key}”.", $"Two situations have the id “{twice.Key}”.");
+        foreach (var duplicate in all.CountBy(situation => situation.Id).Where(id => id.Value > 1))
+            source.Error(
+                $"Có hai tình huống cùng mã “{duplicate.Key}”.",
+                $"Two situations have the id “{duplicate.Key}”."
+            );
         return all;
     }
 

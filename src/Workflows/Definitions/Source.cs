@@ -22,12 +22,12 @@ internal readonly record struct Source(
         get
         {
             OnAsked?.Invoke(Path, name);
-            var known = Inputs.IsDefaultOrEmpty ? null : Inputs.FirstOrDefault(each => each.Property == name);
+            var known = Inputs.IsDefaultOrEmpty ? null : Inputs.FirstOrDefault(input => input.Property == name);
             return this with
             {
                 Json = Property(name),
                 Path = $"{Path}.{name}",
-                Called = known?.Label,
+                InputLabel = known?.Label,
                 Inputs = known?.Fields ?? default,
             };
         }
@@ -35,12 +35,12 @@ internal readonly record struct Source(
 
     /// <summary>The inputs that the step's kind declares here. Errors use their labels, because an administrator knows those.</summary>
     internal ImmutableArray<StepInput> Inputs { get; init; }
-    private Text? Called { get; init; }
+    private Text? InputLabel { get; init; }
 
     /// <summary>Gets the path and the name of each property that a reader asks for. A test compares them with the format.</summary>
     internal Action<string, string>? OnAsked { get; init; }
 
-    /// <summary>The properties as they are written. Brackets in a name would break its path, so the path has others.</summary>
+    /// <summary>The properties as they are written. Square brackets in a name would break its path, so they become round ones.</summary>
     public IEnumerable<(string Name, Source Value)> Properties
     {
         get
@@ -86,12 +86,12 @@ internal readonly record struct Source(
 
     /// <summary>Reports a missing value. The error uses the property's label, or the given words when there is no label.</summary>
     public void Missing(string vi, string en) =>
-        Error($"Thiếu “{Called?.Vi ?? vi}”.", $"“{Called?.En ?? en}” is missing.");
+        Error($"Thiếu “{InputLabel?.Vi ?? vi}”.", $"“{InputLabel?.En ?? en}” is missing.");
 
     internal static string ScriptVi(string type) =>
         $"Công thức viết bằng “{type}” không chạy ở đây; đề nghị đặt lại bằng các lựa chọn của bước.";
 
-    private void Script(string vi, string en) =>
+    private void AddScriptError(string vi, string en) =>
         Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node, Check = DefinitionProblem.Script });
 
     /// <summary>The items of a list; a single thing is a list of one.</summary>
@@ -99,13 +99,13 @@ internal readonly record struct Source(
     {
         get
         {
-            var me = this;
+            var self = this;
             if (IsNothing)
                 return [];
             if (IsObject && Property("$values") is { ValueKind: JsonValueKind.Array } values)
-                return values.EnumerateArray().Select((item, i) => me.At(i, item));
+                return values.EnumerateArray().Select((item, i) => self.At(i, item));
             return Json.ValueKind == JsonValueKind.Array
-                ? Json.EnumerateArray().Select((item, i) => me.At(i, item))
+                ? Json.EnumerateArray().Select((item, i) => self.At(i, item))
                 : [this];
         }
     }
@@ -200,9 +200,9 @@ internal readonly record struct Source(
             {
                 return Definitions.Term.Parse(Json, Path);
             }
-            catch (DefinitionException refused)
+            catch (DefinitionException exception)
             {
-                Problems.Add(refused.Problem with { Node = Node });
+                Problems.Add(exception.Problem with { Node = Node });
                 return null;
             }
         }
@@ -218,9 +218,9 @@ internal readonly record struct Source(
             {
                 return Definitions.Condition.Parse(Json, Path);
             }
-            catch (DefinitionException refused)
+            catch (DefinitionException exception)
             {
-                Problems.Add(refused.Problem with { Node = Node });
+                Problems.Add(exception.Problem with { Node = Node });
                 return null;
             }
         }
@@ -276,7 +276,7 @@ internal readonly record struct Source(
                         return value with { Json = default };
                     }
                 default:
-                    (expression with { Path = $"{expression.Path}.type" }).Script(
+                    (expression with { Path = $"{expression.Path}.type" }).AddScriptError(
                         ScriptVi(type),
                         $"Expressions of type “{type}” do not run here; use Condition, Literal or Object."
                     );

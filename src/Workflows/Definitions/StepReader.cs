@@ -30,15 +30,15 @@ internal static class StepReader
         activity["class"].Input is { IsObject: true } changes ? changes["is"] : activity["class"].Input;
 
     /// <summary>Reads the alternatives of a "who" property: a list, or a single entry.</summary>
-    public static ImmutableArray<Who> Who(Source source) => [.. source.Items.Select(OneWho)];
+    public static ImmutableArray<Who> Who(Source source) => [.. source.Items.Select(ReadWho)];
 
-    private static Who OneWho(Source source)
+    private static Who ReadWho(Source source)
     {
         var who = new Who(
             source["role"].Text,
             source["of"].Text,
             source["person"].Text,
-            source["orElse"].IsObject ? OneWho(source["orElse"]) : null,
+            source["orElse"].IsObject ? ReadWho(source["orElse"]) : null,
             source["when"].Condition
         )
         {
@@ -58,8 +58,8 @@ internal static class StepReader
         where T : HumanStep
     {
         var en = activity["en"];
-        var drawn = FormReading.Fields(activity["fields"].Input, step.OwnFields);
-        var parts = FormReading.Parts(step.OwnParts, drawn);
+        var custom = FormReading.Fields(activity["fields"].Input, step.OwnFields);
+        var parts = FormReading.Parts(step.OwnParts, custom);
         return step with
         {
             Who = Who(activity["who"].Input),
@@ -71,7 +71,7 @@ internal static class StepReader
             Question = activity["question"].Input.Words(),
             Key = activity["key"].Input.Flag,
             Fields = parts.IsEmpty
-                ? FormReading.WithOwn(step.OwnFields, drawn)
+                ? FormReading.WithOwn(step.OwnFields, custom)
                 : [.. parts.SelectMany(part => part.Fields).DistinctBy(field => field.Id)],
             Parts = parts,
             Dossier =
@@ -95,20 +95,20 @@ internal static class StepReader
     }
 
     /// <summary>
-    /// Returns the drawn outcomes, or the kind's outcomes when none are drawn. If the kind's outcomes are fixed, they take the properties
-    /// drawn for them (lapse, consequence, labels), and any additional drawn outcome is an error.
+    /// Returns the outcomes in the file, or the kind's outcomes when it has none. If the kind's outcomes are fixed, they take the properties
+    /// that the file gives them (lapse, consequence, labels), and any additional outcome is an error.
     /// </summary>
     private static ImmutableArray<Outcome> Outcomes(Source source, StepKind kind)
     {
-        var drawn = source.Input.Items.Select(Outcome).ToImmutableArray();
+        var custom = source.Input.Items.Select(Outcome).ToImmutableArray();
         if (kind.DrawsOutcomes)
-            return drawn.IsEmpty
+            return custom.IsEmpty
                 ? kind.Outcomes
                 :
                 [
-                    .. drawn.Select(outcome =>
+                    .. custom.Select(outcome =>
                         outcome is { SuspendsUntil: null, ExtendsHost: null }
-                        && kind.Outcomes.Any(own => own.GoesBack && own.Id == outcome.Id)
+                        && kind.Outcomes.Any(builtIn => builtIn.GoesBack && builtIn.Id == outcome.Id)
                             ? outcome with
                             {
                                 GoesBack = true,
@@ -116,29 +116,31 @@ internal static class StepReader
                             : outcome
                     ),
                 ];
-        foreach (var extra in drawn.Where(outcome => kind.Outcomes.All(each => each.Id != outcome.Id)))
+        foreach (var extra in custom.Where(outcome => kind.Outcomes.All(candidate => candidate.Id != outcome.Id)))
             source.Error(
                 $"Bước “{kind.Name.Vi}” không có kết quả “{extra.Id}”.",
                 $"A step “{kind.Name.En}” has no outcome “{extra.Id}”."
             );
         return
         [
-            .. kind.Outcomes.Select(own =>
-                drawn.FirstOrDefault(outcome => outcome.Id == own.Id) is { } found ? Merged(own, found) : own
+            .. kind.Outcomes.Select(builtIn =>
+                custom.FirstOrDefault(outcome => outcome.Id == builtIn.Id) is { } found
+                    ? Merged(builtIn, found)
+                    : builtIn
             ),
         ];
     }
 
-    private static Outcome Merged(Outcome own, Outcome drawn) =>
-        drawn with
+    private static Outcome Merged(Outcome builtIn, Outcome custom) =>
+        custom with
         {
-            Label = drawn.Label.Vi == drawn.Id ? own.Label : drawn.Label,
-            Computed = own.Computed,
-            ReturnsToItself = own.ReturnsToItself,
-            Optional = own.Optional,
-            Unfinished = own.Unfinished || drawn.Unfinished,
-            CommentRequired = own.CommentRequired || drawn.CommentRequired,
-            Final = own.Final || drawn.Final,
+            Label = custom.Label.Vi == custom.Id ? builtIn.Label : custom.Label,
+            Computed = builtIn.Computed,
+            ReturnsToItself = builtIn.ReturnsToItself,
+            Optional = builtIn.Optional,
+            Unfinished = builtIn.Unfinished || custom.Unfinished,
+            CommentRequired = builtIn.CommentRequired || custom.CommentRequired,
+            Final = builtIn.Final || custom.Final,
         };
 
     private static Outcome Outcome(Source source)
@@ -213,10 +215,10 @@ internal static class StepReader
                 if (property.Name is "on" or "kind" or "when" or "each")
                     continue;
                 // the values of a record have names of their own
-                if (property.Name == "values" && item["values"] is { IsObject: true } own)
-                    foreach (var value in own.Json.EnumerateObject())
-                        if (own[value.Name].Term is { } noted)
-                            values[$"values.{value.Name}"] = noted;
+                if (property.Name == "values" && item["values"] is { IsObject: true } recordValues)
+                    foreach (var value in recordValues.Json.EnumerateObject())
+                        if (recordValues[value.Name].Term is { } recordValue)
+                            values[$"values.{value.Name}"] = recordValue;
                 if (property.Name != "values" && item[property.Name].Term is { } term)
                     values[property.Name] = term;
             }

@@ -62,7 +62,7 @@ public interface IValues
     /// <summary>The rows of a <see cref="RecordsTerm"/>. None where there is no register.</summary>
     IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) => [];
 
-    /// <summary>Whether an organisation is the other or lies below it today.</summary>
+    /// <summary>Whether an organisation is the other or is below it today.</summary>
     bool IsWithin(int organisation, int other) => organisation == other;
 
     /// <summary>

@@ -31,53 +31,48 @@ internal static class TermJson
                 "Phép tính này chưa chọn cách tính, hoặc chọn nhiều cách.",
                 "A computation has exactly one way to compute."
             );
+        return ParseComputation(name, json, path);
+    }
+
+    private static Term ParseComputation(string name, JsonElement json, string path)
+    {
         var part = json.GetProperty(name);
         var at = $"{path}.{name}";
         return name switch
         {
             "value" => new LiteralTerm(part.Clone()),
             "rule" => new RuleTerm(Text(part, at)),
-            "count" => new CountTerm(
-                Text(part, at),
-                json.TryGetProperty("that", out var that) ? ConditionJson.Parse(that, $"{path}.that") : null
-            )
-            {
-                Where = Columns(json, path, "where"),
-            },
-            "run" => new RunTerm(
-                Text(part, at),
-                Beside(json, path, "by"),
-                json.TryGetProperty("that", out var holds) ? ConditionJson.Parse(holds, $"{path}.that") : new All([])
-            ),
+            "count" => new CountTerm(Text(part, at), RowCondition()) { Where = Columns(json, path, "where") },
+            "run" => new RunTerm(Text(part, at), TextProperty(json, path, "by"), RowCondition() ?? new All([])),
             "values" => new ValuesTerm(
                 Text(part, at),
-                json.TryGetProperty("of", out _) ? Beside(json, path, "of") : null,
-                json.TryGetProperty("that", out var those) ? ConditionJson.Parse(those, $"{path}.that") : null
+                json.TryGetProperty("of", out _) ? TextProperty(json, path, "of") : null,
+                RowCondition()
             )
             {
                 With = Columns(json, path),
             },
-            "distinct" => new DistinctTerm(Many(part, at)),
+            "distinct" => new DistinctTerm(ParseList(part, at)),
             "rank" => new RankTerm(
                 Text(part, at),
                 Parse(json.TryGetProperty("of", out var ranked) ? ranked : default, $"{path}.of")
             ),
-            "mean" => new Mean(Many(part, at)),
+            "mean" => new Mean(ParseList(part, at)),
             "nextDay" => new NextDay(Parse(part, at)),
             "endOfYear" => new EndOfYear(Parse(part, at)),
-            "years" => new YearsTerm(Many(part, at)),
+            "years" => new YearsTerm(ParseList(part, at)),
             "plain" => new PlainNumber(Parse(part, at)),
-            "share" => Two(part, at, (a, b) => new ShareOf(a, b)),
+            "share" => ParsePair(part, at, (a, b) => new ShareOf(a, b)),
             "dayOfPeriod" => new DayOfPeriod(Parse(part, at)),
             "firstWorkingDayOnOrAfter" => new FirstWorkingDayOnOrAfter(Parse(part, at)),
             "figures" => new FiguresTerm(Text(part, at)),
-            "addMonths" => Two(part, at, (a, b) => new AddMonths(a, b)),
-            "addDays" => Two(part, at, (a, b) => new AddDays(a, b)),
-            "addWorkingDays" => Two(part, at, (a, b) => new AddWorkingDays(a, b)),
-            "daysBetween" => Two(part, at, (from, to) => new DaysBetween(from, to)),
-            "monthsBetween" => Two(part, at, (a, b) => new MonthsBetween(a, b)),
+            "addMonths" => ParsePair(part, at, (a, b) => new AddMonths(a, b)),
+            "addDays" => ParsePair(part, at, (a, b) => new AddDays(a, b)),
+            "addWorkingDays" => ParsePair(part, at, (a, b) => new AddWorkingDays(a, b)),
+            "daysBetween" => ParsePair(part, at, (from, to) => new DaysBetween(from, to)),
+            "monthsBetween" => ParsePair(part, at, (a, b) => new MonthsBetween(a, b)),
             "latest" => new LatestTerm([
-                .. Many(part, at)
+                .. ParseList(part, at)
                     .Select(
                         (item, i) =>
                             item is PathTerm term
@@ -88,73 +83,56 @@ internal static class TermJson
             "holds" => new HoldsTerm(ConditionJson.Parse(part, at)),
             "cap" => new CapTerm(
                 Text(part, at),
-                json.TryGetProperty("of", out var number)
-                    ? Parse(number, $"{path}.of")
-                    : throw new DefinitionException(
-                        path,
-                        "Thiếu số dùng để tính mức tối đa.",
-                        "The number of which the largest share is taken is missing."
-                    )
+                Required(
+                    "of",
+                    "Thiếu số dùng để tính mức tối đa.",
+                    "The number of which the largest share is taken is missing."
+                )
             ),
             "needed" => new NeededTerm(
                 Text(part, at),
-                json.TryGetProperty("of", out var counting)
-                    ? Parse(counting, $"{path}.of")
-                    : throw new DefinitionException(
-                        path,
-                        "Thiếu số người được tính.",
-                        "The number of those who count is missing."
-                    )
+                Required("of", "Thiếu số người được tính.", "The number of those who count is missing.")
             ),
             "first" => new FirstTerm(
                 part.ValueKind == JsonValueKind.Array
                     ? [.. part.EnumerateArray().Select((element, i) => Case(element, $"{at}[{i}]"))]
                     : throw new DefinitionException(at, "Cần một danh sách.", "A list is needed.")
             ),
-            "members" => new MembersTerm(
-                ConditionJson.Parse(part, at),
-                json.TryGetProperty("of", out var place) ? Parse(place, $"{path}.of") : null,
-                Columns(json, path)
-            ),
-            "within" => Two(part, at, (a, b) => new WithinTerm(a, b)),
-            "yearsBetween" => Two(part, at, (a, b) => new YearsBetween(a, b)),
+            "members" => new MembersTerm(ConditionJson.Parse(part, at), Optional("of"), Columns(json, path)),
+            "within" => ParsePair(part, at, (a, b) => new WithinTerm(a, b)),
+            "yearsBetween" => ParsePair(part, at, (a, b) => new YearsBetween(a, b)),
             "reached" => new ReachedTerm(
                 Text(part, at),
-                json.TryGetProperty("of", out var counted)
-                    ? Parse(counted, $"{path}.of")
-                    : throw new DefinitionException(
-                        path,
-                        "Thiếu số để so với các mốc.",
-                        "The number that is held against the list is missing."
-                    )
+                Required("of", "Thiếu số để so với các mốc.", "The number that is held against the list is missing.")
             ),
             "startOfYear" => new StartOfYear(Parse(part, at)),
             "startOfQuarter" => new StartOfQuarter(Parse(part, at)),
             "cases" => new CasesTerm(
                 Text(part, at),
-                json.TryGetProperty("since", out var since)
-                    ? Parse(since, $"{path}.since")
-                    : throw new DefinitionException(
-                        path,
-                        "Thiếu ngày bắt đầu đếm.",
-                        "The day since which they are counted is missing."
-                    ),
+                Required("since", "Thiếu ngày bắt đầu đếm.", "The day since which they are counted is missing."),
                 json.TryGetProperty("ended", out var ended) ? Texts(ended, $"{path}.ended") : [],
-                json.TryGetProperty("give", out _) ? Given(json, path) : null
+                json.TryGetProperty("give", out _) ? ParseFigure(json, path) : null
             ),
             "records" => new RecordsTerm(
                 Text(part, at),
-                json.TryGetProperty("member", out var member) ? Parse(member, $"{path}.member") : null,
-                json.TryGetProperty("keptBy", out var keeper) ? Parse(keeper, $"{path}.keptBy") : null,
+                Optional("member"),
+                Optional("keptBy"),
                 Columns(json, path, "where"),
-                json.TryGetProperty("give", out _) ? Beside(json, path, "give") : null
+                json.TryGetProperty("give", out _) ? TextProperty(json, path, "give") : null
             ),
             "minus" => new Minus(Parse(part, at)),
-            "sum" => new Sum(Many(part, at)),
-            "min" => new Least(Many(part, at)),
-            "max" => new Greatest(Many(part, at)),
+            "sum" => new Sum(ParseList(part, at)),
+            "min" => new Least(ParseList(part, at)),
+            "max" => new Greatest(ParseList(part, at)),
             _ => new LastWorkingDayOnOrBefore(Parse(part, at)),
         };
+
+        Term? Optional(string property) =>
+            json.TryGetProperty(property, out var term) ? Parse(term, $"{path}.{property}") : null;
+        Term Required(string property, string vi, string en) =>
+            Optional(property) ?? throw new DefinitionException(path, vi, en);
+        Condition? RowCondition() =>
+            json.TryGetProperty("that", out var that) ? ConditionJson.Parse(that, $"{path}.that") : null;
     }
 
     private static (Condition? When, Term Is) Case(JsonElement json, string path) =>
@@ -198,19 +176,19 @@ internal static class TermJson
         return found;
     }
 
-    private static Term Two(JsonElement json, string path, Func<Term, Term, Term> make) =>
-        Many(json, path) is [var a, var b]
-            ? make(a, b)
+    private static Term ParsePair(JsonElement json, string path, Func<Term, Term, Term> create) =>
+        ParseList(json, path) is [var a, var b]
+            ? create(a, b)
             : throw new DefinitionException(path, "Cần đúng hai giá trị.", "Exactly two terms are needed.");
 
-    private static ImmutableArray<Term> Many(JsonElement json, string path) =>
+    private static ImmutableArray<Term> ParseList(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.Array
             ? [.. json.EnumerateArray().Select((item, i) => Parse(item, $"{path}[{i}]"))]
             : throw new DefinitionException(path, "Cần một danh sách giá trị.", "A list of terms is needed.");
 
     /// <summary>Reads "give": which figure of the cases' meetings the term returns.</summary>
-    private static string Given(JsonElement json, string path) =>
-        Beside(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score
+    private static string ParseFigure(JsonElement json, string path) =>
+        TextProperty(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score
             ? json.GetProperty("give").GetString()!
             : throw new DefinitionException(
                 $"{path}.give",
@@ -223,10 +201,10 @@ internal static class TermJson
             ? [.. json.EnumerateArray().Select((item, i) => Text(item, $"{path}[{i}]"))]
             : [Text(json, path)];
 
-    private static string Beside(JsonElement json, string path, string name) =>
+    private static string TextProperty(JsonElement json, string path, string name) =>
         Text(json.TryGetProperty(name, out var value) ? value : default, $"{path}.{name}");
 
-    private static string Text(JsonElement json, string path) =>
+    public static string Text(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.String && json.GetString() is { Length: > 0 } text
             ? text
             : throw new DefinitionException(path, "Cần một tên.", "A name is needed.");

@@ -3,7 +3,7 @@ namespace Procedures.Definitions;
 /// <summary>A field of Party work. Lists and the rollout group procedures by it, and the guide has a part for each.</summary>
 public sealed record Topic(string Id, Text Name)
 {
-    /// <summary>The topic of a drawing that names none of the others.</summary>
+    /// <summary>The topic of a workflow that names none of the others.</summary>
     public static readonly Topic Other = new("other", new("Quy trình khác", "Other procedures"));
 
     /// <summary>The topic of the procedures whose results the pages of ratings show.</summary>

@@ -13,17 +13,13 @@ public abstract record Value
 
     public static Value Of(decimal number) => new NumberValue(number);
 
-    public static Value Of(DateOnly? day) => day is { } d ? new DateValue(d) : Empty;
+    public static Value Of(DateOnly? day) => day is { } date ? new DateValue(date) : Empty;
 
     /// <summary>
     /// A partly known day becomes text, not a date. It is shown as far as it is known, and whoever needs the full day must ask for it.
     /// </summary>
     public static Value Of(KnownDay? day) =>
-        day is { } d
-            ? d.Part == KnownPart.Day
-                ? new DateValue(d.First)
-                : new TextValue(d.ToString())
-            : Empty;
+        day is { Part: KnownPart.Day, First: var date } ? new DateValue(date) : Of(day?.ToString());
 
     public static Value Of(bool yes) => new YesNoValue(yes);
 
@@ -38,24 +34,33 @@ public abstract record Value
     public bool IsEmpty => this is EmptyValue || this is ListValue { Items.IsEmpty: true };
     internal bool IsList => this is ListValue;
     public DateOnly? Day =>
-        this is DateValue d ? d.Day0
-        : this is TextValue t
-        && DateOnly.TryParseExact(t.Text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+        this is DateValue date ? date.Date
+        : this is TextValue text
+        && DateOnly.TryParseExact(
+            text.Text,
+            "yyyy-MM-dd",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        )
             ? day
         : null;
     public decimal? Number =>
-        this is NumberValue n ? n.Number0
-        : this is ShareValue s ? s.Part / s.Total
-        : this is TextValue t
-        && decimal.TryParse(t.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
+        this is NumberValue numeric ? numeric.Amount
+        : this is ShareValue share ? share.Part / share.Total
+        : this is TextValue text
+        && decimal.TryParse(text.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
             ? number
         : null;
 
     /// <summary>The value as a whole number that fits a count or an id; else null.</summary>
-    public int? Whole => Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) <= int.MaxValue ? (int)n : null;
-    public bool? YesNo => this is YesNoValue y ? y.Yes : null;
+    public int? Whole =>
+        Number is { } numeric && numeric == decimal.Truncate(numeric) && Math.Abs(numeric) <= int.MaxValue
+            ? (int)numeric
+            : null;
+    public bool? YesNo => this is YesNoValue flag ? flag.Yes : null;
     public ImmutableArray<Value> Items =>
-        this is ListValue l ? l.Items0
+        this is ListValue list ? list.Elements
         : IsEmpty ? []
         : [this];
 
@@ -158,11 +163,11 @@ public abstract record Value
         public override JsonNode? ToJson() => JsonValue.Create(Text);
     }
 
-    private sealed record NumberValue(decimal Number0) : Value
+    private sealed record NumberValue(decimal Amount) : Value
     {
-        public override string Print() => Number0.ToString("#,0.##", Vietnamese.Culture);
+        public override string Print() => Amount.ToString("#,0.##", Vietnamese.Culture);
 
-        public override JsonNode? ToJson() => JsonValue.Create(Number0);
+        public override JsonNode? ToJson() => JsonValue.Create(Amount);
     }
 
     private sealed record ShareValue(decimal Part, decimal Total) : Value
@@ -172,12 +177,12 @@ public abstract record Value
         public override JsonNode? ToJson() => JsonValue.Create(Part / Total);
     }
 
-    private sealed record DateValue(DateOnly Day0) : Value
+    private sealed record DateValue(DateOnly Date) : Value
     {
-        public override string Print() => Day0.Print();
+        public override string Print() => Date.Print();
 
         public override JsonNode? ToJson() =>
-            JsonValue.Create(Day0.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+            JsonValue.Create(Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
     }
 
     private sealed record YesNoValue(bool Yes) : Value
@@ -187,11 +192,11 @@ public abstract record Value
         public override JsonNode? ToJson() => JsonValue.Create(Yes);
     }
 
-    private sealed record ListValue(ImmutableArray<Value> Items0) : Value
+    private sealed record ListValue(ImmutableArray<Value> Elements) : Value
     {
-        public override string Print() => string.Join(", ", Items0.Select(i => i.Print()));
+        public override string Print() => string.Join(", ", Elements.Select(item => item.Print()));
 
-        public override JsonNode? ToJson() => new JsonArray([.. Items0.Select(i => i.ToJson())]);
+        public override JsonNode? ToJson() => new JsonArray([.. Elements.Select(item => item.ToJson())]);
     }
 }
 

@@ -16,11 +16,11 @@ public sealed class WorkflowDocument
     };
 
     // cached, because both the code that stores a document and its checks ask for the typed view
-    private Reading? lastRead;
+    private CachedDefinition? lastRead;
 
     private WorkflowDocument(JsonObject json) => Json = json;
 
-    private sealed record Reading(string Text, Definition Definition);
+    private sealed record CachedDefinition(string Text, Definition Definition);
 
     /// <summary>The raw definition. Editing it edits the document.</summary>
     public JsonObject Json { get; }
@@ -37,12 +37,12 @@ public sealed class WorkflowDocument
             if (document.RootElement.ValueKind == JsonValueKind.Object)
                 return new WorkflowDocument(JsonObject.Create(document.RootElement.Clone())!);
         }
-        catch (JsonException refused)
+        catch (JsonException exception)
         {
             throw new DefinitionException(
                 "$",
-                $"Tệp này không phải là tệp quy trình, hoặc bị hỏng từ dòng {refused.LineNumber + 1}.",
-                $"The file is not valid JSON (line {refused.LineNumber + 1})."
+                $"Tệp này không phải là tệp quy trình, hoặc bị hỏng từ dòng {exception.LineNumber + 1}.",
+                $"The file is not valid JSON (line {exception.LineNumber + 1})."
             );
         }
         throw new DefinitionException("$", "Tệp này không phải là tệp quy trình.", "The file is not a JSON object.");
@@ -78,9 +78,9 @@ public sealed class WorkflowDocument
             definition = document.ToDefinition();
             problems = document.Problems;
         }
-        catch (DefinitionException refused)
+        catch (DefinitionException exception)
         {
-            problems = [refused.Problem];
+            problems = [exception.Problem];
         }
         return problems.All(problem => problem.Severity != Severity.Error);
     }

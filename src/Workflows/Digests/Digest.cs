@@ -7,7 +7,7 @@ public static class Digest
 {
     /// <summary>
     /// Returns all lines, the most serious consequence first, then the most overdue or the nearest due. A line is news if it was never
-    /// reported, or if its consequence or due day has changed. A late or parked line is news again <see cref="DigestItem.RepeatEvery"/>
+    /// reported, or if its consequence or due date has changed. A late or parked line is news again <see cref="DigestItem.RepeatEvery"/>
     /// working days after its last report. A line that is due soon is reported once.
     /// </summary>
     public static ImmutableArray<DigestLine> Lines(

@@ -3,8 +3,8 @@ using Procedures.Organisations;
 namespace Procedures.Digests;
 
 /// <summary>
-/// A morning's items, indexed by reader. The handlers and the leaders of their organisations get every item. The leaders one level above
-/// get the late items. A need-to-know item goes only to its handlers. Nobody gets an item of a case that they may not see.
+/// A morning's items, indexed by reader. The assignees and the leaders of their organisations get every item. The leaders one level above
+/// get the late items. A restricted item goes only to its assignees. Nobody gets an item of a case that they may not see.
 /// </summary>
 public sealed class DigestBoard
 {

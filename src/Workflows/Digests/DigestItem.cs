@@ -23,7 +23,7 @@ public enum Consequence
 
 /// <summary>A running deadline, or a case with a parked token, on one morning.</summary>
 /// <param name="Deadline">the deadline's id in its case; 0 for a parked case</param>
-/// <param name="Secret">need-to-know: only its handlers are notified, and they get only the case number</param>
+/// <param name="Secret">restricted: only its assignees are notified, and they get only the case number</param>
 /// <param name="UnitPath">the path from the province to the case's organisation</param>
 /// <param name="Places">the organisations in which the handlers hold their posts</param>
 /// <param name="Handlers">the people who have the work</param>
@@ -45,26 +45,27 @@ public sealed record DigestItem(
 )
 {
     /// <summary>
-    /// True for an internal deadline of a case that opened automatically for a month or quarter. Its own ladder decides who is reminded.
-    /// Other people see it only in a mail that has other news.
+    /// True for an internal deadline of a case that opened automatically for a month or quarter. Its own reminder schedule decides who is reminded.
+    /// Other people see it only in an email that has other news.
     /// </summary>
     public bool ComesRound { get; init; }
 
     /// <summary>Returns the item's consequence, or null if there is nothing to report yet.</summary>
-    /// <param name="soon">an item counts as due soon this many working days before its due day</param>
-    public Consequence? ConsequenceOn(DateOnly today, int soon) =>
-        IsParked ? Consequence.Parked
-        : today > Due
-            ? Statutory ? Consequence.StatutoryLate
-                : Consequence.InternalLate
-        : Calendar.WorkingDaysBetween(today, Due) <= soon ? Consequence.DueSoon
-        : null;
+    /// <param name="soon">an item counts as due soon this many working days before its due date</param>
+    public Consequence? ConsequenceOn(DateOnly today, int soon)
+    {
+        if (IsParked)
+            return Consequence.Parked;
+        if (today > Due)
+            return Statutory ? Consequence.StatutoryLate : Consequence.InternalLate;
+        return Calendar.WorkingDaysBetween(today, Due) <= soon ? Consequence.DueSoon : null;
+    }
 
     /// <summary>Returns the working days late, or 0 if the item is not late. If only days off have passed, it is one day late.</summary>
     public int DaysLate(DateOnly today) =>
         !IsParked && today > Due ? Math.Max(1, Calendar.WorkingDaysBetween(Due, today)) : 0;
 
-    /// <summary>Working days left; 0 on the due day and after it.</summary>
+    /// <summary>Working days left; 0 on the due date and after it.</summary>
     public int DaysLeft(DateOnly today) => IsParked || today >= Due ? 0 : Calendar.WorkingDaysBetween(today, Due);
 }
 

@@ -5,8 +5,8 @@ namespace Procedures.Digests;
 
 /// <summary>Open work of a person on a morning.</summary>
 /// <param name="Returned">true if the work was returned</param>
-/// <param name="Restricted">need-to-know: the mail says only that there is work</param>
-/// <param name="Told">true if a mail has already reported it to the person</param>
+/// <param name="Restricted">restricted: the email says only that there is work</param>
+/// <param name="Told">true if an email has already reported it to the person</param>
 /// <param name="Came">when the person received it; null if others had it first</param>
 public sealed record OwnWork(
     CaseId Case,
@@ -19,13 +19,13 @@ public sealed record OwnWork(
     Instant? Came = null
 )
 {
-    /// <summary>True if it opened automatically for a month or quarter. It appears beside other news, but never causes a mail.</summary>
+    /// <summary>True if it opened automatically for a month or quarter. It appears beside other news, but never causes an email.</summary>
     public bool ComesRound { get; init; }
 
     /// <summary>All limits over it. <see cref="Due"/> is the day of the one that binds.</summary>
     public WorkLimits Limits { get; init; } = WorkLimits.None;
 
-    /// <summary>True if this work is a reason to send a mail.</summary>
+    /// <summary>True if this work is a reason to send an email.</summary>
     public bool IsNews => !Told && !ComesRound;
 }
 
@@ -34,9 +34,9 @@ public sealed record OwnWork(
 /// <param name="Holders">the people who have the most overdue item</param>
 public sealed record LateUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders);
 
-/// <summary>The content of one person's morning mail.</summary>
-/// <param name="IsNews">false if nothing is new to the reader, so no mail is sent</param>
-/// <param name="Tells">the deadlines that the mail reports, to be stored as reported</param>
+/// <summary>The content of one person's morning email.</summary>
+/// <param name="IsNews">false if nothing is new to the reader, so no email is sent</param>
+/// <param name="Tells">the deadlines that the email reports, to be stored as reported</param>
 public sealed record MorningPlan(
     bool IsNews,
     ImmutableArray<OwnWork> Tasks,
@@ -48,12 +48,12 @@ public sealed record MorningPlan(
 );
 
 /// <summary>
-/// Plans at most one mail per person and working morning, and only if there is news: unreported work, a reminder, or a deadline that is
-/// near, late, or due to be repeated. The mail then lists everything: the reader's own work first, then who has late work below the reader.
+/// Plans at most one email per person and working morning, and only if there is news: unreported work, a reminder, or a deadline that is
+/// near, late, or due to be repeated. The email then lists everything: the reader's own work first, then who has overdue tasks below the reader.
 /// </summary>
 public static class Morning
 {
-    /// <summary>People do not read longer lists in a mail. The rest is one click away.</summary>
+    /// <summary>People do not read longer lists in an email. The rest is one click away.</summary>
     public const int MostTasks = 10,
         MostUnits = 10,
         MostParked = 5;
@@ -73,7 +73,7 @@ public static class Morning
             .OrderBy(work => work.Due ?? DateOnly.MaxValue)
             .ThenBy(work => work.Told)
             .ToArray();
-        var mine = lines.Where(line => line.Item.Handlers.Contains(reader.Person) && !line.Item.Secret).ToArray();
+        var ownLines = lines.Where(line => line.Item.Handlers.Contains(reader.Person) && !line.Item.Secret).ToArray();
         var below = lines
             .Where(line =>
                 line.Consequence is Consequence.StatutoryLate or Consequence.InternalLate
@@ -81,37 +81,24 @@ public static class Morning
             )
             .ToArray();
         var parked = lines.Where(line => line.Consequence == Consequence.Parked).ToArray();
-        var news =
+        var hasNews =
             reminded
             || open.Any(work => work.IsNews)
-            || mine.Where(line => line.Consequence != Consequence.DueSoon)
+            || ownLines
+                .Where(line => line.Consequence != Consequence.DueSoon)
                 .Concat(below)
                 .Concat(parked)
                 .Any(line => line.IsNews && !line.Item.ComesRound);
         return new MorningPlan(
-            news,
+            hasNews,
             [.. open.Take(MostTasks)],
             Math.Max(0, open.Length - MostTasks),
-            [
-                .. below
-                    .GroupBy(line => UnitOf(line.Item, reader, tree, today))
-                    .Select(unit =>
-                        (unit.Key, Count: unit.Count(), Latest: unit.MaxBy(line => line.Item.DaysLate(today))!)
-                    )
-                    .Select(unit => new LateUnit(
-                        unit.Key,
-                        unit.Count,
-                        unit.Latest.Item.DaysLate(today),
-                        unit.Latest.Item.Handlers
-                    ))
-                    .OrderByDescending(unit => unit.Days)
-                    .ThenByDescending(unit => unit.Late)
-                    .Take(MostUnits),
-            ],
+            [.. LateUnits(below, reader, tree, today).Take(MostUnits)],
             [.. parked.Select(line => line.Item.Case).Distinct().Take(MostParked)],
             own.Count(work => work.Restricted),
             [
-                .. mine.Concat(below)
+                .. ownLines
+                    .Concat(below)
                     .Concat(parked)
                     .Where(line => line.IsNews)
                     .Select(line => new ToldLine(
@@ -124,6 +111,19 @@ public static class Morning
             ]
         );
     }
+
+    private static IEnumerable<LateUnit> LateUnits(
+        DigestLine[] lines,
+        Leader reader,
+        OrganisationDirectory tree,
+        DateOnly today
+    ) =>
+        from line in lines
+        group line.Item by UnitOf(line.Item, reader, tree, today) into items
+        let mostOverdue = items.MaxBy(item => item.DaysLate(today))!
+        let unit = new LateUnit(items.Key, items.Count(), mostOverdue.DaysLate(today), mostOverdue.Handlers)
+        orderby unit.Days descending, unit.Late descending
+        select unit;
 
     /// <summary>
     /// Returns the unit that the reader deals with: the one directly below the reader's organisation, or that organisation itself.

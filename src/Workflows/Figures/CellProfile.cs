@@ -69,11 +69,11 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
     {
         if (profile?.Kind is { } kind)
             return kind == Residential;
-        var called = name.StartsWith("Chi bộ ", StringComparison.OrdinalIgnoreCase) ? name.AsSpan(7) : name;
+        var shortName = name.StartsWith("Chi bộ ", StringComparison.OrdinalIgnoreCase) ? name.AsSpan(7) : name;
         foreach (var word in Settlements)
             if (
-                called.StartsWith(word, StringComparison.OrdinalIgnoreCase)
-                && (called.Length == word.Length || called[word.Length] == ' ')
+                shortName.StartsWith(word, StringComparison.OrdinalIgnoreCase)
+                && (shortName.Length == word.Length || shortName[word.Length] == ' ')
             )
                 return true;
         return false;
@@ -81,6 +81,6 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
 
     private static bool IsTrue(JsonElement village, string name) =>
         village.ValueKind == JsonValueKind.Object
-        && village.TryGetProperty(name, out var said)
-        && said.ValueKind == JsonValueKind.True;
+        && village.TryGetProperty(name, out var value)
+        && value.ValueKind == JsonValueKind.True;
 }

@@ -37,17 +37,15 @@ public readonly record struct CountedMember(
     public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
     /// <summary>Full years on a day; where only the year of birth is known, year minus year.</summary>
-    public int? AgeOn(DateOnly day) =>
-        BirthDate is not { } born
-            ? null
-            : day.Year
-                - born.Year
-                - (
-                    BirthKnown == KnownPart.Day && (day.Month, day.Day).CompareTo((born.Month, born.Day)) < 0
-                    || BirthKnown == KnownPart.Month && day.Month < born.Month
-                        ? 1
-                        : 0
-                );
+    public int? AgeOn(DateOnly day)
+    {
+        if (BirthDate is not { } born)
+            return null;
+        var isBeforeBirthday =
+            (BirthKnown == KnownPart.Day && (day.Month, day.Day).CompareTo((born.Month, born.Day)) < 0)
+            || (BirthKnown == KnownPart.Month && day.Month < born.Month);
+        return day.Year - born.Year - (isBeforeBirthday ? 1 : 0);
+    }
 
     /// <summary>Returns a person's history as it is known at a moment, in the order of days.</summary>
     /// <param name="rows">in the order in which they were written</param>
@@ -55,36 +53,37 @@ public readonly record struct CountedMember(
     {
         if (rows.Count == 1)
             return [Of(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
-        var found = new List<CountedMember>();
+        var stretches = new List<CountedMember>();
         // the date of the latest admission, and whether that membership has ended
         var joined = (DateOnly?)null;
         var hasEnded = false;
-        var again = false;
+        var isReadmitted = false;
         foreach (var (record, from, to) in MemberHistory.Known(rows, at))
         {
             if (record.IsMember)
             {
                 if (hasEnded)
-                    again = record.JoinDate != joined;
-                (joined, hasEnded) = (record.JoinDate, false);
+                    isReadmitted = record.JoinDate != joined;
+                joined = record.JoinDate;
+                hasEnded = false;
             }
             else if (joined is not null)
                 hasEnded |= MemberStates.HasEnded(record.State);
-            var next = Of(record, from, to, record.IsMember && again);
+            var next = Of(record, from, to, record.IsMember && isReadmitted);
             if (
-                found.Count > 0
-                && found[^1] is var last
+                stretches.Count > 0
+                && stretches[^1] is var last
                 && last.To.AddDays(1) == next.From
                 && last with { From = next.From, To = next.To } == next
             )
-                found[^1] = last with { To = next.To };
+                stretches[^1] = last with { To = next.To };
             else
-                found.Add(next);
+                stretches.Add(next);
         }
-        return found;
+        return stretches;
     }
 
-    private static CountedMember Of(MemberRecord record, DateOnly from, DateOnly? to, bool again) =>
+    private static CountedMember Of(MemberRecord record, DateOnly from, DateOnly? to, bool isReadmitted) =>
         new(record.Id, from, to ?? DateOnly.MaxValue, string.Intern(record.State), record.Cell)
         {
             Sex = string.Intern(record.Sex),
@@ -96,6 +95,6 @@ public readonly record struct CountedMember(
             DecisionDate = record.DecisionDate,
             Exempt = record.Exempt,
             TemporaryHere = record.TemporaryHere,
-            Readmitted = again,
+            Readmitted = isReadmitted,
         };
 }

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Figures;
 
-/// <summary>Which figure the cases of a procedure feed: <c>"feeds"</c> in a drawing. See docs/reference/figure-definitions.md.</summary>
+/// <summary>Which figure the cases of a procedure feed: <c>"feeds"</c> in a workflow. See docs/reference/figure-definitions.md.</summary>
 /// <param name="Figure">one of <see cref="All"/></param>
 /// <param name="Counts">
 /// for proposals: the outcome of a step that answers a proposal. For tasks: the result of a task that was finished in time.
@@ -36,7 +36,7 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
     private static readonly Lazy<FrozenDictionary<string, FigureFeed>> Earlier = new(ReadEarlier);
 
     /// <summary>Returns the figure that a procedure feeds, according to its newest version.</summary>
-    /// <remarks>Drawings that were stored before "feeds" existed feed what earlier-feeds.json says, until one of their versions names a figure.</remarks>
+    /// <remarks>Workflows that were stored before "feeds" existed feed what earlier-feeds.json says, until one of their versions names a figure.</remarks>
     /// <param name="newestFirst">its published versions; older ones are read only where the newest names no figure</param>
     public static FigureFeed? Of(IEnumerable<Definition> newestFirst)
     {

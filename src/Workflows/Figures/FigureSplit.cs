@@ -38,7 +38,7 @@ public static class FigureSplit
         foreach (
             var organisation in TreeCounts
                 .Within(unit, tree, period.Last)
-                .Where(otherOrganisation => OrganisationTypes.IsCell(tree.TypeAt(otherOrganisation.Id, period.Last)))
+                .Where(candidate => OrganisationTypes.IsCell(tree.TypeAt(candidate.Id, period.Last)))
         )
             if (PartFor(organisation.Id, period.Last) is >= 0 and var at)
                 cells[at]++;
@@ -69,7 +69,7 @@ public static class FigureSplit
 
     /// <summary>In which part of a unit a cell lies on a day; null: in none.</summary>
     private static string? PartOf(
-        string way,
+        string dimension,
         OrganisationId cell,
         OrganisationId unit,
         OrganisationDirectory tree,
@@ -78,7 +78,7 @@ public static class FigureSplit
     {
         if (tree.Find(cell) is not { } found)
             return null;
-        if (way == ByUnit)
+        if (dimension == ByUnit)
         {
             if (cell == unit)
                 return cell.ToString();
@@ -89,7 +89,7 @@ public static class FigureSplit
         }
         if (!tree.IsWithin(cell, unit, day))
             return null;
-        if (way == ByKind)
+        if (dimension == ByKind)
             return TreeCounts.KindOf(found, tree, day);
         for (
             Organisation? at = found;
@@ -101,8 +101,8 @@ public static class FigureSplit
         return "";
     }
 
-    private static Text NameOf(string way, string id, OrganisationDirectory tree) =>
-        way switch
+    private static Text NameOf(string dimension, string id, OrganisationDirectory tree) =>
+        dimension switch
         {
             ByUnit => tree.Find(new OrganisationId(int.Parse(id, CultureInfo.InvariantCulture))) is { } organisation
                 ? new(organisation.Name, organisation.NameEn)

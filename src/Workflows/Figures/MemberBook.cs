@@ -8,10 +8,10 @@ namespace Procedures.Figures;
 public sealed class MemberBook
 {
     /// <summary>Up to this many changed people are kept in a separate list before the whole book is rebuilt.</summary>
-    private const int Beside = 2_000;
+    private const int MaxPendingChanges = 2_000;
 
     /// <summary>The number of cached periods. A board asks for two periods, for one organisation after another.</summary>
-    private const int Remembered = 24;
+    private const int MaxCachedPeriods = 24;
 
     // stretches of one person lie together, in the order of their days
     private readonly ImmutableArray<CountedMember> settled,
@@ -28,7 +28,9 @@ public sealed class MemberBook
         ImmutableArray<CountedMember> newer
     )
     {
-        (this.settled, this.changed, this.newer) = (settled, changed, newer);
+        this.settled = settled;
+        this.changed = changed;
+        this.newer = newer;
         begins = new(FindBeginnings);
     }
 
@@ -43,11 +45,15 @@ public sealed class MemberBook
         if (people.Count == 0)
             return this;
         var known = people.ToHashSet();
-        ImmutableArray<CountedMember> beside = [.. newer.Where(member => !known.Contains(member.Person)), .. stretches];
+        ImmutableArray<CountedMember> pending =
+        [
+            .. newer.Where(member => !known.Contains(member.Person)),
+            .. stretches,
+        ];
         var all = changed.Union(known);
-        return all.Count <= Beside
-            ? new(settled, all, beside)
-            : new([.. settled.Where(member => !all.Contains(member.Person)), .. beside], [], []);
+        return all.Count <= MaxPendingChanges
+            ? new(settled, all, pending)
+            : new([.. settled.Where(member => !all.Contains(member.Person)), .. pending], [], []);
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
@@ -59,13 +65,13 @@ public sealed class MemberBook
     {
         if (periods.TryGetValue(period, out var known))
             return known;
-        if (periods.Count >= Remembered)
+        if (periods.Count >= MaxCachedPeriods)
             periods.Clear();
         return periods[period] = PeriodMembers.Of(this, period);
     }
 
     /// <summary>
-    /// Returns the first day on which the register has official members of any of these cells, or null. Earlier numbers are unknown.
+    /// Returns the first day on which the register has full members of any of these cells, or null. Earlier numbers are unknown.
     /// </summary>
     public DateOnly? Begins(IEnumerable<OrganisationId> cells)
     {
@@ -153,30 +159,30 @@ public sealed class MemberBook
         CountedMember? last = null;
         for (var at = 0; at < history.Length; at++)
         {
-            var now = history[at];
+            var current = history[at];
             var before = at > 0 ? history[at - 1] : (CountedMember?)null;
-            if (now.Counts)
+            if (current.Counts)
             {
-                if (last is not { } was || was.JoinDate != now.JoinDate && before?.Counts == false)
-                    Came(now, last is not null, period, moves);
+                if (last is not { } previous || previous.JoinDate != current.JoinDate && before?.Counts == false)
+                    AddArrival(current, last is not null, period, moves);
                 else if (before?.Counts == false)
                     Add(
                         new(
-                            now,
-                            now.From,
+                            current,
+                            current.From,
                             MemberStates.HasEnded(before.Value.State) || before.Value.State == MemberStates.Out
                                 ? MemberMoves.Restored
                                 : MemberMoves.Arrived,
                             null,
-                            now.Cell
+                            current.Cell
                         )
                     );
-                else if (was.Cell != now.Cell)
-                    Add(new(now, now.From, MemberMoves.Moved, was.Cell, now.Cell));
-                last = now;
+                else if (previous.Cell != current.Cell)
+                    Add(new(current, current.From, MemberMoves.Moved, previous.Cell, current.Cell));
+                last = current;
             }
-            else if (before is { Counts: true } gone)
-                Add(new(gone, now.From, MemberMoves.Going(now), gone.Cell, null));
+            else if (before is { Counts: true } leaver)
+                Add(new(leaver, current.From, MemberMoves.Going(current), leaver.Cell, null));
         }
 
         void Add(MemberMove move)
@@ -187,17 +193,22 @@ public sealed class MemberBook
     }
 
     /// <summary>Adds the move for a person who is counted for the first time, or again after a new admission.</summary>
-    private void Came(CountedMember now, bool again, FigurePeriod period, ImmutableArray<MemberMove>.Builder moves)
+    private void AddArrival(
+        CountedMember current,
+        bool isReadmitted,
+        FigurePeriod period,
+        ImmutableArray<MemberMove>.Builder moves
+    )
     {
-        var joined = now.Joined ?? new KnownDay(now.From);
+        var joined = current.Joined ?? new KnownDay(current.From);
         // if only the year of the ceremony is known, it cannot be assigned to a half-year
         if (period.Covers(joined.First) && period.Covers(joined.Last))
-            moves.Add(new(now, joined.First, MemberMoves.Admitted, null, now.Cell));
+            moves.Add(new(current, joined.First, MemberMoves.Admitted, null, current.Cell));
         else if (
-            joined.Last < now.From
-            && period.Covers(now.From)
-            && (again || begins.Value.GetValueOrDefault(now.Cell, now.From) < now.From)
+            joined.Last < current.From
+            && period.Covers(current.From)
+            && (isReadmitted || begins.Value.GetValueOrDefault(current.Cell, current.From) < current.From)
         )
-            moves.Add(new(now, now.From, MemberMoves.Arrived, null, now.Cell));
+            moves.Add(new(current, current.From, MemberMoves.Arrived, null, current.Cell));
     }
 }

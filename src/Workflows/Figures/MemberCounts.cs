@@ -13,7 +13,7 @@ public sealed record MemberCounts
     /// <summary>By the day of the decision.</summary>
     public int AdmittedDecided { get; private set; }
 
-    /// <summary>Official members and probationers.</summary>
+    /// <summary>Full members and probationary members.</summary>
     public int StruckOff { get; private set; }
 
     /// <summary>By month of the period, in its order.</summary>
@@ -40,11 +40,9 @@ public sealed record MemberCounts
             if (groupOf(cell.Cell, period.Last) is not (>= 0 and var group))
                 continue;
             var count = counts[group];
-            (count.Members, count.Probationary, count.Women) = (
-                count.Members + cell.Members,
-                count.Probationary + cell.Probationary,
-                count.Women + cell.Women
-            );
+            count.Members += cell.Members;
+            count.Probationary += cell.Probationary;
+            count.Women += cell.Women;
         }
         foreach (var move in members.Moves)
         {

@@ -6,8 +6,8 @@ namespace Procedures.Figures;
 /// <param name="Who">for an arrival, the member after it; for a departure, the member as last counted</param>
 /// <param name="Day">for an admission, the day of the ceremony; otherwise the day on which the move took effect</param>
 /// <param name="Kind">one of <see cref="MemberMoves"/></param>
-/// <param name="From">the cell that counted him; null: none did</param>
-/// <param name="To">the cell that counts him; null: none does</param>
+/// <param name="From">the cell that counted the member; null: none did</param>
+/// <param name="To">the cell that counts the member; null: none does</param>
 public readonly record struct MemberMove(
     CountedMember Who,
     DateOnly Day,

@@ -20,12 +20,12 @@ public sealed record PeriodMembers(
         var cells = new Dictionary<OrganisationId, CellMembers>();
         foreach (var member in book.On(period.Last))
         {
-            var so = cells.GetValueOrDefault(member.Cell, new(member.Cell, 0, 0, 0));
-            cells[member.Cell] = so with
+            var counts = cells.GetValueOrDefault(member.Cell, new(member.Cell, 0, 0, 0));
+            cells[member.Cell] = counts with
             {
-                Members = so.Members + 1,
-                Probationary = so.Probationary + (member.State == MemberStates.Probationary ? 1 : 0),
-                Women = so.Women + (member.Sex == "female" ? 1 : 0),
+                Members = counts.Members + 1,
+                Probationary = counts.Probationary + (member.State == MemberStates.Probationary ? 1 : 0),
+                Women = counts.Women + (member.Sex == "female" ? 1 : 0),
             };
         }
         return new(

@@ -11,7 +11,7 @@ public sealed record RegisterFigures(
     IReadOnlyDictionary<OrganisationId, CellProfile> Profiles
 )
 {
-    /// <summary>The minimum number of official members in a cell; 0: no minimum is set.</summary>
+    /// <summary>The minimum number of full members in a cell; 0: no minimum is set.</summary>
     public int LeastOfficials { get; init; }
 
     /// <summary>How many seats the congress of an organisation has set for its committee.</summary>
@@ -120,7 +120,7 @@ public sealed record RegisterFigures(
     }
 
     /// <summary>
-    /// Returns the cells with at most one official member above the minimum. Cells without any members are unknown and are left out.
+    /// Returns the cells with at most one full member above the minimum. Cells without any members are unknown and are left out.
     /// </summary>
     private IEnumerable<OrganisationId> SmallCells(OrganisationId unit, FigurePeriod period)
     {

@@ -13,18 +13,20 @@ namespace Procedures.Figures;
 public sealed class SmallGroups
 {
     // hiding a sum costs more than hiding other figures, and hiding a large figure costs more than hiding a small one
-    private const int Inner = 1_000,
-        Sum = 1_000_000;
+    private const int InnerCost = 1_000,
+        SumCost = 1_000_000;
 
     private readonly int least,
         rows,
         columns;
     private readonly int[][] figures;
-    private readonly bool[][] unsaid;
+    private readonly bool[][] hidden;
 
     private SmallGroups(IReadOnlyList<IReadOnlyList<int>> counted, int least)
     {
-        (this.least, rows, columns) = (least, counted.Count, counted[0].Count);
+        this.least = least;
+        rows = counted.Count;
+        columns = counted[0].Count;
         figures =
         [
             .. counted.Select(row => (int[])[.. row, row.Sum()]),
@@ -33,7 +35,7 @@ public sealed class SmallGroups
                 counted.Sum(row => row.Sum()),
             ],
         ];
-        unsaid = [.. figures.Select(row => row.Select(IsSmall).ToArray())];
+        hidden = [.. figures.Select(row => row.Select(IsSmall).ToArray())];
     }
 
     /// <param name="counted">rows of equal length, without sums</param>
@@ -67,8 +69,8 @@ public sealed class SmallGroups
                 .FirstOrDefault();
             if (ring is null)
                 return false;
-            foreach (var (along, across) in ring)
-                unsaid[along][across] = true;
+            foreach (var (ringRow, ringColumn) in ring)
+                hidden[ringRow][ringColumn] = true;
         }
         return true;
     }
@@ -79,7 +81,7 @@ public sealed class SmallGroups
                 (row, at) =>
                     row.Select(
                             (figure, column) =>
-                                unsaid[at][column]
+                                hidden[at][column]
                                     ? new ToldFigure(null, IsSmall(figure))
                                     : new ToldFigure(figure, false)
                         )
@@ -119,13 +121,14 @@ public sealed class SmallGroups
             var isRow = from <= rows;
             foreach (var to in isRow ? Enumerable.Range(rows + 1, columns + 1) : Enumerable.Range(0, rows + 1))
             {
-                var (along, across) = isRow ? (from, to - rows - 1) : (to, from - rows - 1);
-                if ((along, across) == (row, column) || !MayMove(along, across, isRow ? step : -step))
+                var (ringRow, ringColumn) = isRow ? (from, to - rows - 1) : (to, from - rows - 1);
+                if ((ringRow, ringColumn) == (row, column) || !MayMove(ringRow, ringColumn, isRow ? step : -step))
                     continue;
-                var sum = cost + CostOf(along, across);
+                var sum = cost + CostOf(ringRow, ringColumn);
                 if (sum >= costs[to])
                     continue;
-                (costs[to], before[to]) = (sum, from);
+                costs[to] = sum;
+                before[to] = from;
                 next.Enqueue(to, sum);
             }
         }
@@ -149,7 +152,7 @@ public sealed class SmallGroups
     }
 
     private int CostOf(int row, int column) =>
-        unsaid[row][column] ? 0
-        : row == rows || column == columns ? Sum
-        : Inner + Math.Min(figures[row][column], Inner - 1);
+        hidden[row][column] ? 0
+        : row == rows || column == columns ? SumCost
+        : InnerCost + Math.Min(figures[row][column], InnerCost - 1);
 }

@@ -1,6 +1,6 @@
 namespace Procedures.Figures;
 
-/// <summary>How a year's count stands to its target on a day. Results are whole numbers, rounded down.</summary>
+/// <summary>How a year's count compares with its target on a day. Results are whole numbers, rounded down.</summary>
 /// <param name="Done">from 1 January until today</param>
 /// <param name="Target">for the whole year; null: none was set</param>
 public sealed record TargetPace(long Done, long? Target, DateOnly Today)

@@ -4,7 +4,7 @@ namespace Procedures.Formats;
 internal static class NearestName
 {
     /// <summary>Returns null if no name is near.</summary>
-    /// <param name="strictly">only a slip of the finger counts</param>
+    /// <param name="strictly">only a small typing mistake counts</param>
     public static string? To(string written, IEnumerable<string> names, bool strictly)
     {
         var lower = written.ToLowerInvariant();

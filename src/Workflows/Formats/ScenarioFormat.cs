@@ -23,13 +23,13 @@ internal static class ScenarioFormat
     private static ObjectShape DataOf(IEnumerable<Field> fields, bool isOpen)
     {
         var properties =
-            from same in fields.GroupBy(each => each.Id)
-            let columns = same.SelectMany(each => each.Fields).ToArray()
+            from same in fields.GroupBy(field => field.Id)
+            let columns = same.SelectMany(field => field.Fields).ToArray()
             select new Property(same.Key, columns.Length == 0 ? Anything : ListOf(DataOf(columns, isOpen)));
         return new([.. properties]) { IsOpen = isOpen, IsCaseSensitive = true };
     }
 
-    /// <summary>Any other field of the vote's form may stand here too.</summary>
+    /// <summary>Any other field of the vote's form may appear here too.</summary>
     private static ObjectShape ShortVote =>
         Open(
             new(VoteSheetFields.For, ANumber, "The votes in favour."),

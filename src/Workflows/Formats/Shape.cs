@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Formats;
 
-/// <summary>What may stand at one place of a file. The warnings about unknown properties and the JSON Schemas are both made from shapes.</summary>
+/// <summary>What may appear at one place of a file. The warnings about unknown properties and the JSON Schemas are both made from shapes.</summary>
 internal abstract class Shape
 {
     /// <summary>The objects at this place and below it, each with the shape that it should have.</summary>
@@ -42,7 +42,7 @@ internal sealed class ObjectShape(ImmutableArray<Property> properties) : Shape
     /// <summary>Others may add properties, as Elsa does. Only a near miss of a known name is reported.</summary>
     public bool IsOpen { get; init; }
 
-    /// <summary>A text may stand in place of the object.</summary>
+    /// <summary>A text may replace the object.</summary>
     public bool HasShortForm { get; init; }
 
     /// <summary>Most readers also take Elsa's PascalCase.</summary>
@@ -58,7 +58,9 @@ internal sealed class ObjectShape(ImmutableArray<Property> properties) : Shape
     {
         if (!source.IsObject)
             return [];
-        var below = source.Properties.SelectMany(written => Find(written.Name)?.Shape.ObjectsIn(written.Value) ?? []);
+        var below = source.Properties.SelectMany(property =>
+            Find(property.Name)?.Shape.ObjectsIn(property.Value) ?? []
+        );
         return below.Prepend((source, this));
     }
 }
@@ -69,14 +71,14 @@ internal sealed class MapShape(Shape value) : Shape
     public Shape Value => value;
 
     public override IEnumerable<(Source, ObjectShape)> ObjectsIn(Source source) =>
-        source.Properties.SelectMany(written => value.ObjectsIn(written.Value));
+        source.Properties.SelectMany(property => value.ObjectsIn(property.Value));
 }
 
 internal sealed class ListShape(Shape item) : Shape
 {
     public Shape Item => item;
 
-    /// <summary>One item may stand in place of the list.</summary>
+    /// <summary>One item may replace the list.</summary>
     public bool TakesSingle { get; init; }
 
     public override IEnumerable<(Source, ObjectShape)> ObjectsIn(Source source) =>
@@ -124,7 +126,7 @@ internal sealed class KindShape(string discriminator, ImmutableArray<Variant> ki
 internal sealed class OperatorShape(ImmutableArray<Variant> operators) : Shape
 {
     private readonly ObjectShape anyOperator = new([
-        .. operators.SelectMany(each => each.Shape.Properties).DistinctBy(property => property.Name),
+        .. operators.SelectMany(variant => variant.Shape.Properties).DistinctBy(property => property.Name),
     ])
     {
         IsCaseSensitive = true,
@@ -132,14 +134,14 @@ internal sealed class OperatorShape(ImmutableArray<Variant> operators) : Shape
 
     public ImmutableArray<Variant> Operators => operators;
 
-    /// <summary>The types of JSON that may stand in place of the object.</summary>
+    /// <summary>The types of JSON that may replace the object.</summary>
     public ImmutableArray<string> PlainTypes { get; init; } = [];
 
     public override IEnumerable<(Source, ObjectShape)> ObjectsIn(Source source)
     {
         if (!source.IsObject)
             return [];
-        var chosen = operators.FirstOrDefault(each => source.Json.TryGetProperty(each.Name, out _));
+        var chosen = operators.FirstOrDefault(variant => source.Json.TryGetProperty(variant.Name, out _));
         // without an operator, the leading property itself may be misspelt
         return chosen?.Shape.ObjectsIn(source) ?? [(source, anyOperator)];
     }

@@ -9,7 +9,7 @@ internal static class Shapes
     public static readonly Shape AFlag = new ValueShape("boolean");
     public static readonly Shape Texts = ListOf(AText);
 
-    /// <summary>The label of a thing, which stands among its other properties.</summary>
+    /// <summary>The two properties that hold the label of an object.</summary>
     public static readonly ImmutableArray<Property> Label =
     [
         new("vi", AText, "The text in Vietnamese."),

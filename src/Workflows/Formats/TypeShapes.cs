@@ -6,7 +6,7 @@ namespace Procedures.Formats;
 /// <summary>Makes shapes from the types into which JSON is deserialised.</summary>
 internal static class TypeShapes
 {
-    /// <summary>Gives the shape of a property whose type does not tell it. Null: the type tells it.</summary>
+    /// <summary>Gives the shape of a property that cannot be derived from its type. Null: derive it.</summary>
     public delegate Shape? Override(Type owner, JsonPropertyInfo property);
 
     public static IEnumerable<Property> PropertiesOf(Type type, Override overriding) =>

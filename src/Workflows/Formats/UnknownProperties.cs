@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Formats;
 
-/// <summary>Finds the properties of a file that no reader takes. Each is a warning whose path starts at the root of the file.</summary>
+/// <summary>Finds the properties of a file that the program never reads. Each is a warning whose path starts at the root of the file.</summary>
 public static class UnknownProperties
 {
     public static ImmutableArray<DefinitionProblem> In(WorkflowDocument procedure)
@@ -61,29 +61,29 @@ public static class UnknownProperties
     private static IEnumerable<DefinitionProblem> Find(Shape format, Source file)
     {
         foreach (var (source, shape) in format.ObjectsIn(file))
-        foreach (var (name, value) in source.Properties.Where(written => IsUnknown(written.Name, shape)))
+        foreach (var (name, value) in source.Properties.Where(property => IsUnknown(property.Name, shape)))
         {
-            var meant = NearestName.To(name, Candidates(source, shape), strictly: shape.IsOpen);
-            if (meant is not null || !shape.IsOpen)
-                yield return new(value.Path, Sentence(name, meant), Severity.Warning);
+            var suggestion = NearestName.To(name, Candidates(source, shape), strictly: shape.IsOpen);
+            if (suggestion is not null || !shape.IsOpen)
+                yield return new(value.Path, Sentence(name, suggestion), Severity.Warning);
         }
     }
 
     /// <summary>Elsa's serialiser adds names such as "$id".</summary>
     private static bool IsUnknown(string name, ObjectShape shape) => shape.Find(name) is null && !name.StartsWith('$');
 
-    /// <summary>A name is hardly a misspelling of a property that stands beside it. In an open object it never counts as one.</summary>
+    /// <summary>A name is rarely a misspelling of a property that the object already has. In an open object it never counts as one.</summary>
     private static IEnumerable<string> Candidates(Source source, ObjectShape shape)
     {
         var isPresent = shape.Properties.Select(property => property.Name).ToLookup(name => !source[name].IsNothing);
         return shape.IsOpen ? isPresent[false] : isPresent[false].Concat(isPresent[true]);
     }
 
-    private static Text Sentence(string name, string? meant) =>
-        meant is null
+    private static Text Sentence(string name, string? suggestion) =>
+        suggestion is null
             ? new($"Không có thuộc tính “{name}” ở chỗ này của tệp.", $"The property “{name}” is unknown here.")
             : new(
-                $"Không có thuộc tính “{name}” ở chỗ này của tệp. Có phải là “{meant}”?",
-                $"The property “{name}” is unknown here. Did you mean “{meant}”?"
+                $"Không có thuộc tính “{name}” ở chỗ này của tệp. Có phải là “{suggestion}”?",
+                $"The property “{name}” is unknown here. Did you mean “{suggestion}”?"
             );
 }

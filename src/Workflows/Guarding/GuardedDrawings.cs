@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
-/// <summary>Finds the publications that can show restricted content to more people. It looks at drawings, never at cases.</summary>
+/// <summary>Finds the publications that can show restricted content to more people. It looks at workflows, never at cases.</summary>
 public static class GuardedDrawings
 {
     private const string GivesPost = "post-given";
@@ -22,13 +22,13 @@ public static class GuardedDrawings
     {
         if (published.Any(version => version.Class.IsNeedToKnow()))
             return true;
-        var was = before is null ? [] : new Outline(before, published).Parts();
-        var now = new Outline(after, published).Parts();
-        return was.Count != now.Count
-            || was.Any(part => !JsonNode.DeepEquals(part.Value, now.GetValueOrDefault(part.Key)));
+        var oldParts = before is null ? [] : new Outline(before, published).Parts();
+        var newParts = new Outline(after, published).Parts();
+        return oldParts.Count != newParts.Count
+            || oldParts.Any(part => !JsonNode.DeepEquals(part.Value, newParts.GetValueOrDefault(part.Key)));
     }
 
-    /// <summary>The parts of a drawing that keep a secret, read one, or decide who gets a post.</summary>
+    /// <summary>The parts of a workflow that keep a secret, read one, or decide who gets a post.</summary>
     private sealed class Outline(WorkflowDocument document, IReadOnlyCollection<Definition> published)
     {
         private readonly Definition definition = document.ToDefinition();

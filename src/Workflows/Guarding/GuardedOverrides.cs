@@ -21,8 +21,8 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         entry.Kind switch
         {
             OwnRule.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key) || WidensRecords(entry.Key),
-            OwnCompetence.Kind => drawings.Any(drawing =>
-                drawing.Matter == entry.Key && RoutesSecretsByCompetence(drawing)
+            OwnCompetence.Kind => drawings.Any(definition =>
+                definition.Matter == entry.Key && RoutesSecretsByCompetence(definition)
             ),
             PostBook.Posts => !new GuardedPosts(before.Known.Roles, drawings).IsSameAs(
                 new(after.Known.Roles, drawings)
@@ -32,7 +32,7 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         };
 
     private bool LimitsAccess(string rule) =>
-        rule is SmallGroup or Involvement.ForHead || drawings.Any(drawing => drawing.Circle?.AfterClose == rule);
+        rule is SmallGroup or Involvement.ForHead || drawings.Any(definition => definition.Circle?.AfterClose == rule);
 
     /// <summary>The rule changes a restricted kind of record, reads one, or lets sanctions end a record.</summary>
     private bool WidensRecords(string rule) =>
@@ -50,11 +50,11 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         return after.Rules.All.Any(value => value.Id == rule && secrets.AreIn(value.Content.References));
     }
 
-    private static bool RoutesSecretsByCompetence(Definition drawing) =>
-        drawing.Class.IsNeedToKnow()
-        || drawing
+    private static bool RoutesSecretsByCompetence(Definition definition) =>
+        definition.Class.IsNeedToKnow()
+        || definition
             .SecretSteps()
-            .SelectMany(step => drawing.Step(step).Who)
+            .SelectMany(step => definition.Step(step).Who)
             .Any(who => who.Of is Places.Decider or Places.Proposer);
 
     private bool TemplatePrintsSecret(OwnEntry entry)
@@ -65,13 +65,13 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         var secrets = SecretsOf(users.Length > 0 ? users : drawings);
         var textsBefore = TemplateTexts.On(before.Shipped, before.Layer, entry.From);
         var newMarks = Marks(texts[entry.Key]).Except(Marks(textsBefore[entry.Key]));
-        return users.Any(drawing => drawing.Class.IsNeedToKnow()) || newMarks.Any(secrets.AreIn);
+        return users.Any(definition => definition.Class.IsNeedToKnow()) || newMarks.Any(secrets.AreIn);
     }
 
-    /// <summary>What stands between the braces of a template.</summary>
+    /// <summary>The text between the braces of a template.</summary>
     private static IEnumerable<string> Marks(string? template) =>
         (template ?? "").Split("{{").Skip(1).Select(rest => rest.Split("}}")[0]);
 
     private static SecretNames SecretsOf(IEnumerable<Definition> users) =>
-        new([.. users.Where(drawing => !drawing.Class.IsNeedToKnow())]);
+        new([.. users.Where(definition => !definition.Class.IsNeedToKnow())]);
 }

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
-/// <summary>The posts that can lead to restricted content. They follow from the drawings, never from the cases.</summary>
+/// <summary>The posts that can lead to restricted content. They follow from the workflows, never from the cases.</summary>
 public sealed class GuardedPosts
 {
     private readonly Roles roles;
@@ -70,16 +70,16 @@ public sealed class GuardedPosts
             && roles.ChainOf(role).SequenceEqual(other.roles.ChainOf(role))
         );
 
-    private static IEnumerable<Who> Handlers(Definition drawing)
+    private static IEnumerable<Who> Handlers(Definition definition)
     {
-        var steps = drawing.Nodes.Values.OfType<HumanStep>();
-        if (!drawing.Class.IsNeedToKnow())
+        var steps = definition.Nodes.Values.OfType<HumanStep>();
+        if (!definition.Class.IsNeedToKnow())
             return steps.Where(SecretNames.HoldsSecret).SelectMany(step => step.Who);
         return
         [
-            .. drawing.Start.Who,
+            .. definition.Start.Who,
             .. steps.SelectMany(step => step.Who),
-            .. drawing.Interrupts.SelectMany(interrupt => interrupt.Who),
+            .. definition.Interrupts.SelectMany(interrupt => interrupt.Who),
         ];
     }
 

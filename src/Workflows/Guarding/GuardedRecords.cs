@@ -8,7 +8,7 @@ namespace Procedures.Guarding;
 /// <summary>Finds what can show the records of a restricted kind to others than its readers.</summary>
 public static class GuardedRecords
 {
-    /// <summary>Whether the drawing reads or writes such records.</summary>
+    /// <summary>Whether the workflow reads or writes such records.</summary>
     public static bool AreUsedBy(WorkflowDocument document, RuleBook rules)
     {
         var mentions = new Drawing(document, new CheckFacts(rules)).Mentions;

@@ -36,7 +36,7 @@ public static class OutgoingContent
         || definition.SecretSteps().Contains(step)
         || FollowsSecret(definition, step, []);
 
-    /// <summary>Whether the drawing makes the value need-to-know or private.</summary>
+    /// <summary>Whether the workflow makes the value restricted or private.</summary>
     public static bool IsRestricted(Definition definition, string path)
     {
         if (PaperAt(path) is { } code)

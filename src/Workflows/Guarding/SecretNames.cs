@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Guarding;
 
 /// <summary>
-/// The names by which a drawing, a template or a rule can read a secret: sanctions, restricted steps, and the terms
+/// The names by which a workflow, a template or a rule can read a secret: sanctions, restricted steps, and the terms
 /// that depend on them. The search is by words, so it also covers kinds of steps that are added later.
 /// </summary>
 internal sealed partial class SecretNames

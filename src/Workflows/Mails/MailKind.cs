@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Mails;
 
 /// <summary>
-/// The texts of the system's own mails. An override holds the texts that the office changed, by id, each as <c>{ "vi", "en"? }</c>.
+/// The texts of the system's own emails. An override holds the texts that the office changed, by id, each as <c>{ "vi", "en"? }</c>.
 /// The other texts stay as shipped, and follow the wording of later releases.
 /// </summary>
 public sealed class MailKind : OwnKind
@@ -15,7 +15,7 @@ public sealed class MailKind : OwnKind
 
     /// <summary>The suffix of the id of the field that holds a text's English version.</summary>
     public const string English = "En";
-    private const int Longest = 1000;
+    private const int MaxLength = 1000;
 
     public override string Id => Kind;
     public override Text Name => new("Thư của hệ thống", "The system's mails");
@@ -37,12 +37,12 @@ public sealed class MailKind : OwnKind
     public override Text NameOf(string key, JsonElement content) =>
         MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
 
-    /// <summary>Returns the mail's first sentences, with the merge fields written as words.</summary>
+    /// <summary>Returns the email's first sentences, with the merge fields written as words.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         if (!look.Shipped.Mails.TryGetValue(key, out var mail))
             return new(key);
-        var texts = mail.Texts.Select(text => Said(content, text)).ToArray();
+        var texts = mail.Texts.Select(text => WordingOf(content, text)).ToArray();
         return new(
             string.Join(" · ", texts.Select(text => InWords(mail, text.Vi, Language.Vietnamese))),
             string.Join(" · ", texts.Select(text => InWords(mail, text.En, Language.English)))
@@ -60,7 +60,7 @@ public sealed class MailKind : OwnKind
                         new Field(text.Id, FieldType.LongText, text.Label)
                         {
                             Required = true,
-                            Help = Offered(mail, text),
+                            Help = FieldsHint(mail, text),
                         },
                         new Field(
                             text.Id + English,
@@ -76,8 +76,9 @@ public sealed class MailKind : OwnKind
         var filled = new JsonObject();
         foreach (var text in look.Shipped.Mails[key].Texts)
         {
-            var said = Said(now, text);
-            (filled[text.Id], filled[text.Id + English]) = (said.Vi, said.English);
+            var wording = WordingOf(now, text);
+            filled[text.Id] = wording.Vi;
+            filled[text.Id + English] = wording.English;
         }
         return filled;
     }
@@ -89,16 +90,16 @@ public sealed class MailKind : OwnKind
         var changed = new Dictionary<string, Text>();
         foreach (var text in mail.Texts)
         {
-            var said = new Text(
+            var wording = new Text(
                 OneLine(Value.At(typed, text.Id).Print()),
                 OneLine(Value.At(typed, text.Id + English).Print()) is { Length: > 0 } english ? english : null
             );
-            if (Fault(mail, text, said.Vi) is { } fault)
+            if (Fault(mail, text, wording.Vi) is { } fault)
                 errors.Add(new(text.Id, fault));
-            if (said.English is { } other && Fault(mail, text, other) is { } wrong)
-                errors.Add(new(text.Id + English, wrong));
-            if (said.Vi != text.Says.Vi || said.English is not null && said.English != text.Says.English)
-                changed[text.Id] = said.English == text.Says.English ? new(said.Vi) : said;
+            if (wording.English is { } other && Fault(mail, text, other) is { } englishFault)
+                errors.Add(new(text.Id + English, englishFault));
+            if (wording.Vi != text.Says.Vi || wording.English is not null && wording.English != text.Says.English)
+                changed[text.Id] = wording.English == text.Says.English ? new(wording.Vi) : wording;
         }
         return errors.Count > 0 ? new(null, errors.ToImmutable()) : new(Content(changed, mail.Name), []);
     }
@@ -107,16 +108,19 @@ public sealed class MailKind : OwnKind
     {
         if (!look.Shipped.Mails.TryGetValue(key, out var mail))
             return new($"Không có thư “{key}”.", $"There is no mail “{key}”.");
-        foreach (var own in content.EnumerateObject().Where(own => own.Value.ValueKind == JsonValueKind.Object))
+        foreach (var entry in content.EnumerateObject().Where(entry => entry.Value.ValueKind == JsonValueKind.Object))
         {
-            if (mail.Find(own.Name) is not { } text)
+            if (mail.Find(entry.Name) is not { } text)
                 return new(
-                    $"Thư “{mail.Name.Vi}” không có câu “{own.Name}”.",
-                    $"The mail “{mail.Name.En}” has no text “{own.Name}”."
+                    $"Thư “{mail.Name.Vi}” không có câu “{entry.Name}”.",
+                    $"The mail “{mail.Name.En}” has no text “{entry.Name}”."
                 );
-            var said = MailTemplate.Words(own.Value);
+            var wording = MailTemplate.Words(entry.Value);
             if (
-                (Fault(mail, text, said.Vi) ?? (said.English is { } english ? Fault(mail, text, english) : null)) is
+                (
+                    Fault(mail, text, wording.Vi)
+                    ?? (wording.English is { } english ? Fault(mail, text, english) : null)
+                ) is
                 { } fault
             )
                 return fault;
@@ -124,24 +128,24 @@ public sealed class MailKind : OwnKind
         return null;
     }
 
-    /// <summary>Returns nothing, because drawings do not use the system's mails.</summary>
+    /// <summary>Returns nothing, because workflows do not use the system's emails.</summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) => [];
 
     private static Text? Fault(MailTemplate mail, MailText text, string words) =>
         words.Length == 0 ? new($"{text.Label.Vi}: chưa có chữ nào.", $"{text.Label.En}: nothing is written.")
-        : words.Length > Longest
-            ? new($"{text.Label.Vi}: tối đa {Longest} ký tự.", $"{text.Label.En}: at most {Longest} characters.")
+        : words.Length > MaxLength
+            ? new($"{text.Label.Vi}: tối đa {MaxLength} ký tự.", $"{text.Label.En}: at most {MaxLength} characters.")
         : words.Contains('\n', StringComparison.Ordinal)
             ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: write it on one line.")
-        : MailTemplate.Foreign(text, words) is { } foreign
+        : MailTemplate.Foreign(text, words) is { } unknownField
             ? new(
-                $"{text.Label.Vi}: không có trường {{{foreign}}}. {Offered(mail, text).Vi}",
-                $"{text.Label.En}: there is no field {{{foreign}}}. {Offered(mail, text).En}"
+                $"{text.Label.Vi}: không có trường {{{unknownField}}}. {FieldsHint(mail, text).Vi}",
+                $"{text.Label.En}: there is no field {{{unknownField}}}. {FieldsHint(mail, text).En}"
             )
         : null;
 
     /// <summary>Returns the form's hint about the allowed merge fields: "Trường dùng được: {count} số đếm được."</summary>
-    private static Text Offered(MailTemplate mail, MailText text)
+    private static Text FieldsHint(MailTemplate mail, MailText text)
     {
         var fields = mail.Fields.Where(field => text.Fields.Contains(field.Id)).ToArray();
         return fields.Length == 0
@@ -157,16 +161,16 @@ public sealed class MailKind : OwnKind
 
     private static string InWords(MailTemplate mail, string words, Language language) =>
         MailTemplate.Merge(words, field =>
-            $"[{mail.Fields.FirstOrDefault(otherField => otherField.Id == field)?.Name.In(language) ?? field}]"
+            $"[{mail.Fields.FirstOrDefault(candidate => candidate.Id == field)?.Name.In(language) ?? field}]"
         );
 
-    private static Text Said(JsonElement content, MailText text) =>
+    private static Text WordingOf(JsonElement content, MailText text) =>
         content.ValueKind == JsonValueKind.Object
-        && content.TryGetProperty(text.Id, out var own)
-        && MailTemplate.Words(own) is { Vi.Length: > 0 } said
-            ? said with
+        && content.TryGetProperty(text.Id, out var entry)
+        && MailTemplate.Words(entry) is { Vi.Length: > 0 } wording
+            ? wording with
             {
-                English = said.English ?? text.Says.English,
+                English = wording.English ?? text.Says.English,
             }
             : text.Says;
 
@@ -175,10 +179,10 @@ public sealed class MailKind : OwnKind
         var content = new JsonObject { ["vi"] = name.Vi, ["en"] = name.English };
         foreach (var (id, text) in texts)
         {
-            var said = new JsonObject { ["vi"] = text.Vi };
+            var wording = new JsonObject { ["vi"] = text.Vi };
             if (text.English is { } english)
-                said["en"] = english;
-            content[id] = said;
+                wording["en"] = english;
+            content[id] = wording;
         }
         return JsonSerializer.SerializeToElement(content);
     }

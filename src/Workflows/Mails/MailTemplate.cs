@@ -2,18 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Mails;
 
-/// <summary>A merge field that the texts of a mail may use: <c>{step}</c>.</summary>
+/// <summary>A merge field that the texts of an email may use: <c>{step}</c>.</summary>
 public sealed record MailField(string Id, Text Name, Text Example);
 
-/// <summary>One text of a mail as it comes with the program.</summary>
+/// <summary>One text of an email as it comes with the program.</summary>
 /// <param name="Label">the text's purpose, as shown in the list</param>
 /// <param name="One">the English text for a count of 1; null if it is the same</param>
 /// <param name="Fields">the merge fields that it may use</param>
 public sealed record MailText(string Id, Text Label, Text Says, string? One, ImmutableArray<string> Fields);
 
 /// <summary>
-/// One of the system's own mails, read from a file in <c>workflows/mails</c>. Its texts have merge fields in braces.
-/// Merged values are never scanned for more merge fields. Need-to-know mails have no such template, so nobody can make them reveal more.
+/// One of the system's own emails, read from a file in <c>workflows/mails</c>. Its texts have merge fields in braces.
+/// Merged values are never scanned for more merge fields. Restricted emails have no such template, so nobody can make them reveal more.
 /// </summary>
 /// <param name="When">when it is sent</param>
 public sealed partial record MailTemplate(
@@ -61,9 +61,9 @@ public sealed partial record MailTemplate(
 
     /// <summary>Returns the first merge field that the text may not use, or null if there is none.</summary>
     internal static string? Foreign(MailText text, string words) =>
-        Place()
+        Placeholder()
             .Matches(words)
-            .Select(place => place.Groups["name"].Value)
+            .Select(match => match.Groups["name"].Value)
             .FirstOrDefault(name => !text.Fields.Contains(name));
 
     /// <summary>A text as somebody will read it, with made-up values.</summary>
@@ -72,7 +72,7 @@ public sealed partial record MailTemplate(
 
     /// <summary>Replaces the merge fields with their values. A value is always treated as plain text.</summary>
     internal static string Merge(string words, Func<string, string> value) =>
-        Place().Replace(words, place => value(place.Groups["name"].Value));
+        Placeholder().Replace(words, match => value(match.Groups["name"].Value));
 
     internal static Text Words(JsonElement json) => new(StringOf(json, "vi") ?? "", StringOf(json, "en"));
 
@@ -80,5 +80,5 @@ public sealed partial record MailTemplate(
         json.TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
 
     [GeneratedRegex(@"\{(?<name>[^{}\s]+)\}", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex Place();
+    private static partial Regex Placeholder();
 }

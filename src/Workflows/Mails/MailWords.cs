@@ -1,6 +1,6 @@
 namespace Procedures.Mails;
 
-/// <summary>The texts of one mail in one language on one day. The office's overrides replace the shipped texts.</summary>
+/// <summary>The texts of one email in one language on one day. The office's overrides replace the shipped texts.</summary>
 /// <param name="own">by the ids of texts; null: nothing was changed</param>
 public sealed class MailWords(MailTemplate template, JsonElement? own, Language language)
 {
@@ -14,12 +14,12 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
         var known = new Dictionary<string, object?>();
         foreach (var (field, value) in values)
             known[field] = value;
-        return MailTemplate.Merge(Written(text, known.GetValueOrDefault("count") is 1), field =>
+        return MailTemplate.Merge(WordingOf(text, known.GetValueOrDefault("count") is 1), field =>
             Convert.ToString(known.GetValueOrDefault(field), CultureInfo.InvariantCulture) ?? ""
         );
     }
 
-    private string Written(MailText text, bool isOne)
+    private string WordingOf(MailText text, bool isOne)
     {
         var changed =
             own is { ValueKind: JsonValueKind.Object } texts && texts.TryGetProperty(text.Id, out var found)

@@ -47,12 +47,12 @@ public sealed record Organisation(
 
     /// <summary>Returns the organisation with the name that it had at a moment. A paper keeps the name under which it was signed.</summary>
     public Organisation Named(Instant at) =>
-        FormerNames.Where(name => at < name.Until).MinBy(name => name.Until) is { } then
+        FormerNames.Where(name => at < name.Until).MinBy(name => name.Until) is { } former
             ? this with
             {
-                Name = then.Name,
-                NameEn = then.NameEn,
-                Place = then.Place,
+                Name = former.Name,
+                NameEn = former.NameEn,
+                Place = former.Place,
             }
             : this;
 
@@ -66,8 +66,8 @@ public sealed record Organisation(
     internal string TypeAt(DateOnly on) => Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
 
     public string? KindAt(DateOnly on) =>
-        FormerKinds.Where(row => on <= row.To).MinBy(row => row.To) is { } then
-            ? then.Value[FormerKind.Length..]
+        FormerKinds.Where(row => on <= row.To).MinBy(row => row.To) is { } former
+            ? former.Value[FormerKind.Length..]
             : Kind;
 
     /// <summary>Returns the organisation with another kind from a day on. The first kind that is ever entered applies to all its days.</summary>
@@ -76,8 +76,8 @@ public sealed record Organisation(
         {
             Kind = kind,
             Flags =
-                Kind is { } was && was != kind && KindSince is var since && since < from
-                    ? Flags.Add(new(FormerKind + was, since, from.AddDays(-1)))
+                Kind is { } oldKind && oldKind != kind && KindSince is var since && since < from
+                    ? Flags.Add(new(FormerKind + oldKind, since, from.AddDays(-1)))
                     : Flags,
         };
 
@@ -85,7 +85,7 @@ public sealed record Organisation(
     public IEnumerable<string> MarksAt(DateOnly on) =>
         Flags.Where(flag => flag.Covers(on) && !IsFormerKind(flag)).Select(flag => flag.Value);
 
-    public bool HasFlag(string flag, DateOnly on) => Flags.Any(f => f.Value == flag && f.Covers(on));
+    public bool HasFlag(string flag, DateOnly on) => Flags.Any(row => row.Value == flag && row.Covers(on));
 
     public bool Exists(DateOnly on) => Founded <= on && (Dissolved is null || on <= Dissolved);
 }
@@ -107,7 +107,7 @@ public sealed record Position(
     DateOnly? To = null
 )
 {
-    /// <summary>The holder works on paper alone, without an account: the work of the post goes to others, who enter it from what he signed.</summary>
+    /// <summary>The holder works on paper alone, without an account: the work of the post goes to others, who enter it from the signed paper.</summary>
     public bool OnPaper { get; init; }
 
     /// <summary>Whether it is held on that day or will be later.</summary>
@@ -151,7 +151,7 @@ public sealed record BodyMember(
     public bool Covers(DateOnly on) => From <= on && (To is null || on <= To);
 }
 
-/// <summary>Somebody who gets a work item, and why: as holder of the post, as substitute or deputy of the one who is away, or on behalf.</summary>
+/// <summary>Somebody who gets a task, and why: as holder of the post, as substitute or deputy of the one who is away, or on behalf.</summary>
 /// <param name="Role">The post through which the person gets it (a substitute gets it through the post of the absent one).</param>
 /// <param name="How"><see cref="AsHolder"/>, <see cref="AsSubstitute"/>, <see cref="AsDeputy"/>, <see cref="OnBehalf"/> or <see cref="Colleague"/>.</param>
 /// <param name="For">The person in whose place it is, when there is one: absent, or concerned by the case.</param>

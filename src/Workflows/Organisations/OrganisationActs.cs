@@ -42,24 +42,24 @@ public static partial class OrganisationActs
     {
         if (Remarks.TooLongIn(act) is { } tooLong)
             return OrganisationDecision.No(tooLong);
-        var decision = DecideAlone(act, facts);
+        var decision = DecideByKind(act, facts);
         if (decision.Refusal is not null)
             return decision;
         return TreeCheck.FaultOf(facts.Directory, decision.Organisations) is { } fault
-            ? No(new() { [act is EndOrganisation ? "lastDay" : "from"] = fault })
+            ? Refuse(new() { [act is EndOrganisation ? "lastDay" : "from"] = fault })
             : CellLevels.Adjust(decision, facts);
     }
 
-    private static OrganisationDecision DecideAlone(OrganisationAct act, OrganisationFacts facts)
+    private static OrganisationDecision DecideByKind(OrganisationAct act, OrganisationFacts facts)
     {
         if (act is FoundOrganisation found)
             return Found(found, facts);
         if (facts.Directory.Find(act.Organisation) is not { } organisation)
-            return No("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
+            return Refuse("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
         if (act is RestoreOrganisation restore)
             return OrganisationRestoration.Decide(restore, organisation, facts);
         if (organisation.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
-            return No(
+            return Refuse(
                 "ended",
                 $"{organisation.Name} đã kết thúc hoạt động ngày {ended.Print()}.",
                 $"{organisation.NameEn} ended on {ended.Print()}."
@@ -82,15 +82,15 @@ public static partial class OrganisationActs
             .Select(directory.Get)
             .Where(organisation => organisation.Code.StartsWith(above + ".", StringComparison.Ordinal))
             .ToArray();
-        var like = neighbours.LastOrDefault(organisation => organisation.Types.RowAt(on)?.Value == type)
+        var sibling = neighbours.LastOrDefault(organisation => organisation.Types.RowAt(on)?.Value == type)
             ?? neighbours.LastOrDefault();
-        var stem = like?.Code[..like.Code.LastIndexOf('.')]
+        var stem = sibling?.Code[..sibling.Code.LastIndexOf('.')]
             ?? (type == OrganisationTypes.Cell && above.Count(letter => letter == '.') == 2 ? above + ".000" : above);
-        var taken = directory.All.Select(organisation => organisation.Code).ToHashSet(StringComparer.Ordinal);
+        var usedCodes = directory.All.Select(organisation => organisation.Code).ToHashSet(StringComparer.Ordinal);
         for (var number = 1; ; number++)
             if (
                 string.Create(CultureInfo.InvariantCulture, $"{stem}.{number:000}") is var code
-                && !taken.Contains(code)
+                && !usedCodes.Contains(code)
             )
                 return code;
     }
@@ -109,8 +109,8 @@ public static partial class OrganisationActs
         if (found.From > facts.Today)
             errors.Add("from", MemberActs.NotYet("from", found.From).Sentence);
         if (errors.Count > 0)
-            return No(errors);
-        var made = Apply(
+            return Refuse(errors);
+        var created = Apply(
             profile,
             new Organisation(
                 new OrganisationId(facts.Directory.All.Max(organisation => organisation.Id.Value) + 1),
@@ -126,7 +126,7 @@ public static partial class OrganisationActs
         );
         return new(
             null,
-            [made],
+            [created],
             [],
             null,
             new(
@@ -143,11 +143,11 @@ public static partial class OrganisationActs
         if (fields.IsEmpty)
             return OrganisationDecision.No(MemberActs.Unchanged);
         var current = OrganisationProfile.Of(organisation, facts.Today);
-        if (fields.FirstOrDefault(field => !Equals(field.Read(current), field.Read(edit.Seen))) is { } moved)
-            return No(
+        if (fields.FirstOrDefault(field => !Equals(field.Read(current), field.Read(edit.Seen))) is { } staleField)
+            return Refuse(
                 "changed-meanwhile",
-                $"{moved.Name.Vi} đã được người khác sửa thành “{moved.Print(current).Vi}”. Đề nghị xem lại.",
-                $"{moved.Name.En} was changed to “{moved.Print(current).En}” by somebody else. Look at it again."
+                $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(current).Vi}”. Đề nghị xem lại.",
+                $"{staleField.Name.En} was changed to “{staleField.Print(current).En}” by somebody else. Look at it again."
             );
         var errors = new Dictionary<string, Text>();
         Check(wanted, organisation.Id, facts, errors);
@@ -156,13 +156,7 @@ public static partial class OrganisationActs
         if (edit.From > facts.Today)
             errors.Add("from", MemberActs.NotYet("from", edit.From.Value).Sentence);
         if (edit.From < organisation.Founded)
-            errors.TryAdd(
-                "from",
-                new(
-                    $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
-                    $"{organisation.NameEn} was founded on {organisation.Founded.Print()}."
-                )
-            );
+            errors.TryAdd("from", TreeCheck.FoundedOn(organisation));
         var types = organisation.Types;
         var flags = organisation.Flags;
         if (fields.Any(field => field.Id == "type"))
@@ -174,8 +168,8 @@ public static partial class OrganisationActs
             )
                 errors.TryAdd("type", NothingBelow);
             else if (!OrganisationTypes.IsCell(wanted.Type) && facts.Members > 0)
-                errors.TryAdd("type", Homeless(facts.Members));
-            types = Put(organisation.Types, wanted.Type, edit.From, facts.Today, errors);
+                errors.TryAdd("type", MembersWithoutCell(facts.Members));
+            types = SetDated(organisation.Types, wanted.Type, edit.From, facts.Today, errors);
         }
         if (fields.Any(field => field.Id == "flags"))
             flags = Flags(organisation.Flags, OrganisationProfile.Split(wanted.Flags), edit.From, organisation.Founded);
@@ -186,8 +180,8 @@ public static partial class OrganisationActs
             flags = (organisation with { Flags = flags }).WithKind(wanted.Kind, day).Flags;
         }
         if (errors.Count > 0)
-            return No(errors);
-        var after = Apply(fields.Aggregate(current, (so, field) => field.Take(so, wanted)), organisation) with
+            return Refuse(errors);
+        var after = Apply(fields.Aggregate(current, (result, field) => field.Take(result, wanted)), organisation) with
         {
             Types = types,
             Flags = flags,
@@ -208,7 +202,7 @@ public static partial class OrganisationActs
         var directory = facts.Directory;
         var errors = new Dictionary<string, Text>();
         if (organisation.Id == directory.Root)
-            return No("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
+            return Refuse("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
         if (directory.Find(move.Parent) is not { } parent || !parent.Exists(facts.Today))
             errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên mới.", "Choose the new organisation above."));
         else if (directory.IsWithin(parent.Id, organisation.Id, move.From))
@@ -234,9 +228,9 @@ public static partial class OrganisationActs
         var parents =
             errors.Count > 0
                 ? organisation.Parents
-                : Put(organisation.Parents, move.Parent, move.From, facts.Today, errors);
+                : SetDated(organisation.Parents, move.Parent, move.From, facts.Today, errors);
         return errors.Count > 0
-            ? No(errors)
+            ? Refuse(errors)
             : new(
                 null,
                 [organisation with { Parents = parents }],
@@ -256,17 +250,11 @@ public static partial class OrganisationActs
         var errors = new Dictionary<string, Text>();
         var from = end.LastDay.AddDays(1);
         if (organisation.Id == directory.Root)
-            return No("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
+            return Refuse("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
         if (from > facts.Today.AddDays(1))
             errors.Add("lastDay", MemberActs.NotYet("lastDay", end.LastDay).Sentence);
         if (end.LastDay < organisation.Founded)
-            errors.TryAdd(
-                "lastDay",
-                new(
-                    $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
-                    $"{organisation.NameEn} was founded on {organisation.Founded.Print()}."
-                )
-            );
+            errors.TryAdd("lastDay", TreeCheck.FoundedOn(organisation));
         ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(organisation.Id, facts.Today)];
         var isCell = OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, facts.Today));
         Organisation? into = null;
@@ -296,7 +284,7 @@ public static partial class OrganisationActs
                 );
         }
         else if (facts.Members > 0)
-            errors.TryAdd("members", Homeless(facts.Members));
+            errors.TryAdd("members", MembersWithoutCell(facts.Members));
         else if (facts.OpenCases + facts.People > 0)
             errors.TryAdd(
                 "into",
@@ -314,14 +302,29 @@ public static partial class OrganisationActs
                 )
             );
         if (errors.Count > 0)
-            return No(errors);
+            return Refuse(errors);
 
+        return Dissolve(end, organisation, into, facts);
+    }
+
+    /// <summary>Ends the organisation and its posts. Its children, and the posts to keep, move to its successor.</summary>
+    private static OrganisationDecision Dissolve(
+        EndOrganisation end,
+        Organisation organisation,
+        Organisation? into,
+        OrganisationFacts facts
+    )
+    {
+        var directory = facts.Directory;
+        var errors = new Dictionary<string, Text>();
+        var from = end.LastDay.AddDays(1);
+        var isCell = OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, facts.Today));
         var organisations = ImmutableArray.CreateBuilder<Organisation>();
         organisations.Add(organisation with { Dissolved = end.LastDay, Successor = into?.Id });
-        foreach (var child in below.Select(directory.Get))
-            organisations.Add(child with { Parents = Put(child.Parents, into!.Id, from, facts.Today, errors) });
+        foreach (var child in directory.ChildrenAt(organisation.Id, facts.Today).Select(directory.Get))
+            organisations.Add(child with { Parents = SetDated(child.Parents, into!.Id, from, facts.Today, errors) });
         if (errors.Count > 0)
-            return No(errors);
+            return Refuse(errors);
         var posts = ImmutableArray.CreateBuilder<Position>();
         var next = directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max();
         foreach (
@@ -362,17 +365,17 @@ public static partial class OrganisationActs
 
     private static OrganisationProfile Tidied(OrganisationProfile typed)
     {
-        string? Or(string? text) => MemberActs.Tidy(text) is { Length: > 0 } word ? word : null;
+        string? TidyOrNull(string? text) => MemberActs.Tidy(text) is { Length: > 0 } word ? word : null;
         var name = MemberActs.Tidy(typed.Name);
         return typed with
         {
             Name = name,
-            NameEn = Or(typed.NameEn) ?? name,
+            NameEn = TidyOrNull(typed.NameEn) ?? name,
             Code = Dotted(typed.Code),
-            Place = Or(typed.Place),
-            Symbol = Or(typed.Symbol),
-            Kind = Or(typed.Kind),
-            Area = Or(typed.Area),
+            Place = TidyOrNull(typed.Place),
+            Symbol = TidyOrNull(typed.Symbol),
+            Kind = TidyOrNull(typed.Kind),
+            Area = TidyOrNull(typed.Area),
         };
     }
 
@@ -387,7 +390,7 @@ public static partial class OrganisationActs
 
     private static void Check(
         OrganisationProfile profile,
-        OrganisationId own,
+        OrganisationId ownId,
         OrganisationFacts facts,
         Dictionary<string, Text> errors
     )
@@ -401,7 +404,7 @@ public static partial class OrganisationActs
             );
         if (
             !OrganisationTypes.IsKnown(profile.Type)
-            || profile.Type == OrganisationTypes.Province && own != facts.Directory.Root
+            || profile.Type == OrganisationTypes.Province && ownId != facts.Directory.Root
         )
             errors.TryAdd("type", new("Đề nghị chọn loại tổ chức.", "Choose the type."));
         if (profile.Kind is { } kind && !OrganisationKinds.IsKnown(kind))
@@ -418,7 +421,7 @@ public static partial class OrganisationActs
             );
         else if (
             facts.Directory.All.FirstOrDefault(organisation =>
-                organisation.Id != own && organisation.Code == profile.Code
+                organisation.Id != ownId && organisation.Code == profile.Code
             ) is
             { } other
         )
@@ -443,7 +446,7 @@ public static partial class OrganisationActs
         };
 
     /// <summary>Changes a dated value from a day on. Without a day, corrects the row that covers today.</summary>
-    private static ImmutableArray<Dated<T>> Put<T>(
+    private static ImmutableArray<Dated<T>> SetDated<T>(
         ImmutableArray<Dated<T>> rows,
         T value,
         DateOnly? from,
@@ -452,7 +455,7 @@ public static partial class OrganisationActs
     )
     {
         if (from is not { } day)
-            return rows.RowAt(today) is { } wrong ? rows.Replace(wrong, wrong with { Value = value }) : rows;
+            return rows.RowAt(today) is { } current ? rows.Replace(current, current with { Value = value }) : rows;
         if (rows.Any(row => row.From > day))
         {
             var later = rows.Max(row => row.From);
@@ -499,22 +502,14 @@ public static partial class OrganisationActs
         "A cell has nothing below it."
     );
 
-    private static Text Homeless(int members) =>
+    private static Text MembersWithoutCell(int members) =>
         new($"Còn {members} đảng viên chưa có nơi sinh hoạt mới.", $"{members} members have no new place.");
 
-    private static OrganisationDecision No(string code, string vi, string en) =>
+    private static OrganisationDecision Refuse(string code, string vi, string en) =>
         OrganisationDecision.No(new(code, vi, en));
 
-    private static OrganisationDecision No(Dictionary<string, Text> errors) =>
-        OrganisationDecision.No(
-            Refusal.Invalid(
-                errors.ToImmutableSortedDictionary(
-                    error => error.Key,
-                    error => ImmutableArray.Create(error.Value),
-                    StringComparer.Ordinal
-                )
-            )
-        );
+    private static OrganisationDecision Refuse(Dictionary<string, Text> errors) =>
+        OrganisationDecision.No(MemberActs.Invalid(errors));
 
     [GeneratedRegex(@"^[\p{L}0-9][\p{L}0-9.\-]{0,39}$")]
     private static partial Regex CodeForm();

@@ -3,7 +3,7 @@ namespace Procedures.Organisations;
 public sealed partial class OrganisationDirectory
 {
     /// <summary>
-    /// As <see cref="Holders"/>, for work that only a circle may know. Nobody enters it on behalf of others, and no substitute gets it. If
+    /// As <see cref="Holders"/>, for work that is restricted. Nobody enters it on behalf of others, and no substitute gets it. If
     /// neither the holders of the post nor the role's chain at the organisation can act, the same post at the next organisation above gets
     /// the work. If everybody is away, the work waits with the nearest person who may know of it.
     /// </summary>

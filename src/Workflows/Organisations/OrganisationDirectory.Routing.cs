@@ -55,7 +55,7 @@ public sealed partial class OrganisationDirectory
         Route(role, organisation, on, excluding: null, restricted: true)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == organisation);
 
-    /// <param name="restricted">the work is need-to-know, so it goes to no substitute and to no administrator</param>
+    /// <param name="restricted">the work is restricted, so it goes to no substitute and to no administrator</param>
     internal ImmutableArray<Holder> Route(
         string role,
         OrganisationId organisation,
@@ -69,9 +69,9 @@ public sealed partial class OrganisationDirectory
             return here;
         foreach (var next in Roles.ChainOf(role))
         {
-            var stepping = At(role, next, organisation, on, excluding, restricted, out _);
-            if (!stepping.IsEmpty)
-                return missing is null ? stepping : [.. stepping.Select(h => h with { For = missing })];
+            var standIns = At(role, next, organisation, on, excluding, restricted, out _);
+            if (!standIns.IsEmpty)
+                return missing is null ? standIns : [.. standIns.Select(holder => holder with { For = missing })];
         }
         return OnBehalf(Roles.OnBehalfOf(role), organisation, on, excluding, restricted, missing);
     }
@@ -92,7 +92,7 @@ public sealed partial class OrganisationDirectory
             {
                 var found = At(officers[0], officer, place, on, excluding, restricted, out _);
                 if (!found.IsEmpty)
-                    return [.. found.Select(h => h with { How = Holder.OnBehalf, For = missing })];
+                    return [.. found.Select(holder => holder with { How = Holder.OnBehalf, For = missing })];
             }
         }
         // Everybody up to the province is away without a substitute, or on paper: work waits with the provincial officers rather than with nobody.
@@ -108,16 +108,23 @@ public sealed partial class OrganisationDirectory
         return
         [
             .. last.Append(restricted ? Roles.CommitteeSecretary : Roles.Administrator)
-                .SelectMany(r => PostAt(Root, r, on))
-                .Where(p => excluding?.Contains(p.Person) != true)
+                .SelectMany(role => PostAt(Root, role, on))
+                .Where(post => excluding?.Contains(post.Person) != true)
                 .Take(1)
-                .Select(p => new Holder(p.Person, p.Name, p.Role, p.Organisation, Holder.OnBehalf, missing)),
+                .Select(post => new Holder(
+                    post.Person,
+                    post.Name,
+                    post.Role,
+                    post.Organisation,
+                    Holder.OnBehalf,
+                    missing
+                )),
         ];
     }
 
-    // missing: the first holder of the post who cannot act, so that a deputy's work item can say in whose place it is
+    // missing: the first holder of the post who cannot act, so that a deputy's task can say in whose place it is
     private ImmutableArray<Holder> At(
-        string asked,
+        string wantedRole,
         string role,
         OrganisationId organisation,
         DateOnly on,
@@ -138,7 +145,7 @@ public sealed partial class OrganisationDirectory
             }
             if (!IsAbsent(post.Person, on))
             {
-                present.Add(new Holder(post.Person, post.Name, role, organisation, HowOf(asked, role)));
+                present.Add(new Holder(post.Person, post.Name, role, organisation, HowOf(wantedRole, role)));
                 continue;
             }
             missing ??= post.Person;
@@ -157,9 +164,9 @@ public sealed partial class OrganisationDirectory
         return present.Count > 0 ? present.ToImmutable() : substitutes.ToImmutable();
     }
 
-    private string HowOf(string asked, string held) =>
-        asked == held || Roles.IsEqualTo(held, asked) ? Holder.AsHolder
-        : Roles.IsDeputyOf(held, asked) ? Holder.AsDeputy
+    private string HowOf(string wantedRole, string held) =>
+        wantedRole == held || Roles.IsEqualTo(held, wantedRole) ? Holder.AsHolder
+        : Roles.IsDeputyOf(held, wantedRole) ? Holder.AsDeputy
         : Holder.OnBehalf;
 
     /// <summary>
@@ -168,14 +175,15 @@ public sealed partial class OrganisationDirectory
     /// </summary>
     public PersonId? SubstituteOf(PersonId person, DateOnly on, IReadOnlySet<PersonId>? excluding = null)
     {
-        var asked = new HashSet<PersonId> { person };
+        var visited = new HashSet<PersonId> { person };
         var at = person;
         while (
             absences.TryGetValue(at, out var away)
-            && away.FirstOrDefault(a => a.Covers(on) && a.Substitute is not null) is { Substitute: { } next }
+            && away.FirstOrDefault(absence => absence.Covers(on) && absence.Substitute is not null)
+                is { Substitute: { } next }
         )
         {
-            if (!asked.Add(next) || excluding?.Contains(next) == true)
+            if (!visited.Add(next) || excluding?.Contains(next) == true)
                 return null;
             if (!IsAbsent(next, on))
                 return next;
@@ -186,21 +194,21 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>Who holds a post of an organisation on that day, present or not.</summary>
     public IEnumerable<Position> PostAt(OrganisationId organisation, string role, DateOnly on) =>
-        posts.TryGetValue((organisation, role), out var held) ? held.Where(p => p.Covers(on)) : [];
+        posts.TryGetValue((organisation, role), out var held) ? held.Where(post => post.Covers(on)) : [];
 
     private OrganisationId? Nearest(OrganisationId from, DateOnly on, Func<string, bool> wanted)
     {
-        for (OrganisationId? at = from; at is { } a; at = ParentAt(a, on))
-            if (wanted(TypeAt(a, on)))
-                return a;
+        for (OrganisationId? at = from; at is { } current; at = ParentAt(current, on))
+            if (wanted(TypeAt(current, on)))
+                return current;
         return null;
     }
 
     private OrganisationId Above(OrganisationId acted, DateOnly on)
     {
-        for (var at = ParentAt(acted, on); at is { } a; at = ParentAt(a, on))
-            if (!OrganisationTypes.IsSectional(TypeAt(a, on)))
-                return a;
+        for (var at = ParentAt(acted, on); at is { } current; at = ParentAt(current, on))
+            if (!OrganisationTypes.IsSectional(TypeAt(current, on)))
+                return current;
         return Root;
     }
 }

@@ -36,32 +36,43 @@ public sealed partial class OrganisationDirectory
         Known = known ?? PostBook.Shipped;
         var all = organisations.ToArray();
         paths = new(Math.Max(256, 4 * all.Length), FindPath);
-        this.organisations = all.ToDictionary(o => o.Id);
-        labels = all.ToDictionary(o => o.Id, o => new Text(o.Name, o.NameEn));
-        everChildren = all.SelectMany(o =>
-                o.Parents.Where(p => p.Value is not null).Select(p => (Parent: p.Value!.Value, Child: o.Id)).Distinct()
+        this.organisations = all.ToDictionary(organisation => organisation.Id);
+        labels = all.ToDictionary(
+            organisation => organisation.Id,
+            organisation => new Text(organisation.Name, organisation.NameEn)
+        );
+        everChildren = all.SelectMany(organisation =>
+                organisation
+                    .Parents.Where(row => row.Value is not null)
+                    .Select(row => (Parent: row.Value!.Value, Child: organisation.Id))
+                    .Distinct()
             )
-            .GroupBy(x => x.Parent, x => x.Child)
-            .ToDictionary(g => g.Key, g => g.Order().ToImmutableArray());
-        var held = positions.OrderBy(p => p.Id).ToArray();
-        posts = held.GroupBy(p => (p.Organisation, p.Role)).ToDictionary(g => g.Key, g => g.ToImmutableArray());
-        postsOfPerson = held.GroupBy(p => p.Person).ToDictionary(g => g.Key, g => g.ToImmutableArray());
-        var away = absences.OrderBy(a => a.From).ToArray();
-        this.absences = away.GroupBy(a => a.Person).ToDictionary(g => g.Key, g => g.ToImmutableArray());
-        var sitting = bodyMembers.ToArray();
-        bodies = sitting.GroupBy(m => (m.Organisation, m.Body)).ToDictionary(g => g.Key, g => g.ToImmutableArray());
-        seatsOfPerson = new(() => sitting.ToLookup(seat => seat.Person));
-        var called = new Dictionary<PersonId, string>();
-        foreach (var p in held)
-            called[p.Person] = p.Name;
-        foreach (var m in sitting)
-            called.TryAdd(m.Person, m.Name);
-        foreach (var a in away)
-            if (a is { Substitute: { } substitute, SubstituteName: { } name })
-                called.TryAdd(substitute, name);
-        names = called;
+            .GroupBy(link => link.Parent, link => link.Child)
+            .ToDictionary(group => group.Key, group => group.Order().ToImmutableArray());
+        var held = positions.OrderBy(post => post.Id).ToArray();
+        posts = held.GroupBy(post => (post.Organisation, post.Role))
+            .ToDictionary(group => group.Key, group => group.ToImmutableArray());
+        postsOfPerson = held.GroupBy(post => post.Person)
+            .ToDictionary(group => group.Key, group => group.ToImmutableArray());
+        var away = absences.OrderBy(absence => absence.From).ToArray();
+        this.absences = away.GroupBy(absence => absence.Person)
+            .ToDictionary(group => group.Key, group => group.ToImmutableArray());
+        var seats = bodyMembers.ToArray();
+        bodies = seats
+            .GroupBy(seat => (seat.Organisation, seat.Body))
+            .ToDictionary(group => group.Key, group => group.ToImmutableArray());
+        seatsOfPerson = new(() => seats.ToLookup(seat => seat.Person));
+        var namesByPerson = new Dictionary<PersonId, string>();
+        foreach (var post in held)
+            namesByPerson[post.Person] = post.Name;
+        foreach (var seat in seats)
+            namesByPerson.TryAdd(seat.Person, seat.Name);
+        foreach (var absence in away)
+            if (absence is { Substitute: { } substitute, SubstituteName: { } name })
+                namesByPerson.TryAdd(substitute, name);
+        names = namesByPerson;
         Root = RootOf(all);
-        RefuseCircles(all);
+        RefuseCycles(all);
     }
 
     /// <summary>Changes whenever any row behind the directory changes. Facts that were read from the directory carry this version.</summary>
@@ -75,7 +86,8 @@ public sealed partial class OrganisationDirectory
     public Roles Roles => Known.Roles;
     public Bodies Bodies => Known.Bodies;
 
-    public IEnumerable<Organisation> All => field ??= organisations.Values.OrderBy(o => o.Id).ToImmutableArray();
+    public IEnumerable<Organisation> All =>
+        field ??= organisations.Values.OrderBy(organisation => organisation.Id).ToImmutableArray();
 
     public Organisation? Find(OrganisationId id) => organisations.GetValueOrDefault(id);
 
@@ -95,8 +107,8 @@ public sealed partial class OrganisationDirectory
     /// is used for that only if no members of the committee were entered.
     /// </summary>
     public bool HasFlag(OrganisationId id, string flag, DateOnly on) =>
-        flag == OrganisationFlags.NoStandingCommittee && Sits(id, Bodies.FullCommittee, on)
-            ? !Sits(id, Bodies.StandingCommittee, on)
+        flag == OrganisationFlags.NoStandingCommittee && HasSeats(id, Bodies.FullCommittee, on)
+            ? !HasSeats(id, Bodies.StandingCommittee, on)
             : Find(id)?.HasFlag(flag, on) ?? false;
 
     /// <summary>Returns the body that acts for the named one. Where there is no standing committee, the full committee acts for it.</summary>
@@ -111,18 +123,18 @@ public sealed partial class OrganisationDirectory
     public IReadOnlyList<OrganisationId> AncestorsAt(OrganisationId id, DateOnly on)
     {
         var above = new List<OrganisationId>(5);
-        for (var parent = ParentAt(id, on); parent is { } p; parent = ParentAt(p, on))
-            above.Add(p);
+        for (var parent = ParentAt(id, on); parent is { } current; parent = ParentAt(current, on))
+            above.Add(current);
         return above;
     }
 
     /// <summary>Returns the path from the province down to the organisation: <c>/1/12/345/</c>. It is a prefix of all paths below.</summary>
     public string PathAt(OrganisationId id, DateOnly on) => paths.Of((id, on));
 
-    private string FindPath((OrganisationId Id, DateOnly On) asked)
+    private string FindPath((OrganisationId Id, DateOnly On) key)
     {
         var path = new StringBuilder("/");
-        foreach (var step in AncestorsAt(asked.Id, asked.On).Reverse().Append(asked.Id))
+        foreach (var step in AncestorsAt(key.Id, key.On).Reverse().Append(key.Id))
             path.Append(CultureInfo.InvariantCulture, $"{step.Value}/");
         return path.ToString();
     }
@@ -138,7 +150,7 @@ public sealed partial class OrganisationDirectory
     /// <summary>Returns the direct children on that day, ordered by id, without dissolved organisations.</summary>
     public IEnumerable<OrganisationId> ChildrenAt(OrganisationId id, DateOnly on) =>
         everChildren.TryGetValue(id, out var children)
-            ? children.Where(c => ParentAt(c, on) == id && (Get(c).Dissolved is not { } end || on <= end))
+            ? children.Where(child => ParentAt(child, on) == id && (Get(child).Dissolved is not { } end || on <= end))
             : [];
 
     /// <summary>The organisation and everything below it on that day, top first.</summary>
@@ -160,18 +172,18 @@ public sealed partial class OrganisationDirectory
         return Find(id) is null ? [] : children.SelectMany(child => EverWithinAt(child, on)).Prepend(id);
     }
 
-    /// <summary>Whether the organisation is the other one or lies below it on that day.</summary>
+    /// <summary>Whether the organisation is the other one or is below it on that day.</summary>
     public bool IsWithin(OrganisationId id, OrganisationId ancestor, DateOnly on)
     {
-        for (OrganisationId? at = id; at is { } a && Find(a) is not null; at = ParentAt(a, on))
-            if (a == ancestor)
+        for (OrganisationId? at = id; at is { } current && Find(current) is not null; at = ParentAt(current, on))
+            if (current == ancestor)
                 return true;
         return false;
     }
 
     /// <summary>Who sits in a body on that day; empty when it has none.</summary>
     public ImmutableArray<BodyMember> Body(OrganisationId organisation, string body, DateOnly on) =>
-        bodies.TryGetValue((organisation, body), out var members) ? [.. members.Where(m => m.Covers(on))] : [];
+        bodies.TryGetValue((organisation, body), out var members) ? [.. members.Where(seat => seat.Covers(on))] : [];
 
     /// <summary>Who sits in the committee that the organisation's congress elects.</summary>
     public ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) =>
@@ -181,15 +193,15 @@ public sealed partial class OrganisationDirectory
             on
         );
 
-    private bool Sits(OrganisationId organisation, string body, DateOnly on) =>
-        bodies.TryGetValue((organisation, body), out var members) && members.Any(m => m.Covers(on));
+    private bool HasSeats(OrganisationId organisation, string body, DateOnly on) =>
+        bodies.TryGetValue((organisation, body), out var members) && members.Any(seat => seat.Covers(on));
 
     /// <summary>Returns the name of a person whom the directory knows from a post or a seat.</summary>
     public string? NameOf(PersonId person) => names.GetValueOrDefault(person);
 
     /// <summary>The posts a person holds on that day.</summary>
     public IEnumerable<Position> PostsOf(PersonId person, DateOnly on) =>
-        postsOfPerson.TryGetValue(person, out var held) ? held.Where(p => p.Covers(on)) : [];
+        postsOfPerson.TryGetValue(person, out var held) ? held.Where(post => post.Covers(on)) : [];
 
     /// <summary>The bodies in which a person sits on that day. The bodies of an organisation end with it.</summary>
     public IEnumerable<BodyMember> SeatsOf(PersonId person, DateOnly on) =>
@@ -200,7 +212,8 @@ public sealed partial class OrganisationDirectory
     public bool IsAbsent(PersonId person, DateOnly on) => AbsenceOf(person, on) is not null;
 
     /// <summary>The absence of a person that covers the day.</summary>
-    public Absence? AbsenceOf(PersonId person, DateOnly on) => AbsencesOf(person).FirstOrDefault(a => a.Covers(on));
+    public Absence? AbsenceOf(PersonId person, DateOnly on) =>
+        AbsencesOf(person).FirstOrDefault(absence => absence.Covers(on));
 
     /// <summary>All absences of a person that are known, earliest first.</summary>
     public ImmutableArray<Absence> AbsencesOf(PersonId person) =>
@@ -208,7 +221,7 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>Who is away on that day.</summary>
     public IEnumerable<PersonId> AbsentAt(DateOnly on) =>
-        absences.Where(away => away.Value.Any(a => a.Covers(on))).Select(away => away.Key);
+        absences.Where(away => away.Value.Any(absence => absence.Covers(on))).Select(away => away.Key);
 
     /// <summary>All posts a person has held, holds or will hold, in the order in which they were given.</summary>
     public ImmutableArray<Position> AllPostsOf(PersonId person) =>
@@ -234,13 +247,13 @@ public sealed partial class OrganisationDirectory
 
     /// <summary>Every seat in a body of an organisation that was given to anybody.</summary>
     public IEnumerable<BodyMember> SeatsAt(OrganisationId organisation) =>
-        Bodies.All.SelectMany(body => bodies.TryGetValue((organisation, body), out var sitting) ? sitting : []);
+        Bodies.All.SelectMany(body => bodies.TryGetValue((organisation, body), out var seats) ? seats : []);
 
     /// <summary>Every absence that is known.</summary>
     public IEnumerable<Absence> AllAbsences => absences.Values.SelectMany(away => away);
 
     /// <summary>Every seat in a body that is known.</summary>
-    public IEnumerable<BodyMember> AllSeats => bodies.Values.SelectMany(sitting => sitting);
+    public IEnumerable<BodyMember> AllSeats => bodies.Values.SelectMany(seats => seats);
 
     /// <summary>Returns the same tree with other kinds of posts and bodies.</summary>
     public OrganisationDirectory Knowing(PostBook known) =>
@@ -254,19 +267,7 @@ public sealed partial class OrganisationDirectory
     public OrganisationDirectory Replacing(
         IReadOnlyCollection<Organisation> changed,
         IReadOnlyCollection<Position> posts
-    )
-    {
-        var ids = changed.Select(organisation => organisation.Id).ToHashSet();
-        var held = posts.Select(post => post.Id).ToHashSet();
-        return new(
-            Version,
-            organisations.Values.Where(organisation => !ids.Contains(organisation.Id)).Concat(changed),
-            AllPosts.Where(post => !held.Contains(post.Id)).Concat(posts),
-            AllAbsences,
-            AllSeats,
-            Known
-        );
-    }
+    ) => With(new TreeChange([.. changed], [.. posts], []));
 
     /// <summary>Returns the tree after a change.</summary>
     public OrganisationDirectory With(TreeChange change)
@@ -302,7 +303,9 @@ public sealed partial class OrganisationDirectory
 
     private static OrganisationId RootOf(Organisation[] all)
     {
-        var roots = all.Where(o => o.Parents.All(p => p.Value is null)).Select(o => o.Id).ToArray();
+        var roots = all.Where(organisation => organisation.Parents.All(row => row.Value is null))
+            .Select(organisation => organisation.Id)
+            .ToArray();
         return roots.Length == 1
             ? roots[0]
             : throw new ArgumentException(
@@ -310,7 +313,7 @@ public sealed partial class OrganisationDirectory
             );
     }
 
-    private void RefuseCircles(Organisation[] all)
+    private void RefuseCycles(Organisation[] all)
     {
         foreach (var organisation in all)
         {
@@ -321,8 +324,8 @@ public sealed partial class OrganisationDirectory
                         $"Organisation {organisation.Id} hangs below {parent}, which does not exist."
                     );
                 var steps = 0;
-                for (var at = row.Value; at is { } a; at = ParentAt(a, row.From))
-                    if (a == organisation.Id || ++steps > organisations.Count)
+                for (var at = row.Value; at is { } current; at = ParentAt(current, row.From))
+                    if (current == organisation.Id || ++steps > organisations.Count)
                         throw new ArgumentException(
                             $"Organisation {organisation.Id} lies below itself on {row.From:yyyy-MM-dd}."
                         );

@@ -54,18 +54,19 @@ public sealed record OrganisationChanged(
     {
         if (look.Directory.Find(Place) is not { } organisation)
             return new("Không tìm thấy tổ chức này.", "There is no such organisation.");
-        if (Edits(organisation, look) && base.Refusal(look) is { } refused)
-            return refused;
+        if (HasEdits(organisation, look) && base.Refusal(look) is { } editRefusal)
+            return editRefusal;
         return
             Parent is { } parent
-            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(look)).Refusal is { } no
-            ? SentenceOf(no)
+            && OrganisationActs.Decide(new MoveOrganisation(Place, parent, From), Facts(look)).Refusal
+                is { } moveRefusal
+            ? SentenceOf(moveRefusal)
             : null;
     }
 
     public override TreeChange Change(TreeLook look)
     {
-        var changed = Edits(look.Directory.Get(Place), look) ? base.Change(look) : new TreeChange([], [], []);
+        var changed = HasEdits(look.Directory.Get(Place), look) ? base.Change(look) : new TreeChange([], [], []);
         if (Parent is not { } parent)
             return changed;
         return TreeChange.Of(
@@ -82,7 +83,7 @@ public sealed record OrganisationChanged(
         return new EditOrganisation(Place, seen, Wanted(seen), From);
     }
 
-    private bool Edits(Organisation organisation, TreeLook look) =>
+    private bool HasEdits(Organisation organisation, TreeLook look) =>
         OrganisationProfile.Of(organisation, look.Today) is var seen && seen != Wanted(seen);
 
     private OrganisationProfile Wanted(OrganisationProfile seen) =>

@@ -29,7 +29,7 @@ public static class Places
         (Handler, new("Tổ chức đã làm bước trước", "The organisation that handled the step before")),
     ];
 
-    public static bool IsKnown(string place) => All.Any(each => each.Id == place);
+    public static bool IsKnown(string place) => All.Any(known => known.Id == place);
 
     /// <summary>
     /// Checks whether the value is a path to an organisation in the case's data, such as "request.toCell", and not a fixed place.

@@ -5,13 +5,13 @@ namespace Procedures.Organisations;
 /// <summary>The events in a person's history that can be given another day or undone.</summary>
 public enum MemberEvent
 {
-    /// <summary>His death, or another end of his membership.</summary>
+    /// <summary>Death, or another end of membership.</summary>
     End,
 
-    /// <summary>His last move to another cell.</summary>
+    /// <summary>The last move to another cell.</summary>
     Move,
 
-    /// <summary>The removal of his entry. It can only be undone.</summary>
+    /// <summary>The removal of the person's entry. It can only be undone.</summary>
     Removal,
 }
 

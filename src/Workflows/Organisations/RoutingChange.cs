@@ -33,10 +33,10 @@ public enum RoutingChangeKind
     /// <summary>The organisation's place in the tree, its type or its flags: all open work below it.</summary>
     Place,
 
-    /// <summary>A person is away or back: work of cases that name him.</summary>
+    /// <summary>A person is away or back: work of cases that name the person.</summary>
     Presence,
 
-    /// <summary>A member belongs to another cell: the cases about him.</summary>
+    /// <summary>A member belongs to another cell: the cases about the member.</summary>
     Member,
 
     /// <summary>A member has left a cell: its open cases.</summary>
@@ -104,21 +104,21 @@ internal sealed class RoutingComparison(
 
     private IEnumerable<RoutingChange> Posts()
     {
-        var had = Standing(before, on);
-        var has = Standing(after, then);
-        foreach (var id in had.Select(group => group.Key).Union(has.Select(group => group.Key)).Order())
+        var oldPosts = SeatsOn(before, on);
+        var newPosts = SeatsOn(after, then);
+        foreach (var id in oldPosts.Select(group => group.Key).Union(newPosts.Select(group => group.Key)).Order())
         {
-            if (had[id].SequenceEqual(has[id]))
+            if (oldPosts[id].SequenceEqual(newPosts[id]))
                 continue;
-            var was = InOrder(had[id]);
-            var now = InOrder(has[id]);
-            if (was.SequenceEqual(now))
+            var oldSeats = InOrder(oldPosts[id]);
+            var newSeats = InOrder(newPosts[id]);
+            if (oldSeats.SequenceEqual(newSeats))
                 continue;
-            var words = PostWords(was, now).ToArray();
+            var words = PostWords(oldSeats, newSeats).ToArray();
             yield return new(
                 RoutingChangeKind.Posts,
                 id,
-                [.. was.SelectMany(seat => new[] { seat.Person, seat.Substitute }).OfType<PersonId>().Distinct()],
+                [.. oldSeats.SelectMany(seat => new[] { seat.Person, seat.Substitute }).OfType<PersonId>().Distinct()],
                 Join(words)
             );
         }
@@ -129,7 +129,7 @@ internal sealed class RoutingComparison(
     private static Seat[] InOrder(IEnumerable<Seat> seats) =>
         [.. seats.OrderBy(seat => seat.Role, StringComparer.Ordinal).ThenBy(seat => seat.Person)];
 
-    private static ILookup<OrganisationId, Seat> Standing(OrganisationDirectory directory, DateOnly day) =>
+    private static ILookup<OrganisationId, Seat> SeatsOn(OrganisationDirectory directory, DateOnly day) =>
         directory
             .AllPosts.Where(post => post.Covers(day))
             .ToLookup(
@@ -143,25 +143,30 @@ internal sealed class RoutingComparison(
                 )
             );
 
-    private IEnumerable<Text> PostWords(Seat[] was, Seat[] now)
+    private IEnumerable<Text> PostWords(Seat[] oldSeats, Seat[] newSeats)
     {
         foreach (
-            var left in was.ExceptBy(now.Select(seat => (seat.Role, seat.Person)), seat => (seat.Role, seat.Person))
+            var leaver in oldSeats.ExceptBy(newSeats.Select(seat => (seat.Role, seat.Person)), seat =>
+                (seat.Role, seat.Person)
+            )
         )
             yield return new(
-                $"Đồng chí {Name(left.Person)} thôi giữ chức danh {after.Roles.NameOf(left.Role).LowerFirst()}.",
-                $"{Name(left.Person)} no longer holds the post of {after.Roles.LabelOf(left.Role).En.LowerFirst()}."
+                $"Đồng chí {Name(leaver.Person)} thôi giữ chức danh {after.Roles.NameOf(leaver.Role).LowerFirst()}.",
+                $"{Name(leaver.Person)} no longer holds the post of {after.Roles.LabelOf(leaver.Role).En.LowerFirst()}."
             );
         foreach (
-            var came in now.ExceptBy(was.Select(seat => (seat.Role, seat.Person)), seat => (seat.Role, seat.Person))
+            var newcomer in newSeats.ExceptBy(oldSeats.Select(seat => (seat.Role, seat.Person)), seat =>
+                (seat.Role, seat.Person)
+            )
         )
             yield return new(
-                $"Đồng chí {Name(came.Person)} giữ chức danh {after.Roles.NameOf(came.Role).LowerFirst()}.",
-                $"{Name(came.Person)} holds the post of {after.Roles.LabelOf(came.Role).En.LowerFirst()}."
+                $"Đồng chí {Name(newcomer.Person)} giữ chức danh {after.Roles.NameOf(newcomer.Role).LowerFirst()}.",
+                $"{Name(newcomer.Person)} holds the post of {after.Roles.LabelOf(newcomer.Role).En.LowerFirst()}."
             );
         foreach (
-            var seat in now.Where(seat =>
-                    was.Any(before =>
+            var seat in newSeats
+                .Where(seat =>
+                    oldSeats.Any(before =>
                         before.Role == seat.Role && before.Person == seat.Person && before.OnPaper != seat.OnPaper
                     )
                 )
@@ -174,7 +179,8 @@ internal sealed class RoutingComparison(
                     $"{Name(seat.Person)} no longer works on paper alone."
                 );
         foreach (
-            var seat in now.IntersectBy(was.Select(seat => seat.Person), seat => seat.Person)
+            var seat in newSeats
+                .IntersectBy(oldSeats.Select(seat => seat.Person), seat => seat.Person)
                 .DistinctBy(seat => seat.Person)
         )
             if (PresenceWords(seat.Person) is { } words)
@@ -196,15 +202,15 @@ internal sealed class RoutingComparison(
     /// <summary>Describes how a person's presence changed: away, back, or with another substitute. Null if nothing changed.</summary>
     private Text? PresenceWords(PersonId person)
     {
-        var was = before.IsAbsent(person, on);
-        var now = after.AbsenceOf(person, then);
-        var had = was ? before.SubstituteOf(person, on) : null;
-        var has = now is null ? null : after.SubstituteOf(person, then);
-        return (was, now, had == has) switch
+        var wasAbsent = before.IsAbsent(person, on);
+        var absence = after.AbsenceOf(person, then);
+        var oldSubstitute = wasAbsent ? before.SubstituteOf(person, on) : null;
+        var newSubstitute = absence is null ? null : after.SubstituteOf(person, then);
+        return (wasAbsent, absence, oldSubstitute == newSubstitute) switch
         {
             (false, null, _) or (true, not null, true) => null,
             (true, null, _) => new($"Đồng chí {Name(person)} trở lại làm việc.", $"{Name(person)} is back."),
-            (false, { } away, _) when has is { } substitute => new(
+            (false, { } away, _) when newSubstitute is { } substitute => new(
                 $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}, đồng chí {Name(substitute)} làm thay.",
                 $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}; {Name(substitute)} stands in."
             ),
@@ -212,7 +218,7 @@ internal sealed class RoutingComparison(
                 $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}.",
                 $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}."
             ),
-            _ when has is { } other => new(
+            _ when newSubstitute is { } other => new(
                 $"Đồng chí {Name(other)} làm thay đồng chí {Name(person)} đang vắng mặt.",
                 $"{Name(other)} stands in for {Name(person)}, who is away."
             ),

@@ -26,6 +26,6 @@ public sealed record OwnEntry(int Number, string Kind, string Key, DateOnly From
     public string ByName { get; init; } = "";
     public Instant At { get; init; }
 
-    /// <summary>Whether the day lies within from and to.</summary>
+    /// <summary>Whether the day is within from and to.</summary>
     public bool Covers(DateOnly day) => From <= day && !(day > To);
 }

@@ -34,10 +34,10 @@ public static class OwnFile
     /// <summary>All entries that no later one replaced.</summary>
     public static string Write(OwnLayer layer, string office, DateOnly today)
     {
-        var standing = layer.Entries.Where(entry =>
+        var current = layer.Entries.Where(entry =>
             layer.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number)
         );
-        var entries = standing.Select(entry => new Entry(
+        var entries = current.Select(entry => new Entry(
             entry.Kind,
             entry.Key,
             entry.From,
@@ -55,13 +55,13 @@ public static class OwnFile
     public static ImmutableArray<OwnProposal> Read(string name, string text, OwnLook look)
     {
         if (ReadPack(name, text) is { } pack)
-            return [.. pack.Entries.Select(entry => Judge(ProposalOf(entry), look))];
+            return [.. pack.Entries.Select(entry => Validate(ProposalOf(entry), look))];
         foreach (var kind in OwnKinds.All)
         {
-            if (kind.ReadFile(name, text) is not { } things)
+            if (kind.ReadFile(name, text) is not { } items)
                 continue;
-            var inOrder = things.OrderBy(thing => thing.Key, StringComparer.Ordinal);
-            return [.. inOrder.SelectMany(thing => ByHand(kind, thing.Key, thing.Value, look))];
+            var inOrder = items.OrderBy(item => item.Key, StringComparer.Ordinal);
+            return [.. inOrder.SelectMany(item => EditedStretches(kind, item.Key, item.Value, look))];
         }
         throw new FormatException("no kind of content reads this file");
     }
@@ -81,9 +81,9 @@ public static class OwnFile
                 throw new FormatException("an entry has no kind or no key");
             return pack?.FormatVersion == Format ? pack : throw new FormatException("the file is of another format");
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            throw new FormatException(wrong.Message, wrong);
+            throw new FormatException(exception.Message, exception);
         }
     }
 
@@ -96,59 +96,59 @@ public static class OwnFile
         };
 
     /// <summary>Returns the stretches of a shipped file that were edited by hand.</summary>
-    private static IEnumerable<OwnProposal> ByHand(
+    private static IEnumerable<OwnProposal> EditedStretches(
         OwnKind kind,
         string key,
         ImmutableArray<Stretch> written,
         OwnLook context
     )
     {
-        var delivered = context.Shipped.Of(kind).GetValueOrDefault(key, []);
+        var shipped = context.Shipped.Of(kind).GetValueOrDefault(key, []);
         foreach (var stretch in written)
         {
             var content =
-                stretch.From is null && delivered is [var only]
+                stretch.From is null && shipped is [var only]
                     ? Completed(stretch.Content, only.Content)
                     : stretch.Content;
-            var isAsDelivered = delivered.Any(other =>
+            var isAsShipped = shipped.Any(other =>
                 other.From == stretch.From
                 && other.State == stretch.State
                 && other.Basis == stretch.Basis
                 && JsonElement.DeepEquals(other.Content, content)
             );
-            if (isAsDelivered)
+            if (isAsShipped)
                 continue;
             var proposal = new OwnProposal(kind.Id, key, stretch.From ?? context.Today, stretch.To, content)
             {
                 Basis = stretch.Basis,
                 State = stretch.State,
             };
-            yield return Judge(proposal, context);
+            yield return Validate(proposal, context);
         }
     }
 
     /// <summary>
     /// Fills in missing properties from the shipped content. A template's file holds only its text, so its name stays as shipped.
     /// </summary>
-    private static JsonElement Completed(JsonElement written, JsonElement delivered)
+    private static JsonElement Completed(JsonElement written, JsonElement shipped)
     {
-        if (written.ValueKind != JsonValueKind.Object || delivered.ValueKind != JsonValueKind.Object)
+        if (written.ValueKind != JsonValueKind.Object || shipped.ValueKind != JsonValueKind.Object)
             return written;
-        var whole = JsonObject.Create(delivered)!;
+        var whole = JsonObject.Create(shipped)!;
         foreach (var property in written.EnumerateObject())
             whole[property.Name] = JsonNode.Parse(property.Value.GetRawText());
         return JsonSerializer.SerializeToElement(whole);
     }
 
-    private static OwnProposal Judge(OwnProposal proposal, OwnLook context)
+    private static OwnProposal Validate(OwnProposal proposal, OwnLook context)
     {
         if (FaultOf(proposal, context) is { } fault)
             return proposal with { Fault = fault };
-        var standing = context
+        var current = context
             .Layer.Standing(proposal.Kind, proposal.Key)
             .FirstOrDefault(entry => entry.From == proposal.From);
-        var isKnown = standing is not null && SaysTheSame(standing, proposal);
-        return proposal with { IsKnown = isKnown, Replaces = isKnown ? null : standing };
+        var isKnown = current is not null && IsSameEntry(current, proposal);
+        return proposal with { IsKnown = isKnown, Replaces = isKnown ? null : current };
     }
 
     private static Text? FaultOf(OwnProposal proposal, OwnLook context)
@@ -167,13 +167,13 @@ public static class OwnFile
             : null;
     }
 
-    private static bool SaysTheSame(OwnEntry entry, OwnProposal proposal) =>
+    private static bool IsSameEntry(OwnEntry entry, OwnProposal proposal) =>
         entry.To == proposal.To
         && entry.Basis == proposal.Basis
         && entry.State == proposal.State
-        && Same(entry.Content, proposal.Content);
+        && AreEqual(entry.Content, proposal.Content);
 
-    private static bool Same(JsonElement? a, JsonElement? b) =>
+    private static bool AreEqual(JsonElement? a, JsonElement? b) =>
         a is { } element && b is { } other ? JsonElement.DeepEquals(element, other) : a is null && b is null;
 }
 

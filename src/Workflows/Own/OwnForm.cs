@@ -11,24 +11,24 @@ public static class OwnForm
             new TaskStep("own", new("")) { Fields = fields },
             null,
             typed,
-            Nothing.Here,
+            EmptyContext.Instance,
             today,
-            Nothing.Here
+            EmptyContext.Instance
         );
 
     /// <summary>Checks whether a field is shown, given the current input.</summary>
     public static bool Shows(Field field, ImmutableArray<Field> fields, JsonElement? typed) =>
         field.ShownWhen?.Holds(
-            new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, Nothing.Here)
+            new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, EmptyContext.Instance)
             {
                 Data = typed is { ValueKind: JsonValueKind.Object } data ? JsonObject.Create(data)! : [],
             }
         ) != false;
 
     /// <summary>An empty context: these forms have no case and no people or organisations to choose.</summary>
-    private sealed class Nothing : IValues, IFormDirectory
+    private sealed class EmptyContext : IValues, IFormDirectory
     {
-        public static readonly Nothing Here = new();
+        public static readonly EmptyContext Instance = new();
 
         public Value At(string path) => Value.Empty;
 

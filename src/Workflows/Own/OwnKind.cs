@@ -4,7 +4,7 @@ using Procedures.Steps;
 namespace Procedures.Own;
 
 /// <summary>
-/// A kind of shipped content that an office may override: rule values, competence, posts, templates, mails. A kind lists its items,
+/// A kind of shipped content that an office may override: rule values, competence, posts, templates, emails. A kind lists its items,
 /// describes them in words and defines their form. The table, the audit log, the pages, the preview, the export file and the list after an
 /// upgrade are shared by all kinds.
 /// </summary>
@@ -25,7 +25,7 @@ public abstract class OwnKind
     /// </summary>
     public virtual ImmutableArray<FieldOption> Variants => [];
 
-    /// <summary>Whether an item has a first day and a legal basis. A mail's text has no basis.</summary>
+    /// <summary>Whether an item has a first day and a legal basis. An email's text has no basis.</summary>
     public virtual bool HasBasis => true;
 
     /// <summary>Returns the shipped items by key, each with its stretches ordered by first day.</summary>
@@ -61,13 +61,13 @@ public abstract class OwnKind
     /// </summary>
     public abstract OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look);
 
-    /// <summary>The key of a new thing, from what was typed.</summary>
+    /// <summary>The key of a new item, from what was typed.</summary>
     public virtual string KeyOf(JsonElement typed) => throw new NotSupportedException($"nothing new of the kind {Id}");
 
     /// <summary>What is wrong with content that did not come from the form; null: nothing.</summary>
     public abstract Text? Fault(string key, JsonElement content, OwnLook look);
 
-    /// <summary>Where a drawing uses it.</summary>
+    /// <summary>Where a workflow uses it.</summary>
     public abstract IEnumerable<UsedAt> UsedIn(Drawing drawing, string key);
 
     /// <summary>Returns the id of the rule that running deadlines may be counted by. Null if no deadline depends on the item.</summary>
@@ -99,7 +99,7 @@ public sealed record OwnContent(JsonElement? Content, ImmutableArray<FieldError>
     public static OwnContent Wrong(string path, string vi, string en) => new(null, [new FieldError(path, new(vi, en))]);
 }
 
-/// <summary>A place of a drawing.</summary>
+/// <summary>A place of a workflow.</summary>
 /// <param name="Node">the step; null: the procedure itself</param>
 /// <param name="Paper">the printed paper that uses it</param>
 public sealed record UsedAt(string? Node, Text? Paper = null);

@@ -5,12 +5,12 @@ public sealed class OwnLayer
 {
     public static readonly OwnLayer Empty = new([]);
 
-    private readonly ImmutableDictionary<(string Kind, string Key), ImmutableArray<OwnEntry>> standing;
+    private readonly ImmutableDictionary<(string Kind, string Key), ImmutableArray<OwnEntry>> current;
 
     private OwnLayer(ImmutableArray<OwnEntry> entries)
     {
         Entries = entries;
-        standing = entries
+        current = entries
             .GroupBy(entry => (entry.Kind, entry.Key))
             .ToImmutableDictionary(
                 group => group.Key,
@@ -37,14 +37,14 @@ public sealed class OwnLayer
 
     /// <summary>Returns the keys of a kind that have entries.</summary>
     public IEnumerable<string> Keys(string kind) =>
-        standing.Keys.Where(key => key.Kind == kind).Select(key => key.Key).Order(StringComparer.Ordinal);
+        current.Keys.Where(key => key.Kind == kind).Select(key => key.Key).Order(StringComparer.Ordinal);
 
     /// <summary>Returns an item's entries by first day, without those that a later entry for the same day replaced.</summary>
-    public ImmutableArray<OwnEntry> Standing(string kind, string key) => standing.GetValueOrDefault((kind, key), []);
+    public ImmutableArray<OwnEntry> Standing(string kind, string key) => current.GetValueOrDefault((kind, key), []);
 
     /// <summary>Returns the override of an item on a day: the covering entry that began last. Null if the shipped content applies.</summary>
     public OwnEntry? At(string kind, string key, DateOnly on) =>
-        standing.TryGetValue((kind, key), out var entries)
+        current.TryGetValue((kind, key), out var entries)
         && entries.LastOrDefault(entry => entry.Covers(on)) is { Content: not null } entry
             ? entry
             : null;

@@ -23,7 +23,7 @@ public sealed record OwnLook(
     /// <summary>The posts and bodies, with the overrides.</summary>
     public PostBook Known => Directory?.Known ?? PostBook.Shipped;
 
-    /// <summary>The procedures as they are drawn now.</summary>
+    /// <summary>The current definitions of all procedures.</summary>
     public IEnumerable<Definition> Drawn { get; init; } = [];
 
     /// <summary>Compiles the named template as the host does for printing, and says why that fails. This library has no compiler of its own.</summary>

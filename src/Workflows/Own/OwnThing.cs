@@ -41,12 +41,12 @@ public sealed record OwnThing(
     public JsonElement? ShippedAsJson =>
         Shipped.IsEmpty
             ? null
-            : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(stretch => Written(stretch))]));
+            : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(stretch => ToJson(stretch))]));
 
     /// <summary>Checks whether the shipped content has changed since the office entered its override. English wording does not count.</summary>
-    public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !Same(entry.Over, ShippedAsJson);
+    public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !AreEqual(entry.Over, ShippedAsJson);
 
-    /// <summary>What came with the program when an entry was made.</summary>
+    /// <summary>Returns the shipped content as it was when the override was entered.</summary>
     public static ImmutableArray<Stretch> Remembered(OwnEntry entry) =>
         entry.Over is not { ValueKind: JsonValueKind.Array } over
             ? []
@@ -67,7 +67,7 @@ public sealed record OwnThing(
                     }),
             ];
 
-    private static JsonObject Written(Stretch stretch) =>
+    private static JsonObject ToJson(Stretch stretch) =>
         new()
         {
             ["from"] = JsonSerializer.SerializeToNode(stretch.From),
@@ -80,7 +80,7 @@ public sealed record OwnThing(
     private static DateOnly? Day(JsonElement element, string name) =>
         element.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
 
-    private static bool Same(JsonElement? a, JsonElement? b) =>
+    private static bool AreEqual(JsonElement? a, JsonElement? b) =>
         a is { } element && b is { } other
             ? JsonNode.DeepEquals(Translations.WithoutEnglish(element), Translations.WithoutEnglish(other))
             : a is null && b is null;
@@ -88,8 +88,8 @@ public sealed record OwnThing(
     /// <summary>Everything of a kind, by key.</summary>
     public static IEnumerable<OwnThing> All(OwnKind kind, Shipped shipped, OwnLayer layer)
     {
-        var brought = shipped.Of(kind);
-        return brought
+        var shippedItems = shipped.Of(kind);
+        return shippedItems
             .Keys.Union(layer.Keys(kind.Id))
             .Order(StringComparer.Ordinal)
             .Select(key => Find(kind, key, shipped, layer))

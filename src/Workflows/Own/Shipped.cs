@@ -5,7 +5,7 @@ using Procedures.Rules;
 
 namespace Procedures.Own;
 
-/// <summary>The shipped files that an office may override: rules, competence, posts, templates of papers and mails.</summary>
+/// <summary>The shipped files that an office may override: rules, competence, posts, templates of papers and emails.</summary>
 /// <param name="Files">their texts by their path in the folder of the procedures: "rules/votes.json", "templates/ballot.html"</param>
 public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 {
@@ -19,7 +19,8 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
         Regulations.Load(In(Files, "regulations", ".json").Select(file => file.Text))
     );
 
-    private readonly ConcurrentDictionary<OwnKind, IReadOnlyDictionary<string, ImmutableArray<Stretch>>> read = new();
+    private readonly ConcurrentDictionary<OwnKind, IReadOnlyDictionary<string, ImmutableArray<Stretch>>> itemsByKind =
+        new();
 
     public RuleBook Rules => rules.Value;
     public CompetenceTable Competence => competence.Value;
@@ -32,15 +33,15 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
         In(Files, "templates", ".html").ToDictionary(file => file.Name, file => file.Text)
     );
 
-    /// <summary>The system's own mails by id.</summary>
+    /// <summary>The system's own emails by id.</summary>
     public IReadOnlyDictionary<string, MailTemplate> Mails => mails.Value;
 
     /// <summary>The texts of printed papers by name.</summary>
     public IReadOnlyDictionary<string, string> Templates => templates.Value;
 
-    /// <summary>The things of a kind by key, read once.</summary>
+    /// <summary>The items of a kind by key, read once.</summary>
     public IReadOnlyDictionary<string, ImmutableArray<Stretch>> Of(OwnKind kind) =>
-        read.GetOrAdd(kind, otherKind => otherKind.Shipped(this));
+        itemsByKind.GetOrAdd(kind, key => key.Shipped(this));
 
     /// <summary>The files of a folder by name, without their ending.</summary>
     public IEnumerable<(string Name, string Text)> In(string folder, string ending) => In(Files, folder, ending);

@@ -31,8 +31,8 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
             .Distinct()
             .Order()
             .ToArray();
-        var laid = new List<(Stretch Source, Stretch Shown)>();
-        var entered = own.Where(entry => entry.Content is not null)
+        var result = new List<(Stretch Source, Stretch Shown)>();
+        var overrides = own.Where(entry => entry.Content is not null)
             .ToDictionary(
                 entry => entry.Number,
                 entry => new Stretch(entry.From, entry.To, entry.Content!.Value)
@@ -47,16 +47,20 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
             if (On(days[i]) is not { } source)
                 continue;
             DateOnly? until = i + 1 < days.Length ? days[i + 1].AddDays(-1) : null;
-            if (laid is [.., var last] && ReferenceEquals(last.Source, source) && last.Shown.To?.AddDays(1) == days[i])
-                laid[^1] = (source, last.Shown with { To = until });
+            if (
+                result is [.., var last]
+                && ReferenceEquals(last.Source, source)
+                && last.Shown.To?.AddDays(1) == days[i]
+            )
+                result[^1] = (source, last.Shown with { To = until });
             else
-                laid.Add((source, source with { From = days[i] == DateOnly.MinValue ? null : days[i], To = until }));
+                result.Add((source, source with { From = days[i] == DateOnly.MinValue ? null : days[i], To = until }));
         }
-        return [.. laid.Select(stretch => stretch.Shown)];
+        return [.. result.Select(stretch => stretch.Shown)];
 
         Stretch? On(DateOnly day) =>
-            own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? entered[entry.Number]
-            : shipped.LastOrDefault(otherStretch => !(day < otherStretch.From)) is { } stretch && stretch.Covers(day)
+            own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? overrides[entry.Number]
+            : shipped.LastOrDefault(candidate => !(day < candidate.From)) is { } stretch && stretch.Covers(day)
                 ? stretch
             : null;
     }

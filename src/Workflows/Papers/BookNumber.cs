@@ -35,7 +35,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
                     numbers.Add(new(serial));
             }
             else if (
-                One().Match(PaperNumbers.Plain(part, series)) is { Success: true } match
+                SingleNumber().Match(PaperNumbers.Plain(part, series)) is { Success: true } match
                 && PaperNumbers.SerialOf(match.Value) is > 0 and var serial
             )
                 numbers.Add(new(serial, match.Groups["letter"].Value.ToLowerInvariant()));
@@ -54,7 +54,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
     private static partial Regex Range();
 
     [GeneratedRegex("""^\d{1,5}(?<letter>\p{L}?)$""", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex One();
+    private static partial Regex SingleNumber();
 }
 
 /// <summary>Numbers that follow each other.</summary>

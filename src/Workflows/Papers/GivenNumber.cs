@@ -7,7 +7,7 @@ namespace Procedures.Papers;
 /// <param name="Date">a step that has a field for the date reads it from its form instead</param>
 public sealed record GivenNumber(string Number, DateOnly Date)
 {
-    private const int Longest = 40;
+    private const int MaxLength = 40;
 
     /// <summary>
     /// The signed file is that of the step's lapsed paper, so that paper's number was mistyped if it differs from this one.
@@ -17,7 +17,7 @@ public sealed record GivenNumber(string Number, DateOnly Date)
     /// <summary>Why the book cannot record the number; null if it can.</summary>
     internal Text? WrongIn(PaperBook book, Facts facts)
     {
-        if (PaperNumbers.SerialOf(Number) == 0 || Number.Length > Longest)
+        if (PaperNumbers.SerialOf(Number) == 0 || Number.Length > MaxLength)
         {
             var example = PaperNumbers.Written(12, book.Series);
             return new(

@@ -1,6 +1,6 @@
 namespace Procedures.Papers;
 
-/// <summary>The book in which a body numbers its papers of a series (QĐ/ĐU). Numbers begin anew with each book.</summary>
+/// <summary>The book in which a body numbers its papers of a series (QĐ/ĐU). Numbering restarts with each book.</summary>
 /// <param name="Begins">the first day of the committee's term, as 20251005; a year for books that were begun before terms were known</param>
 public readonly record struct PaperBook(OrganisationId Issuer, string Series, int Begins)
 {

@@ -21,7 +21,7 @@ public sealed record PaperField(string Path, Text Label, Text Group)
         : $"{{{{#each {Path}}}}}<p>- {string.Join(", ", Columns.Where(column => column is { IsAsked: false, Columns.IsEmpty: true }).Select(column => column.Mark))}</p>{{{{/each}}}}";
 }
 
-/// <summary>The merge fields that every paper has, whatever the drawing contains.</summary>
+/// <summary>The merge fields that every paper has, whatever the workflow contains.</summary>
 internal static class CommonFields
 {
     private static readonly Text Paper = new("Văn bản này", "This paper"),

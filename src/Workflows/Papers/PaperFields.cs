@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Papers;
 
 /// <summary>
-/// Lists the merge fields that the author of a template can choose, with the labels from the drawings. <see cref="PaperWords"/> accepts
+/// Lists the merge fields that the author of a template can choose, with the labels from the workflows. <see cref="PaperWords"/> accepts
 /// every field in this list.
 /// </summary>
 public sealed class PaperFields
@@ -44,7 +44,7 @@ public sealed class PaperFields
 
     private ImmutableArray<PaperField> Of(PrintedPaper paper)
     {
-        var here = new Text("Bước lập văn bản này", "The step that makes it");
+        var ownStepGroup = new Text("Bước lập văn bản này", "The step that makes it");
         var steps = definition
             .Nodes.Values.OfType<HumanStep>()
             .OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y)
@@ -53,7 +53,12 @@ public sealed class PaperFields
         [
             .. CommonFields.All,
             .. paper.List ? CommonFields.OfList : [],
-            .. All("step.", FormOf(paper.Of[0]), definition.Nodes.GetValueOrDefault(paper.Of[0]) as HumanStep, here),
+            .. All(
+                "step.",
+                FormOf(paper.Of[0]),
+                definition.Nodes.GetValueOrDefault(paper.Of[0]) as HumanStep,
+                ownStepGroup
+            ),
             .. paper.Rows is { } rows && FormOf(paper.Of[0]).FirstOrDefault(field => field.Id == rows) is { } repeat
                 ? OfForm("row.", repeat.Fields, new("Dòng của văn bản này", "The row of this paper"))
                 : [],
@@ -68,7 +73,7 @@ public sealed class PaperFields
             .. steps.Select(step => new PaperField(
                 $"from.{step.Id}",
                 new($"Khi hồ sơ được chuyển đến từ “{step.Label.Vi}”", $"If the case came from “{step.Label.En}”"),
-                here
+                ownStepGroup
             )
             {
                 IsAsked = true,
@@ -87,36 +92,34 @@ public sealed class PaperFields
             )
             : interrupt.Name;
 
-    private ImmutableArray<Field> FormOf(string step) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields
-        : definition.Interrupts.FirstOrDefault(interrupt => interrupt.Id == step) is { } interrupt
-            ? Checks.Mentions.FieldsOf(interrupt)
-        : [];
+    private ImmutableArray<Field> FormOf(string step) => Checks.NamedField.FormOf(definition, step);
 
     /// <summary>Lists the fields of a step's form and result. Fields with the same label are distinguished by the part they are typed in.</summary>
-    private IEnumerable<PaperField> All(string at, ImmutableArray<Field> form, HumanStep? step, Text group)
+    private IEnumerable<PaperField> All(string prefix, ImmutableArray<Field> form, HumanStep? step, Text group)
     {
-        PaperField[] all = [.. OfForm(at, form, group), .. OfStep(at, step, group)];
-        var same = all.GroupBy(field => field.Label.Vi)
+        PaperField[] all = [.. OfForm(prefix, form, group), .. OfStep(prefix, step, group)];
+        var ambiguous = all.GroupBy(field => field.Label.Vi)
             .Where(fields => fields.Count() > 1)
             .SelectMany(fields => fields)
             .ToHashSet();
         return all.Select(field =>
-            same.Contains(field)
-            && step?.Parts.FirstOrDefault(part => part.Fields.Any(own => field.Path == at + own.Id)) is { } part
+            ambiguous.Contains(field)
+            && step?.Parts.FirstOrDefault(part => part.Fields.Any(own => field.Path == prefix + own.Id)) is { } part
                 ? field with
                 {
                     Label = new(
-                        $"{field.Label.Vi} ({Inside(part.Label.Vi)})",
-                        $"{field.Label.En} ({Inside(part.Label.En)})"
+                        $"{field.Label.Vi} ({MidSentence(part.Label.Vi)})",
+                        $"{field.Label.En} ({MidSentence(part.Label.En)})"
                     ),
                 }
                 : field
         );
     }
 
-    private IEnumerable<PaperField> OfForm(string at, ImmutableArray<Field> fields, Text group) =>
-        fields.Where(field => field.Type != FieldType.File).SelectMany(field => OfField(at + field.Id, field, group));
+    private IEnumerable<PaperField> OfForm(string prefix, ImmutableArray<Field> fields, Text group) =>
+        fields
+            .Where(field => field.Type != FieldType.File)
+            .SelectMany(field => OfField(prefix + field.Id, field, group));
 
     /// <summary>Lists the merge fields of a form field. A choice or a yes/no field also gives flags for conditions.</summary>
     private IEnumerable<PaperField> OfField(string path, Field field, Text group)
@@ -143,9 +146,9 @@ public sealed class PaperFields
                     ]
                     : [rows];
             case FieldType.YesNo:
-                return [new(path, field.Label, group), Asked($"{path}-yes", field.Label, new("có", "yes"), group)];
+                return [new(path, field.Label, group), FlagField($"{path}-yes", field.Label, new("có", "yes"), group)];
             case FieldType.Organisation when field.OptionsFrom?.Split('.') is not [_, _]:
-                var committee = Within(field.Label, new("tên cấp ủy", "its committee"));
+                var committee = NestedLabel(field.Label, new("tên cấp ủy", "its committee"));
                 return [new(path, field.Label, group), new(path + PaperWords.Committee, committee, group)];
             default:
                 // a choice from the rows of an earlier step has their fields
@@ -155,8 +158,8 @@ public sealed class PaperFields
                 chosen =
                 [
                     .. chosen
-                        .Where(inside => inside.Type != FieldType.Repeat)
-                        .Select(inside => inside with { OptionsFrom = null }),
+                        .Where(rowField => rowField.Type != FieldType.Repeat)
+                        .Select(rowField => rowField with { OptionsFrom = null }),
                 ];
                 var options = RuleChoices.RuleOf(field.OptionsFrom) is { } rule
                     ? RuleChoices.Of(Latest(rule))
@@ -164,9 +167,9 @@ public sealed class PaperFields
                 return
                 [
                     new(path, field.Label, group),
-                    .. options.Select(option => Asked($"{path}-{option.Id}", field.Label, option.Label, group)),
+                    .. options.Select(option => FlagField($"{path}-{option.Id}", field.Label, option.Label, group)),
                     .. OfForm($"{path}.", chosen, group)
-                        .Select(inside => inside with { Label = Within(field.Label, inside.Label) }),
+                        .Select(rowField => rowField with { Label = NestedLabel(field.Label, rowField.Label) }),
                 ];
         }
     }
@@ -176,23 +179,23 @@ public sealed class PaperFields
         var grade = new Text("mức", "grade");
         return
         [
-            new($"{path}.{Scores.Sum}", Within(field.Label, new("tổng điểm", "sum")), group),
+            new($"{path}.{Scores.Sum}", NestedLabel(field.Label, new("tổng điểm", "sum")), group),
             .. (Latest(field.Scores!.Criteria)?.Content as CriteriaRule)?.InOrder.Select(part => new PaperField(
                 $"{path}.{Scores.Group}.{part.Id}",
-                Within(field.Label, new(part.Vi, part.En)),
+                NestedLabel(field.Label, new(part.Vi, part.En)),
                 group
             ))
                 ?? [],
-            new($"{path}.{Scores.Band}", Within(field.Label, new("mức theo điểm", "grade by points")), group),
+            new($"{path}.{Scores.Band}", NestedLabel(field.Label, new("mức theo điểm", "grade by points")), group),
             new(
                 $"{path}.{Scores.Ceiling}",
-                Within(field.Label, new("mức cao nhất được xếp", "best grade open")),
+                NestedLabel(field.Label, new("mức cao nhất được xếp", "best grade open")),
                 group
             ),
-            new($"{path}.{Scores.Grade}", Within(field.Label, grade), group),
+            new($"{path}.{Scores.Grade}", NestedLabel(field.Label, grade), group),
             new(
                 $"{path}.{Scores.Differs}",
-                Within(field.Label, new("khác lần chấm trước", "other than the time before")),
+                NestedLabel(field.Label, new("khác lần chấm trước", "other than the time before")),
                 group
             )
             {
@@ -200,7 +203,7 @@ public sealed class PaperFields
             },
             new(
                 $"{path}.{Scores.Blocked}",
-                Within(field.Label, new("các mức không được xếp", "grades not open")),
+                NestedLabel(field.Label, new("các mức không được xếp", "grades not open")),
                 group
             )
             {
@@ -209,7 +212,7 @@ public sealed class PaperFields
             .. field.Scores.Bands is { } bands && Latest(bands)?.Content is BandsRule rule
                 ? rule.Bands.Select(band => new PaperField(
                     $"{path}.{Scores.Shut}.{band.Id}",
-                    Within(field.Label, new($"không được xếp {band.Vi}", $"not open: {band.En}")),
+                    NestedLabel(field.Label, new($"không được xếp {band.Vi}", $"not open: {band.En}")),
                     group
                 )
                 {
@@ -220,25 +223,25 @@ public sealed class PaperFields
     }
 
     /// <summary>Lists the merge fields for the step's outcome and for the results of its kind.</summary>
-    private static IEnumerable<PaperField> OfStep(string at, HumanStep? step, Text group) =>
+    private static IEnumerable<PaperField> OfStep(string prefix, HumanStep? step, Text group) =>
         step is null
             ? []
             :
             [
                 .. step
                     .PaperWords.Where(word => !word.Path.Contains('*', StringComparison.Ordinal))
-                    .Select(word => new PaperField(at + word.Path, word.Label, group)
+                    .Select(word => new PaperField(prefix + word.Path, word.Label, group)
                     {
                         IsAsked = word.Type == RecordPath.YesNo,
                         Columns = [.. word.Columns.Select(column => OfColumn(column, group))],
                     }),
-                new(at + "comment", new("Ý kiến ghi kèm kết quả", "Remark beside the outcome"), group),
-                new(at + "outcome", new("Kết quả của bước", "How the step ended"), group),
-                new(at + "eventDate", new("Ngày thực hiện bước", "Day of the step"), group),
-                new(at + "times", new("Số lần thực hiện bước", "Times the step was done"), group),
+                new(prefix + "comment", new("Ý kiến ghi kèm kết quả", "Remark beside the outcome"), group),
+                new(prefix + "outcome", new("Kết quả của bước", "How the step ended"), group),
+                new(prefix + "eventDate", new("Ngày thực hiện bước", "Day of the step"), group),
+                new(prefix + "times", new("Số lần thực hiện bước", "Times the step was done"), group),
                 .. step.Outcomes.Select(outcome =>
-                    Asked(
-                        $"{at}outcome-{outcome.Id}",
+                    FlagField(
+                        $"{prefix}outcome-{outcome.Id}",
                         new("Kết quả của bước", "How the step ended"),
                         outcome.Label,
                         group
@@ -251,15 +254,19 @@ public sealed class PaperFields
 
     private RuleValue? Latest(string rule) => rules?.All.LastOrDefault(value => value.Id == rule);
 
-    private static Text Within(Text field, Text part) =>
-        new($"{field.Vi}: {Inside(part.Vi)}", $"{field.En}: {Inside(part.En)}");
+    private static Text NestedLabel(Text field, Text part) =>
+        new($"{field.Vi}: {MidSentence(part.Vi)}", $"{field.En}: {MidSentence(part.En)}");
 
-    private static PaperField Asked(string path, Text what, Text answer, Text group) =>
-        new(path, new($"Khi {Inside(what.Vi)} là “{answer.Vi}”", $"If {Inside(what.En)} is “{answer.En}”"), group)
+    private static PaperField FlagField(string path, Text what, Text answer, Text group) =>
+        new(
+            path,
+            new($"Khi {MidSentence(what.Vi)} là “{answer.Vi}”", $"If {MidSentence(what.En)} is “{answer.En}”"),
+            group
+        )
         {
             IsAsked = true,
         };
 
-    private static string Inside(string label) =>
+    private static string MidSentence(string label) =>
         label.Length > 1 && char.IsUpper(label[0]) && !char.IsUpper(label[1]) ? label.LowerFirst() : label;
 }

@@ -4,7 +4,7 @@ namespace Procedures.Papers;
 
 /// <summary>One line of a book: a number and its state.</summary>
 /// <param name="State">one of <see cref="PaperStates"/></param>
-/// <param name="Of">the description of the paper; null if only a circle may know the paper and its date</param>
+/// <param name="Of">the description of the paper; null if only people with access may know the paper and its date</param>
 public sealed record BookedNumber(
     string Number,
     int Serial,
@@ -72,8 +72,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public Refusal? Notes(ImmutableArray<BookNumber> wanted, string state, bool isSure)
     {
         const string Path = "numbers";
-        if (Shut is { } shut)
-            return shut;
+        if (Shut is { } refusal)
+            return refusal;
         if (wanted.IsDefaultOrEmpty)
             return Refusal.At(
                 Path,
@@ -85,8 +85,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             );
         foreach (var number in wanted)
         {
-            if (Find(number) is { } there && there.State != PaperStates.Held)
-                return Taken(there);
+            if (Find(number) is { } existing && existing.State != PaperStates.Held)
+                return RefuseAsTaken(existing);
             if (number.Serial <= before)
                 return Refusal.At(
                     Path,
@@ -122,7 +122,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
 
     /// <summary>Checks whether the book's first numbers can be marked as used before this program. None of them may be recorded already.</summary>
     public Refusal? BeginsAfter(int last) =>
-        Shut is { } shut ? shut
+        Shut is { } refusal ? refusal
         : last <= before || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null
             ? Refusal.At(
                 "numbers",
@@ -138,8 +138,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <param name="isOpen">true if today's papers are numbered in this book</param>
     public Refusal? Closes(DateOnly today, bool isOpen)
     {
-        if (Shut is { } shut)
-            return shut;
+        if (Shut is { } refusal)
+            return refusal;
         if (isOpen)
             return new Refusal(
                 "book-in-use",
@@ -173,7 +173,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         var vi = $"Sổ này có {count} số, từ {first:00} đến {Last:00}";
         var en = $"There are {count} numbers in this book, from {first:00} to {Last:00}";
         foreach (
-            var (state, does, did) in new[]
+            var (state, stateVi, stateEn) in new[]
             {
                 (PaperStates.Cancelled, "hủy", "cancelled"),
                 (PaperStates.Unused, "không dùng", "not used"),
@@ -181,11 +181,11 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         )
             if (
                 NumberRange.Of(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
-                { IsEmpty: false } some
+                { IsEmpty: false } ranges
             )
                 (vi, en) = (
-                    $"{vi}; {does} {some.Sum(range => range.Count)} số: {NumberRange.Written(some)}",
-                    $"{en}; {did}: {NumberRange.Written(some)}"
+                    $"{vi}; {stateVi} {ranges.Sum(range => range.Count)} số: {NumberRange.Written(ranges)}",
+                    $"{en}; {stateEn}: {NumberRange.Written(ranges)}"
                 );
         return new(vi + ".", en + ".");
     }
@@ -206,25 +206,25 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             : null;
     }
 
-    private Refusal Taken(BookedNumber there)
+    private Refusal RefuseAsTaken(BookedNumber existing)
     {
-        var number = PaperNumbers.InFull(there.Number, book.Series);
+        var number = PaperNumbers.InFull(existing.Number, book.Series);
         return Refusal.At(
             "numbers",
             "number-taken",
-            there switch
+            existing switch
             {
                 { Of: null } => new(
                     $"Số {number} đã cấp cho văn bản khác.",
                     $"Number {number} is given to another paper."
                 ),
                 { State: PaperStates.Cancelled or PaperStates.Unused } => new(
-                    $"Số {number} đã ghi là {PaperStates.NameOf(there.State).Vi.ToLowerInvariant()}.",
-                    $"Number {number} is written down as {PaperStates.NameOf(there.State).En.ToLowerInvariant()}."
+                    $"Số {number} đã ghi là {PaperStates.NameOf(existing.State).Vi.ToLowerInvariant()}.",
+                    $"Number {number} is written down as {PaperStates.NameOf(existing.State).En.ToLowerInvariant()}."
                 ),
                 _ => new(
-                    $"Số {number} đã cấp cho {there.Of.Vi} ngày {there.Date.Print()}.",
-                    $"Number {number} was given to {there.Of.En} on {there.Date.Print()}."
+                    $"Số {number} đã cấp cho {existing.Of.Vi} ngày {existing.Date.Print()}.",
+                    $"Number {number} was given to {existing.Of.En} on {existing.Date.Print()}."
                 ),
             }
         );

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 namespace Procedures.Papers;
 
 /// <summary>
-/// The letters after a paper's number: its type and the symbol of its issuer, as in QĐ/ĐU. A drawing cannot know which level or which body
+/// The letters after a paper's number: its type and the symbol of its issuer, as in QĐ/ĐU. A workflow cannot know which level or which body
 /// will issue a paper, so the symbol that it names is replaced by the issuer's.
 /// </summary>
 public static class PaperSeries
@@ -38,7 +38,7 @@ public static class PaperSeries
     /// <summary>Whether the series is that of a cell or a committee itself, and not of an organ.</summary>
     public static bool IsOfOrganisation(string series) => SymbolOf(series) is Cell or Committee or Province;
 
-    /// <summary>Whether a drawing's series follows the issuer. That of a congress, and one with a symbol of the office's own, does not.</summary>
+    /// <summary>Whether a workflow's series follows the issuer. That of a congress, and one with a symbol of the office's own, does not.</summary>
     public static bool FollowsIssuer(string series) =>
         IsOfOrganisation(series) || IsOfBoard(series) || IsOfCommission(series);
 

@@ -16,7 +16,7 @@ public sealed partial record PaperSummary(
     string? KeptAt
 )
 {
-    private const string Keeps = "Lưu";
+    private const string FilingPrefix = "Lưu";
 
     public static PaperSummary Of(string html)
     {
@@ -27,23 +27,23 @@ public sealed partial record PaperSummary(
                 .Select(line => Plain(line.Groups["words"].Value).TrimStart('-', ' ').TrimEnd(';', '.', ' '))
                 .Where(line => line.Length > 0 && !line.EndsWith(':')),
         ];
-        var kept = to.LastOrDefault(line => line.StartsWith(Keeps, StringComparison.OrdinalIgnoreCase));
+        var filingLine = to.LastOrDefault(line => line.StartsWith(FilingPrefix, StringComparison.OrdinalIgnoreCase));
         return new(
-            Said(Title().Match(html)),
-            Said(Subject().Match(html)),
-            Said(Signature().Matches(html).LastOrDefault()),
-            Blank(string.Join("; ", to.Where(line => line != kept))),
-            Blank(kept?[Keeps.Length..].Trim())
+            TextOf(Title().Match(html)),
+            TextOf(Subject().Match(html)),
+            TextOf(Signature().Matches(html).LastOrDefault()),
+            NullIfBlank(string.Join("; ", to.Where(line => line != filingLine))),
+            NullIfBlank(filingLine?[FilingPrefix.Length..].Trim())
         );
     }
 
-    private static string? Said(Match? found) =>
-        found is { Success: true } ? Blank(Plain(found.Groups["words"].Value)) : null;
+    private static string? TextOf(Match? found) =>
+        found is { Success: true } ? NullIfBlank(Plain(found.Groups["words"].Value)) : null;
 
     private static string Plain(string html) =>
         Spaces().Replace(WebUtility.HtmlDecode(Tag().Replace(html, " ")), " ").Trim();
 
-    private static string? Blank(string? words) => string.IsNullOrWhiteSpace(words) ? null : words;
+    private static string? NullIfBlank(string? words) => string.IsNullOrWhiteSpace(words) ? null : words;
 
     private const RegexOptions Options =
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.Singleline;

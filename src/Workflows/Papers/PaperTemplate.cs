@@ -38,17 +38,17 @@ public sealed partial record PaperTemplate(
         var places = ImmutableArray.CreateBuilder<TemplatePlace>();
         var parts = ImmutableArray.CreateBuilder<TemplatePart>();
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
-        var open = new Stack<(string Block, string? Rows, string Mark, int Line)>();
+        var open = new Stack<OpenBlock>();
         var lines = new LineCount(text);
-        var behind = 0;
+        var lastEnd = 0;
         foreach (Match mark in Mark().Matches(text))
         {
-            Between(behind, mark.Index);
-            behind = mark.Index + mark.Length;
+            CheckStrayBraces(lastEnd, mark.Index);
+            lastEnd = mark.Index + mark.Length;
             var line = lines.At(mark.Index);
             var sign = mark.Groups["sign"].Value;
             var word = mark.Groups["word"].Value;
-            var path = Plain(mark.Groups["path"].Value);
+            var path = WithoutBrackets(mark.Groups["path"].Value);
             switch (sign, word, path)
             {
                 case ("!", _, _):
@@ -64,52 +64,27 @@ public sealed partial record PaperTemplate(
                         );
                     break;
                 case ("", { Length: > 0 }, ""):
-                    Name(Plain(word), line);
+                    AddPlace(WithoutBrackets(word), line);
                     break;
                 case (">", { Length: > 0 }, ""):
                     parts.Add(new(word, line));
                     break;
                 case ("#", "if" or "unless" or "each", { Length: > 0 }):
-                    Name(path, line, word == "each");
-                    open.Push((word, word == "each" ? path : null, mark.Value, line));
+                    AddPlace(path, line, word == "each");
+                    open.Push(new(word, word == "each" ? path : null, mark.Value, line));
                     break;
                 case ("/", _, "") when open.TryPeek(out var block) && block.Block == word:
                     open.Pop();
                     break;
                 case ("/", _, _):
-                    faults.Add(
-                        open.TryPeek(out var other)
-                            ? new(
-                                line,
-                                $"{mark.Value} đóng nhầm chỗ: {other.Mark} ở dòng {other.Line} phải đóng trước bằng {{{{/{other.Block}}}}}.",
-                                $"{mark.Value} closes the wrong place: {other.Mark} of line {other.Line} has to be closed first, by {{{{/{other.Block}}}}}."
-                            )
-                            : new(
-                                line,
-                                $"{mark.Value} không đóng chỗ nào. Bỏ đi.",
-                                $"{mark.Value} closes nothing. Take it out."
-                            )
-                    );
+                    faults.Add(MisplacedEnd(mark.Value, open, line));
                     break;
                 default:
-                    faults.Add(
-                        mark.Value.StartsWith("{{{", StringComparison.Ordinal)
-                        || sign == "" && mark.Value.Contains('&', StringComparison.Ordinal)
-                            ? new(
-                                line,
-                                $"{mark.Value} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{{{…}}}}.",
-                                $"{mark.Value} would print words as code of the page. Write it with two braces: {{{{…}}}}."
-                            )
-                            : new(
-                                line,
-                                $"{mark.Value} không đọc được. Chọn lại trường trong danh sách.",
-                                $"{mark.Value} cannot be read. Choose the field from the list."
-                            )
-                    );
+                    faults.Add(UnreadableMark(mark.Value, sign, line));
                     break;
             }
         }
-        Between(behind, text.Length);
+        CheckStrayBraces(lastEnd, text.Length);
         faults.AddRange(
             open.Select(block => new TemplateFault(
                 block.Line,
@@ -119,13 +94,13 @@ public sealed partial record PaperTemplate(
         );
         return new PaperTemplate(places.ToImmutable(), parts.ToImmutable(), [.. faults.OrderBy(fault => fault.Line)]);
 
-        void Name(string path, int line, bool each = false) =>
+        void AddPlace(string path, int line, bool isLoop = false) =>
             places.Add(
-                new TemplatePlace(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], each, line)
+                new TemplatePlace(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], isLoop, line)
             );
 
         // braces outside a mark mean that a brace is missing
-        void Between(int from, int to)
+        void CheckStrayBraces(int from, int to)
         {
             var at = text.AsSpan(from, to - from).IndexOf("{{");
             if (at < 0)
@@ -141,8 +116,32 @@ public sealed partial record PaperTemplate(
         }
     }
 
+    private readonly record struct OpenBlock(string Block, string? Rows, string Mark, int Line);
+
+    private static TemplateFault MisplacedEnd(string mark, Stack<OpenBlock> open, int line) =>
+        open.TryPeek(out var other)
+            ? new(
+                line,
+                $"{mark} đóng nhầm chỗ: {other.Mark} ở dòng {other.Line} phải đóng trước bằng {{{{/{other.Block}}}}}.",
+                $"{mark} closes the wrong place: {other.Mark} of line {other.Line} has to be closed first, by {{{{/{other.Block}}}}}."
+            )
+            : new(line, $"{mark} không đóng chỗ nào. Bỏ đi.", $"{mark} closes nothing. Take it out.");
+
+    private static TemplateFault UnreadableMark(string mark, string sign, int line) =>
+        mark.StartsWith("{{{", StringComparison.Ordinal) || sign == "" && mark.Contains('&', StringComparison.Ordinal)
+            ? new(
+                line,
+                $"{mark} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{{{…}}}}.",
+                $"{mark} would print words as code of the page. Write it with two braces: {{{{…}}}}."
+            )
+            : new(
+                line,
+                $"{mark} không đọc được. Chọn lại trường trong danh sách.",
+                $"{mark} cannot be read. Choose the field from the list."
+            );
+
     /// <summary>Handlebars writes names with other letters in brackets: <c>document.[6-KNĐ].number</c>.</summary>
-    private static string Plain(string path) =>
+    private static string WithoutBrackets(string path) =>
         path.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
 
     [GeneratedRegex(
@@ -156,14 +155,14 @@ public sealed partial record PaperTemplate(
 internal sealed class LineCount(string text)
 {
     private int line = 1,
-        read;
+        position;
 
     public int At(int index)
     {
-        if (index < read)
-            (line, read) = (1, 0);
-        line += text.AsSpan(read, index - read).Count('\n');
-        read = index;
+        if (index < position)
+            (line, position) = (1, 0);
+        line += text.AsSpan(position, index - position).Count('\n');
+        position = index;
         return line;
     }
 }

@@ -5,7 +5,7 @@ namespace Procedures.Papers;
 
 /// <summary>
 /// A paper that is written at its step, in plain text with fields such as <c>{subject.name}</c>.
-/// Its pattern adds the head and the signature. It belongs to the drawing, so it is published and exported with it.
+/// Its pattern adds the head and the signature. It belongs to the workflow, so it is published and exported with it.
 /// </summary>
 /// <param name="Body">a paragraph on each line</param>
 /// <param name="Recipients">one on each line</param>
@@ -14,7 +14,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
     private const string Decision = "decision";
     private const string Letter = "letter";
     private const string Minutes = "minutes";
-    private const int MostCharacters = 10_000;
+    private const int MaxCharacters = 10_000;
 
     /// <summary>What a wording may name: the fields that print something.</summary>
     public static ImmutableArray<PaperField> FieldsOf(Definition definition, PrintedPaper paper) =>
@@ -34,7 +34,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
                     "Đề nghị chọn loại văn bản: quyết định, công văn hoặc biên bản.",
                     "Choose the pattern: decision, letter or minutes."
                 );
-        if (wording.About.Length + wording.Body.Length + wording.Recipients.Length > MostCharacters)
+        if (wording.About.Length + wording.Body.Length + wording.Recipients.Length > MaxCharacters)
             source["text"]
                 .Error(
                     "Văn bản dài quá 10.000 ký tự. Đề nghị rút ngắn.",
@@ -65,7 +65,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
             "{{> _grounds}}",
             .. grounds.Select(line => $"<p class=\"basis\">- {Merged(Undashed(line))}</p>"),
             Pattern == Decision ? "<p class=\"act\">{{paper.bodyName}}<br>quyết định</p>" : "",
-            .. lines.Skip(grounds.Length).Select(line => $"<p>{Stressed(Merged(line))}</p>"),
+            .. lines.Skip(grounds.Length).Select(line => $"<p>{WithEmphasis(Merged(line))}</p>"),
             "<div class=\"ends\">",
             Pattern == Minutes
                 ? Signature("NGƯỜI GHI BIÊN BẢN")
@@ -89,7 +89,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
             : field.Mark.Replace("<p>", "<br>", StringComparison.Ordinal).Replace("</p>", "", StringComparison.Ordinal);
 
     /// <summary>The number of an article is bold, and the words before an addressee are italic.</summary>
-    private static string Stressed(string line) =>
+    private static string WithEmphasis(string line) =>
         Address().Replace(Article().Replace(line, "<strong>$0</strong>"), "<em>$0</em>");
 
     private static string Signature(string post) =>

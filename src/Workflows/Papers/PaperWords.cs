@@ -25,7 +25,7 @@ public static class PaperWords
     /// <summary>A suffix for a field that names an organisation. It gives the organisation's committee, to which letters are addressed.</summary>
     public const string Committee = "-committee";
 
-    private static readonly ImmutableArray<Field> Barred =
+    private static readonly ImmutableArray<Field> BlockedGradeColumns =
     [
         new(Scores.Grade, FieldType.Text, new("Mức", "Grade")),
         new("why", FieldType.Text, new("Lý do", "Reason")),
@@ -45,25 +45,26 @@ public static class PaperWords
             (path, rows) = (path[6..], []);
         if (path is "this" or "@index" or "@first" or "@last")
             return !rows.IsEmpty;
-        return paper.Of.All(of =>
-            Knows(definition, paper, of, path, rows) && (!place.Each || IsList(definition, paper, of, path, rows))
+        return paper.Of.All(sourceId =>
+            Knows(definition, paper, sourceId, path, rows)
+            && (!place.Each || IsList(definition, paper, sourceId, path, rows))
         );
     }
 
     private static bool IsList(
         Definition definition,
         PrintedPaper paper,
-        string of,
+        string sourceId,
         string path,
         ImmutableArray<string> rows
     ) =>
         path is "grounds" or "fields" or "list" or "totals" or "ballots" or "missing" or "quotas"
-        || !RowsAt(definition, paper, of, rows.Add(path)).IsEmpty;
+        || !RowsAt(definition, paper, sourceId, rows.Add(path)).IsEmpty;
 
     private static bool Knows(
         Definition definition,
         PrintedPaper paper,
-        string of,
+        string sourceId,
         string path,
         ImmutableArray<string> rows
     )
@@ -75,124 +76,125 @@ public static class PaperWords
         if (rows is ["missing"])
             return OfMissing.Contains(path);
         if (rows is ["list", ..])
-            return rows.Length == 1 && OfListed.Contains(path) || Knows(definition, paper, of, path, rows[1..]);
+            return rows.Length == 1 && OfListed.Contains(path) || Knows(definition, paper, sourceId, path, rows[1..]);
         if (!rows.IsEmpty)
         {
             if (rows[^1] is "grounds" or "quotas")
                 return false;
             if (rows[^1] is "fields")
                 return path is "label" or "words";
-            return RowsAt(definition, paper, of, rows) is { IsEmpty: false } inside
-                && (path == "no" || InRow(definition, inside, path));
+            return RowsAt(definition, paper, sourceId, rows) is { IsEmpty: false } inside
+                && (path == "no" || HasPath(definition, inside, path));
         }
         if (path is "grounds" or "fields")
             return true;
         if (path is "list" or "totals" or "ballots" or "missing" or "quotas")
             return paper.List;
-        var (head, rest) = Cut(path);
+        var (head, rest) = SplitHead(path);
         if (rest.Length == 0)
             return false;
         return head switch
         {
             "from" => definition.Nodes.GetValueOrDefault(rest) is HumanStep,
-            "step" => Of(definition, paper, of, rest),
+            "step" => IsStepPath(definition, paper, sourceId, rest),
             "row" => paper.Rows is { } own
-                && FieldsOf(definition, of).FirstOrDefault(field => field.Id == own) is { } repeat
-                && InRow(definition, repeat.Fields, rest),
+                && Mentions.FieldsOf(definition, sourceId).FirstOrDefault(field => field.Id == own) is { } repeat
+                && HasPath(definition, repeat.Fields, rest),
             "paper" or "case" or "subject" => Common.Contains(path),
-            _ => Of(definition, paper, head, rest),
+            _ => IsStepPath(definition, paper, head, rest),
         };
     }
 
-    private static bool Of(Definition definition, PrintedPaper paper, string step, string rest)
+    private static bool IsStepPath(Definition definition, PrintedPaper paper, string step, string rest)
     {
         var node = definition.Nodes.GetValueOrDefault(step) as HumanStep;
-        // data of a need-to-know step may be printed only on need-to-know papers
+        // data of a restricted step may be printed only on restricted papers
         if (
             node?.Class.IsNeedToKnow() == true
             && !definition.Class.IsNeedToKnow()
-            && !paper.Of.All(of =>
-                definition.Nodes.GetValueOrDefault(of) is HumanStep printed && printed.Class.IsNeedToKnow()
+            && !paper.Of.All(sourceId =>
+                definition.Nodes.GetValueOrDefault(sourceId) is HumanStep printed && printed.Class.IsNeedToKnow()
             )
         )
             return false;
-        if (InRow(definition, FieldsOf(definition, step), rest))
+        if (HasPath(definition, Mentions.FieldsOf(definition, step), rest))
             return true;
         if (node is null)
             return definition.Interrupts.Any(interrupt => interrupt.Id == step) && rest is "eventDate" or "times";
         // a path below a repeat of the form can name only the repeat's own fields
-        return node.PaperWords.Any(word => word.Path == rest && node.Field(Cut(rest).Head)?.Type != FieldType.Repeat)
+        return node.PaperWords.Any(word =>
+                word.Path == rest && node.Field(SplitHead(rest).Head)?.Type != FieldType.Repeat
+            )
             || OfStep.Contains(rest)
             || node.Outcomes.Any(outcome => rest == $"outcome-{outcome.Id}");
     }
-
-    private static ImmutableArray<Field> FieldsOf(Definition definition, string step) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human
-            ? human.Fields
-            :
-            [
-                .. definition
-                    .Interrupts.Where(interrupt => interrupt.Id == step)
-                    .SelectMany(interrupt => Mentions.FieldsOf(interrupt)),
-            ];
 
     /// <summary>Returns the fields of the rows that enclose a place in the template. Empty if there are none.</summary>
     private static ImmutableArray<Field> RowsAt(
         Definition definition,
         PrintedPaper paper,
-        string of,
+        string sourceId,
         ImmutableArray<string> rows
     )
     {
-        var (head, rest) = Cut(
+        var (head, rest) = SplitHead(
             rows[^1].EndsWith(ByName, StringComparison.Ordinal) ? rows[^1][..^ByName.Length] : rows[^1]
         );
-        var fields = rows.Length > 1 ? RowsAt(definition, paper, of, rows[..^1]) : [];
+        var fields = rows.Length > 1 ? RowsAt(definition, paper, sourceId, rows[..^1]) : [];
         if (fields.FirstOrDefault(field => field.Id == rows[^1]) is { Type: FieldType.Repeat } nested)
             return nested.Fields;
-        var step = head == "step" ? of : head;
+        var step = head == "step" ? sourceId : head;
         // the grades that the points rule out, each with its reason
         if (
-            Cut(rest) is var (points, held)
-            && held == Scores.Blocked
-            && FieldsOf(definition, step).Any(field => field.Id == points && field.Scores is not null)
+            SplitHead(rest) is var (points, scorePart)
+            && scorePart == Scores.Blocked
+            && Mentions.FieldsOf(definition, step).Any(field => field.Id == points && field.Scores is not null)
         )
-            return Barred;
+            return BlockedGradeColumns;
         if (
             definition.Nodes.GetValueOrDefault(step) is HumanStep node
             && node.PaperWords.FirstOrDefault(path => path.Path == rest) is { Columns.IsEmpty: false } found
         )
-            return Of(definition, paper, step, rest)
+            return IsStepPath(definition, paper, step, rest)
                 ? [.. found.Columns.Select(column => new Field(column.Path, FieldType.Text, column.Label))]
                 : [];
         return
-            Of(definition, paper, step, rest)
-            && FieldsOf(definition, step).FirstOrDefault(field => field.Id == rest) is { Type: FieldType.Repeat } repeat
+            IsStepPath(definition, paper, step, rest)
+            && Mentions.FieldsOf(definition, step).FirstOrDefault(field => field.Id == rest)
+                is { Type: FieldType.Repeat } repeat
             ? repeat.Fields
             : [];
     }
 
-    private static bool InRow(Definition definition, ImmutableArray<Field> fields, string path) =>
-        fields.Any(field =>
-            field.Scores is not null
-                ? Cut(path) is var (of, held) && of == field.Id && Scores.Holds(held)
-                : path == field.Id
-                    || RuleChoices.RuleOf(field.OptionsFrom) is not null
-                        && path.StartsWith($"{field.Id}-", StringComparison.Ordinal)
-                    || field.Type == FieldType.YesNo && path == $"{field.Id}-yes"
-                    || field.Type == FieldType.Organisation && path == field.Id + Committee
-                    || field.Type == FieldType.Repeat
-                        && path == field.Id + ByName
-                        && field.Fields.Any(column => column.Type == FieldType.Member)
-                    || field.Options.Any(option => path == $"{field.Id}-{option.Id}")
-                    || field.OptionsFrom is { } from
-                        && Cut(path) is var (head, rest)
-                        && head == field.Id
-                        && Cut(from) is var (step, repeat)
-                        && FieldsOf(definition, step).FirstOrDefault(other => other.Id == repeat) is { } rows
-                        && InRow(definition, rows.Fields, rest)
-        );
+    private static bool HasPath(Definition definition, ImmutableArray<Field> fields, string path) =>
+        fields.Any(field => HasPath(definition, field, path));
 
-    private static (string Head, string Tail) Cut(string path) =>
+    private static bool HasPath(Definition definition, Field field, string path)
+    {
+        var (head, rest) = SplitHead(path);
+        if (field.Scores is not null)
+            return head == field.Id && Scores.Holds(rest);
+        if (path == field.Id || IsSuffixedPath(field, path))
+            return true;
+        if (head != field.Id || field.OptionsFrom is null)
+            return false;
+        // a choice from the rows of an earlier step has the fields of those rows
+        var (step, repeatId) = SplitHead(field.OptionsFrom);
+        var repeat = Mentions.FieldsOf(definition, step).FirstOrDefault(candidate => candidate.Id == repeatId);
+        return repeat is not null && HasPath(definition, repeat.Fields, rest);
+    }
+
+    private static bool IsSuffixedPath(Field field, string path) =>
+        (RuleChoices.RuleOf(field.OptionsFrom) is not null && path.StartsWith($"{field.Id}-", StringComparison.Ordinal))
+        || (field.Type == FieldType.YesNo && path == $"{field.Id}-yes")
+        || (field.Type == FieldType.Organisation && path == field.Id + Committee)
+        || (
+            field.Type == FieldType.Repeat
+            && path == field.Id + ByName
+            && field.Fields.Any(column => column.Type == FieldType.Member)
+        )
+        || field.Options.Any(option => path == $"{field.Id}-{option.Id}");
+
+    private static (string Head, string Tail) SplitHead(string path) =>
         path.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot ? (path[..dot], path[(dot + 1)..]) : (path, "");
 }

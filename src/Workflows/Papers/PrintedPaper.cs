@@ -7,7 +7,7 @@ namespace Procedures.Papers;
 /// letters) are printed from what a step or an interrupt recorded.
 /// </summary>
 /// <param name="Of">the steps and interrupts that it is printed from</param>
-/// <param name="Template">name of the file in <c>workflows/templates</c>, without its ending; null: none is drawn</param>
+/// <param name="Template">name of the file in <c>workflows/templates</c>, without its ending; null: none is chosen</param>
 public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string> Of, string? Template)
 {
     /// <summary>The paper is printed only for these outcomes. Empty means all outcomes.</summary>
@@ -39,10 +39,10 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>Rule ids whose legal basis it cites, or <see cref="ByCompetence"/>.</summary>
     public ImmutableArray<string> Grounds { get; init; } = [];
 
-    /// <summary>Words that are written in the drawing, in place of a template.</summary>
+    /// <summary>Words that are written in the workflow, in place of a template.</summary>
     public PaperWording? Wording { get; init; }
 
-    /// <summary>The text of its template, as reworded in the drawing. It replaces the text of <see cref="Template"/> for this paper.</summary>
+    /// <summary>The text of its template, as reworded in the workflow. It replaces the text of <see cref="Template"/> for this paper.</summary>
     public string? Html { get; init; }
 
     /// <summary>Ground: the row of the competence table.</summary>
@@ -51,7 +51,7 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>Issuer: the organisation whose body voted.</summary>
     public const string Body = "body";
 
-    /// <summary>Returns the template text that the drawing itself holds; null if the paper uses a template of the office.</summary>
+    /// <summary>Returns the template text that the workflow itself holds; null if the paper uses a template of the office.</summary>
     public string? OwnTextIn(Definition definition) =>
         Wording?.ToTemplate(PaperWording.FieldsOf(definition, this)) ?? Html;
 

@@ -9,7 +9,7 @@ namespace Procedures.Papers;
 /// </summary>
 internal static partial class TemplateHtml
 {
-    private static readonly FrozenSet<string> Known = FrozenSet.Create(
+    private static readonly FrozenSet<string> AllowedTags = FrozenSet.Create(
         "header",
         "h1",
         "h2",
@@ -38,13 +38,13 @@ internal static partial class TemplateHtml
         "br",
         "hr"
     );
-    private static readonly FrozenSet<string> Alone = FrozenSet.Create("br", "hr");
+    private static readonly FrozenSet<string> VoidTags = FrozenSet.Create("br", "hr");
 
     public static ImmutableArray<TemplateFault> Faults(string text)
     {
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
         var open = new Stack<(string Name, int Line)>();
-        var foreign = new HashSet<string>();
+        var reportedTags = new HashSet<string>();
         var lines = new LineCount(text);
         foreach (Match tag in Tag().Matches(text))
         {
@@ -55,12 +55,12 @@ internal static partial class TemplateHtml
                 faults.Add(new(line, "dấu < đứng một mình. Viết &lt;.", "a < stands alone. Write &lt;."));
                 continue;
             }
-            if (!Known.Contains(name))
+            if (!AllowedTags.Contains(name))
             {
                 // do not report the end tag of a tag that was already reported
                 if (tag.Groups["end"].Length == 0)
-                    foreign.Add(name);
-                else if (foreign.Contains(name))
+                    reportedTags.Add(name);
+                else if (reportedTags.Contains(name))
                     continue;
                 faults.Add(
                     new(
@@ -79,7 +79,7 @@ internal static partial class TemplateHtml
                         $"<{name}> may have class, scope, colspan and rowspan alone. Take out the rest."
                     )
                 );
-            if (Alone.Contains(name))
+            if (VoidTags.Contains(name))
                 continue;
             if (tag.Groups["end"].Length == 0)
                 open.Push((name, line));

@@ -47,11 +47,11 @@ public sealed partial class TemplateKind : OwnKind
         foreach (var (_, json) in files.In("templates", ".json"))
             using (var file = JsonDocument.Parse(json))
                 foreach (var name in file.RootElement.EnumerateObject())
-                    names[name.Name] = Named(name.Value)!;
+                    names[name.Name] = NameIn(name.Value)!;
         return names;
     }
 
-    public override Text NameOf(string key, JsonElement content) => Named(content) ?? new(key);
+    public override Text NameOf(string key, JsonElement content) => NameIn(content) ?? new(key);
 
     /// <summary>Returns the beginning of the paper's text, without its merge fields.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
@@ -92,20 +92,20 @@ public sealed partial class TemplateKind : OwnKind
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var text = Lines(Value.At(typed, Html).Print());
+        var text = NormaliseLines(Value.At(typed, Html).Print());
         var faults = Faults(key, text, look);
         if (!faults.IsEmpty)
-            return new(null, [.. faults.Take(MostFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
+            return new(null, [.. faults.Take(MaxFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
         return OwnContent.Of(
             JsonNode.Parse(
-                Content(text, (now is { } known ? Named(known) : null) ?? new(Value.At(typed, "vi").Print()))
+                Content(text, (now is { } known ? NameIn(known) : null) ?? new(Value.At(typed, "vi").Print()))
                     .GetRawText()
             )!
         );
     }
 
     /// <summary>Further faults are shown after these are fixed.</summary>
-    private const int MostFaultsShown = 10;
+    private const int MaxFaultsShown = 10;
 
     public override Text? Fault(string key, JsonElement content, OwnLook look) =>
         Faults(key, TextOf(content), look) is [var first, ..] ? first.Sentence : null;
@@ -127,7 +127,7 @@ public sealed partial class TemplateKind : OwnKind
             .. template
                 .Faults.Concat(TemplateHtml.Faults(text))
                 .Concat(template.Faults.IsEmpty && texts.Fault(key) is { } fault ? [fault] : [])
-                .Concat(Unknown(key, template, texts, look))
+                .Concat(UnknownFields(key, template, texts, look))
                 .DistinctBy(fault => fault.Vi)
                 .OrderBy(fault => fault.Line),
         ];
@@ -135,7 +135,7 @@ public sealed partial class TemplateKind : OwnKind
     }
 
     /// <summary>Reports merge fields that a paper which uses the template does not have.</summary>
-    private static IEnumerable<TemplateFault> Unknown(
+    private static IEnumerable<TemplateFault> UnknownFields(
         string key,
         PaperTemplate template,
         TemplateTexts texts,
@@ -150,30 +150,30 @@ public sealed partial class TemplateKind : OwnKind
             $"the paper “{use.Paper.Name.En}” ({use.Definition.Name.En}) has no field {{{{{place.Path}}}}}. Choose another from the list."
         );
 
-    /// <summary>Returns the papers of the drawings that use a template, directly or as an included part.</summary>
+    /// <summary>Returns the papers of the workflows that use a template, directly or as an included part.</summary>
     public static IEnumerable<(Definition Definition, PrintedPaper Paper)> UsesOf(
         string key,
         TemplateTexts texts,
         IEnumerable<Definition> drawn
     )
     {
-        var by = new Dictionary<string, bool> { [key] = true };
+        var cache = new Dictionary<string, bool> { [key] = true };
         return drawn.SelectMany(definition =>
             definition
-                .Papers.Where(paper => paper.Wording is null && TemplatesOf(paper).Any(Takes))
+                .Papers.Where(paper => paper.Wording is null && TemplatesOf(paper).Any(IncludesKey))
                 .Select(paper => (definition, paper))
         );
 
-        bool Takes(string template)
+        bool IncludesKey(string template)
         {
-            if (by.TryGetValue(template, out var known))
+            if (cache.TryGetValue(template, out var known))
                 return known;
-            by[template] = false;
-            return by[template] = texts.Read(template)?.Parts.Any(part => Takes(part.Name)) == true;
+            cache[template] = false;
+            return cache[template] = texts.Read(template)?.Parts.Any(part => IncludesKey(part.Name)) == true;
         }
     }
 
-    /// <summary>A paper that is reworded in its drawing uses only the shared parts that its text includes.</summary>
+    /// <summary>A paper that is reworded in its workflow uses only the shared parts that its text includes.</summary>
     private static IEnumerable<string> TemplatesOf(PrintedPaper paper) =>
         paper.Html is { } html
             ? PaperTemplate.Read(html).Parts.Select(part => part.Name)
@@ -192,7 +192,14 @@ public sealed partial class TemplateKind : OwnKind
         && Path.GetFileNameWithoutExtension(name) is { Length: > 0 } key
             ? new Dictionary<string, ImmutableArray<Stretch>>
             {
-                [key] = [new(null, null, JsonSerializer.SerializeToElement(new JsonObject { [Html] = Lines(text) }))],
+                [key] =
+                [
+                    new(
+                        null,
+                        null,
+                        JsonSerializer.SerializeToElement(new JsonObject { [Html] = NormaliseLines(text) })
+                    ),
+                ],
             }
             : null;
 
@@ -203,7 +210,7 @@ public sealed partial class TemplateKind : OwnKind
             ? text.GetString()!
             : "";
 
-    private static Text? Named(JsonElement content) =>
+    private static Text? NameIn(JsonElement content) =>
         Value.At(content, "vi").Print() is { Length: > 0 } vi
             ? new(vi, Value.At(content, "en").Print() is { Length: > 0 } en ? en : null)
             : null;
@@ -217,7 +224,7 @@ public sealed partial class TemplateKind : OwnKind
     }
 
     /// <summary>Normalises line endings, because browsers send their own.</summary>
-    private static string Lines(string text) => text.ReplaceLineEndings("\n").TrimEnd() + "\n";
+    private static string NormaliseLines(string text) => text.ReplaceLineEndings("\n").TrimEnd() + "\n";
 
     [GeneratedRegex(@"<[^<>]*>|\{\{[^{}]*\}\}|&nbsp;", RegexOptions.CultureInvariant)]
     private static partial Regex Marks();

@@ -4,14 +4,14 @@ namespace Procedures.Papers;
 
 /// <summary>
 /// Walks a template and its parts as printing would, and stops at the first limit that is exceeded.
-/// The checks of drawings do not call it, because a template stored by an earlier release must not block a procedure.
+/// The checks of workflows do not call it, because a template stored by an earlier release must not block a procedure.
 /// </summary>
 internal sealed class TemplateLimits
 {
-    private const int MostCharacters = 100_000;
-    private const int MostMarks = 2_000;
-    private const int MostDepth = 20;
-    private const int MostRepeatDepth = 4;
+    private const int MaxCharacters = 100_000;
+    private const int MaxMarks = 2_000;
+    private const int MaxDepth = 20;
+    private const int MaxRepeatDepth = 4;
 
     private readonly TemplateTexts texts;
     private readonly HashSet<string> openParts = [];
@@ -34,7 +34,7 @@ internal sealed class TemplateLimits
     }
 
     private static TemplateFault? FaultOfLength(string text) =>
-        text.Length > MostCharacters
+        text.Length > MaxCharacters
             ? new(
                 1,
                 "mẫu quá dài: tối đa 100.000 ký tự. Bớt lại.",
@@ -55,34 +55,34 @@ internal sealed class TemplateLimits
                 openBlocks.Push(word);
             if (sign == "/")
                 openBlocks.TryPop(out _);
-            if (PassedLimit(line) is { } passed)
-                return passed;
+            if (ExceededLimit(line) is { } fault)
+                return fault;
             if (sign == ">" && Walk(word) is { } inside)
                 return inside with { Line = line };
         }
         return null;
     }
 
-    private TemplateFault? PassedLimit(int line)
+    private TemplateFault? ExceededLimit(int line)
     {
-        if (marks > MostMarks)
+        if (marks > MaxMarks)
             return new(
                 line,
                 "mẫu có hơn 2.000 chỗ {{…}}, tính cả các phần chung. Bớt lại.",
                 "the template has more than 2,000 marks {{…}}, its parts included. Shorten it."
             );
-        if (openBlocks.Count(block => block == "each") > MostRepeatDepth)
+        if (openBlocks.Count(block => block == "each") > MaxRepeatDepth)
             return new(
                 line,
-                $"có hơn {MostRepeatDepth} chỗ lặp lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
-                $"more than {MostRepeatDepth} repeats stand within each other. Close one before you open the next."
+                $"có hơn {MaxRepeatDepth} chỗ lặp lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
+                $"more than {MaxRepeatDepth} repeats stand within each other. Close one before you open the next."
             );
         // the first of the open parts is the template itself
-        if (openBlocks.Count + openParts.Count - 1 > MostDepth)
+        if (openBlocks.Count + openParts.Count - 1 > MaxDepth)
             return new(
                 line,
-                $"có hơn {MostDepth} điều kiện, chỗ lặp và phần chung lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
-                $"more than {MostDepth} conditions, repeats and parts stand within each other. Close one before you open the next."
+                $"có hơn {MaxDepth} điều kiện, chỗ lặp và phần chung lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
+                $"more than {MaxDepth} conditions, repeats and parts stand within each other. Close one before you open the next."
             );
         return null;
     }

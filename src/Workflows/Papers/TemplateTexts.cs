@@ -10,7 +10,7 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     public const string Plain = "paper";
 
     /// <summary>Caches the parsed form of a text for as long as the text is in memory.</summary>
-    private static readonly ConditionalWeakTable<string, PaperTemplate> Known = [];
+    private static readonly ConditionalWeakTable<string, PaperTemplate> ParseCache = [];
 
     public static TemplateTexts On(Shipped shipped, OwnLayer layer, DateOnly day) =>
         new(
@@ -27,9 +27,10 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     /// <summary>Null: there is no such template.</summary>
     public string? this[string name] => own.GetValueOrDefault(name) ?? shipped.GetValueOrDefault(name);
 
-    public PaperTemplate? Read(string name) => this[name] is { } text ? Known.GetValue(text, PaperTemplate.Read) : null;
+    public PaperTemplate? Read(string name) =>
+        this[name] is { } text ? ParseCache.GetValue(text, PaperTemplate.Read) : null;
 
-    /// <summary>Parses all templates, for the checks of a drawing.</summary>
+    /// <summary>Parses all templates, for the checks of a workflow.</summary>
     public IReadOnlyDictionary<string, PaperTemplate> ReadAll() =>
         Names.ToDictionary(name => name, name => Read(name)!);
 
@@ -42,7 +43,7 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
     /// </summary>
     public TemplateFault? Fault(string name) => TemplateLimits.Fault(this, name) ?? Fault(name, []);
 
-    private TemplateFault? Fault(string name, ImmutableHashSet<string> around)
+    private TemplateFault? Fault(string name, ImmutableHashSet<string> ancestors)
     {
         if (Read(name) is not { } template)
             return new(1, $"không có mẫu “{name}”.", $"there is no template “{name}”.");
@@ -58,13 +59,13 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
                     $"không có phần chung “{part.Name}”. Chọn phần khác trong danh sách.",
                     $"there is no part “{part.Name}”. Choose another from the list."
                 );
-            if (part.Name == name || around.Contains(part.Name))
+            if (part.Name == name || ancestors.Contains(part.Name))
                 return new(
                     part.Line,
                     $"phần chung “{part.Name}” nằm trong chính nó. Bỏ {{{{> {part.Name}}}}}.",
                     $"the part “{part.Name}” stands within itself. Take out {{{{> {part.Name}}}}}."
                 );
-            if (Fault(part.Name, around.Add(name)) is { } inside)
+            if (Fault(part.Name, ancestors.Add(name)) is { } inside)
                 return new(
                     part.Line,
                     $"phần chung “{part.Name}” có lỗi ({inside.Sentence.Vi.TrimEnd('.')}).",

@@ -58,72 +58,97 @@ public static class DefinitionChanges
         {
             foreach (var step in after.Layout.Phases.SelectMany(phase => phase.Steps))
                 numbers[step.Id] = step.Number;
-            OfProcedure();
+            CompareProcedure();
             foreach (var node in InOrder())
-                if (!before.Nodes.TryGetValue(node.Id, out var was))
-                    Say(node.Id, $"Thêm {Place(node).Vi.LowerFirst()}.", $"{Place(node).En} is new.");
-                else if (was.GetType() != node.GetType())
-                    Say(
+                if (!before.Nodes.TryGetValue(node.Id, out var previous))
+                    Add(node.Id, $"Thêm {TitleOf(node).Vi.LowerFirst()}.", $"{TitleOf(node).En} is new.");
+                else if (previous.GetType() != node.GetType())
+                    Add(
                         node.Id,
-                        $"{Place(node).Vi}: nay là bước “{KindOf(afterFile, node.Id).Vi}” thay vì “{KindOf(beforeFile, node.Id).Vi}”.",
-                        $"{Place(node).En} is now a “{KindOf(afterFile, node.Id).En}” instead of a “{KindOf(beforeFile, node.Id).En}”."
+                        $"{TitleOf(node).Vi}: nay là bước “{KindOf(afterFile, node.Id).Vi}” thay vì “{KindOf(beforeFile, node.Id).Vi}”.",
+                        $"{TitleOf(node).En} is now a “{KindOf(afterFile, node.Id).En}” instead of a “{KindOf(beforeFile, node.Id).En}”."
                     );
                 else
-                    OfNode(was, node);
+                    CompareNode(previous, node);
             foreach (
-                var gone in before
+                var removed in before
                     .Nodes.Values.Where(node => !after.Nodes.ContainsKey(node.Id))
                     .OrderBy(node => node.Id, StringComparer.Ordinal)
             )
-                Say(gone.Id, $"Bỏ bước “{gone.Label.Vi}”.", $"The step “{gone.Label.En}” is gone.");
-            OfLines();
+                Add(removed.Id, $"Bỏ bước “{removed.Label.Vi}”.", $"The step “{removed.Label.En}” is gone.");
+            CompareLines();
             return changes.ToImmutable();
         }
 
-        private void OfProcedure()
+        private void CompareProcedure()
         {
             if (before.Name.Vi != after.Name.Vi)
-                Say(
+                Add(
                     null,
                     $"Tên quy trình: “{after.Name.Vi}” thay vì “{before.Name.Vi}”.",
                     $"Name: “{after.Name.En}” instead of “{before.Name.En}”."
                 );
             if (before.Class != after.Class)
-                Say(
+                Add(
                     null,
                     $"Mức bảo mật của hồ sơ: {after.Class} thay vì {before.Class}.",
                     $"Class of the cases: {after.Class} instead of {before.Class}."
                 );
             if (before.Passing != after.Passing)
-                Say(
+                Add(
                     null,
                     "Hồ sơ hạn chế đến bước nào thay đổi.",
                     "Until which step the cases are need-to-know changed."
                 );
-            if (!Same(Procedure(beforeFile)["circle"], Procedure(afterFile)["circle"]))
-                Say(null, "Người được biết hồ sơ thay đổi.", "Who may know the cases changed.");
+            if (!AreEqual(Procedure(beforeFile)["circle"], Procedure(afterFile)["circle"]))
+                Add(null, "Người được biết hồ sơ thay đổi.", "Who may know the cases changed.");
             if (before.Matter != after.Matter)
-                Say(
+                Add(
                     null,
                     "Việc theo bảng thẩm quyền thay đổi: cấp đề nghị và cấp quyết định có thể khác trước.",
                     "The matter of the competence table changed: others may propose and decide."
                 );
             if (!PhaseStarts(before).SequenceEqual(PhaseStarts(after)))
-                Say(null, "Cách chia giai đoạn thay đổi.", "The phases changed.");
+                Add(null, "Cách chia giai đoạn thay đổi.", "The phases changed.");
             if (before.Feeds != after.Feeds)
-                Say(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that the cases feed changed.");
+                Add(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that the cases feed changed.");
             if (before.Topic != after.Topic)
-                Say(
+                Add(
                     null,
                     $"Quy trình nay thuộc nhóm “{after.Topic.Name.Vi}”.",
                     $"Its topic is now “{after.Topic.Name.En}”."
                 );
-            if (!Same(Procedure(beforeFile)["situations"], Procedure(afterFile)["situations"]))
-                Say(null, "Các tình huống lập hồ sơ thay đổi.", "The situations that start it changed.");
+            CompareStart();
+            CompareList("dossier", "code", "giấy tờ", "paper");
+            CompareList("papers", "code", "văn bản in ra", "printed paper");
+            CompareSpans();
+            CompareList("interrupts", "id", "sự việc giữa chừng", "interrupt");
+            CompareList("related", "id", "hồ sơ liên quan", "related cases");
+            foreach (var name in after.Terms.Keys.Union(before.Terms.Keys).Order(StringComparer.Ordinal))
+                CompareTerm(name);
+            foreach (
+                var (name, vi, en) in new[]
+                {
+                    ("prefix", "Chữ đầu của số hồ sơ", "The letters of the case number"),
+                    ("subject", "Đối tượng của hồ sơ", "Whom the case is about"),
+                }
+            )
+                if (!AreEqual(Procedure(beforeFile)[name], Procedure(afterFile)[name]))
+                    Add(
+                        null,
+                        $"{vi}: “{Procedure(afterFile)[name]}” thay vì “{Procedure(beforeFile)[name]}”.",
+                        $"{en}: “{Procedure(afterFile)[name]}” instead of “{Procedure(beforeFile)[name]}”."
+                    );
+        }
+
+        private void CompareStart()
+        {
+            if (!AreEqual(Procedure(beforeFile)["situations"], Procedure(afterFile)["situations"]))
+                Add(null, "Các tình huống lập hồ sơ thay đổi.", "The situations that start it changed.");
             if (!before.Start.For.SequenceEqual(after.Start.For))
-                Say(null, "Đối tượng được chọn khi lập hồ sơ thay đổi.", "The subjects that are offered changed.");
+                Add(null, "Đối tượng được chọn khi lập hồ sơ thay đổi.", "The subjects that are offered changed.");
             if (before.Start.Single != after.Start.Single)
-                Say(
+                Add(
                     null,
                     after.Start.Single
                         ? "Một đối tượng nay chỉ có một hồ sơ đang mở."
@@ -133,12 +158,12 @@ public static class DefinitionChanges
                         : "A subject may now have several open cases."
                 );
             if (
-                !Same(
+                !AreEqual(
                     Without(Procedure(beforeFile)["start"], "single", "for"),
                     Without(Procedure(afterFile)["start"], "single", "for")
                 )
             )
-                Say(
+                Add(
                     null,
                     $"Người được mở hồ sơ: {People(after.Start.Who).Vi} thay vì {People(before.Start.Who).Vi}.".Replace(
                         "  ",
@@ -147,51 +172,36 @@ public static class DefinitionChanges
                     ),
                     $"Who may open a case: {People(after.Start.Who).En} instead of {People(before.Start.Who).En}."
                 );
-            Members("dossier", "code", "giấy tờ", "paper");
-            Members("papers", "code", "văn bản in ra", "printed paper");
+        }
+
+        private void CompareSpans()
+        {
             foreach (var span in after.Spans)
             {
-                var was = before.Spans.FirstOrDefault(each => each.Id == span.Id);
-                if (was is null)
-                    Say(
+                var previous = before.Spans.FirstOrDefault(candidate => candidate.Id == span.Id);
+                if (previous is null)
+                    Add(
                         null,
                         $"Thêm thời hạn “{span.Name.Vi}”{Length(span.Rule, ": {0}").Vi}.",
                         $"The deadline “{span.Name.En}” is new{Length(span.Rule, ": {0}").En}."
                     );
-                else if (was.Rule != span.Rule && Instead(was.Rule, span.Rule) is { } instead)
-                    Say(
+                else if (previous.Rule != span.Rule && Instead(previous.Rule, span.Rule) is { } instead)
+                    Add(
                         null,
                         $"Thời hạn “{span.Name.Vi}”: {instead.Vi}.",
                         $"The deadline “{span.Name.En}”: {instead.En}."
                     );
-                else if (!Same(SpanWithoutReminders(beforeFile, span.Id), SpanWithoutReminders(afterFile, span.Id)))
-                    Say(null, $"Thời hạn “{span.Name.Vi}” thay đổi.", $"The deadline “{span.Name.En}” changed.");
-                foreach (var change in was is null ? [] : ReminderChanges(was.Plan, span.Plan))
-                    Say(
+                else if (!AreEqual(SpanWithoutReminders(beforeFile, span.Id), SpanWithoutReminders(afterFile, span.Id)))
+                    Add(null, $"Thời hạn “{span.Name.Vi}” thay đổi.", $"The deadline “{span.Name.En}” changed.");
+                foreach (var change in previous is null ? [] : ReminderChanges(previous.Plan, span.Plan))
+                    Add(
                         null,
                         $"Thời hạn “{span.Name.Vi}”: {change.Vi}.",
                         $"The deadline “{span.Name.En}”: {change.En}."
                     );
             }
-            foreach (var gone in before.Spans.Where(span => after.Spans.All(each => each.Id != span.Id)))
-                Say(null, $"Bỏ thời hạn “{gone.Name.Vi}”.", $"The deadline “{gone.Name.En}” is gone.");
-            Members("interrupts", "id", "sự việc giữa chừng", "interrupt");
-            Members("related", "id", "hồ sơ liên quan", "related cases");
-            foreach (var name in after.Terms.Keys.Union(before.Terms.Keys).Order(StringComparer.Ordinal))
-                OfTerm(name);
-            foreach (
-                var (name, vi, en) in new[]
-                {
-                    ("prefix", "Chữ đầu của số hồ sơ", "The letters of the case number"),
-                    ("subject", "Đối tượng của hồ sơ", "Whom the case is about"),
-                }
-            )
-                if (!Same(Procedure(beforeFile)[name], Procedure(afterFile)[name]))
-                    Say(
-                        null,
-                        $"{vi}: “{Procedure(afterFile)[name]}” thay vì “{Procedure(beforeFile)[name]}”.",
-                        $"{en}: “{Procedure(afterFile)[name]}” instead of “{Procedure(beforeFile)[name]}”."
-                    );
+            foreach (var removed in before.Spans.Where(span => after.Spans.All(candidate => candidate.Id != span.Id)))
+                Add(null, $"Bỏ thời hạn “{removed.Name.Vi}”.", $"The deadline “{removed.Name.En}” is gone.");
         }
 
         private static IEnumerable<(string Step, string Name)> PhaseStarts(Definition definition) =>
@@ -199,68 +209,68 @@ public static class DefinitionChanges
                 ? definition.Layout.Phases.Select(phase => (phase.Steps[0].Id, phase.Name.Vi))
                 : [];
 
-        private void OfTerm(string key)
+        private void CompareTerm(string key)
         {
             var oldName = before.TermNames.GetValueOrDefault(key) ?? new(key);
             var name = after.TermNames.GetValueOrDefault(key) ?? oldName;
-            if (!Same(Procedure(beforeFile)["terms"]?[key], Procedure(afterFile)["terms"]?[key]))
-                Say(null, $"Cách tính “{name.Vi}” thay đổi.", $"The term “{name.En}” changed.");
+            if (!AreEqual(Procedure(beforeFile)["terms"]?[key], Procedure(afterFile)["terms"]?[key]))
+                Add(null, $"Cách tính “{name.Vi}” thay đổi.", $"The term “{name.En}” changed.");
             else if (name.Vi != oldName.Vi)
-                Say(
+                Add(
                     null,
                     $"Cách tính “{oldName.Vi}” nay có tên “{name.Vi}”.",
                     $"The term “{oldName.En}” is now called “{name.En}”."
                 );
         }
 
-        private void OfNode(Node was, Node node)
+        private void CompareNode(Node previous, Node node)
         {
-            if (was.Label.Vi != node.Label.Vi)
-                About(
+            if (previous.Label.Vi != node.Label.Vi)
+                AddForNode(
                     node,
-                    $"tên “{node.Label.Vi}” thay vì “{was.Label.Vi}”",
-                    $"is called “{node.Label.En}” instead of “{was.Label.En}”"
+                    $"tên “{node.Label.Vi}” thay vì “{previous.Label.Vi}”",
+                    $"is called “{node.Label.En}” instead of “{previous.Label.En}”"
                 );
-            if (was is HumanStep first && node is HumanStep step)
-                OfStep(first, step);
+            if (previous is HumanStep first && node is HumanStep step)
+                CompareStep(first, step);
             if (
-                was is FlowDecision
+                previous is FlowDecision
                 && node is FlowDecision
-                && !Same(Raw(beforeFile, node.Id)["condition"], Raw(afterFile, node.Id)["condition"])
+                && !AreEqual(NodeJson(beforeFile, node.Id)["condition"], NodeJson(afterFile, node.Id)["condition"])
             )
-                About(node, "điều kiện rẽ nhánh thay đổi", "its condition changed");
-            if (was is FlowSwitch switchBefore && node is FlowSwitch switchAfter)
-                Ports(
+                AddForNode(node, "điều kiện rẽ nhánh thay đổi", "its condition changed");
+            if (previous is FlowSwitch switchBefore && node is FlowSwitch switchAfter)
+                ComparePorts(
                     node,
                     switchBefore.Cases.Select(branch => branch.Port),
                     switchAfter.Cases.Select(branch => branch.Port),
                     "cases"
                 );
-            if (was is FlowFork forkBefore && node is FlowFork forkAfter)
-                Ports(node, forkBefore.Branches, forkAfter.Branches, "branches");
+            if (previous is FlowFork forkBefore && node is FlowFork forkAfter)
+                ComparePorts(node, forkBefore.Branches, forkAfter.Branches, "branches");
             var kind = StepKinds.Of(TypeOf(afterFile, node.Id));
             foreach (var input in kind?.Inputs ?? [])
                 if (
                     !Ignored.Contains(input.Property)
-                    && (Raw(beforeFile, node.Id)[input.Property], Raw(afterFile, node.Id)[input.Property])
-                        is var (old, now)
-                    && !Same(old, now)
+                    && (NodeJson(beforeFile, node.Id)[input.Property], NodeJson(afterFile, node.Id)[input.Property])
+                        is var (old, current)
+                    && !AreEqual(old, current)
                 )
                 {
                     if (input.Editor == InputEditor.Rule && !StepKind.Human.Contains(input))
-                        About(
+                        AddForNode(
                             node,
-                            $"{input.Label.Vi.LowerFirst()}: {RuleWords(now?.ToString()).Vi} thay vì {RuleWords(old?.ToString()).Vi}",
-                            $"{input.Label.En.LowerFirst()}: {RuleWords(now?.ToString()).En} instead of {RuleWords(old?.ToString()).En}"
+                            $"{input.Label.Vi.LowerFirst()}: {RuleWords(current?.ToString()).Vi} thay vì {RuleWords(old?.ToString()).Vi}",
+                            $"{input.Label.En.LowerFirst()}: {RuleWords(current?.ToString()).En} instead of {RuleWords(old?.ToString()).En}"
                         );
-                    else if (input.IsNamed && Items(old, now) is { } items)
-                        About(
+                    else if (input.IsNamed && DescribeItemChanges(old, current) is { } items)
+                        AddForNode(
                             node,
                             $"{input.Label.Vi.LowerFirst()}: {items.Vi}",
                             $"{input.Label.En.LowerFirst()}: {items.En}"
                         );
                     else
-                        About(
+                        AddForNode(
                             node,
                             $"{input.Label.Vi.LowerFirst()} thay đổi",
                             $"{input.Label.En.LowerFirst()} changed"
@@ -269,16 +279,16 @@ public static class DefinitionChanges
         }
 
         /// <summary>Describes added and removed items: "thêm “Dự toán năm”, bỏ “Tham luận”". Null if only the order changed.</summary>
-        private static Text? Items(JsonNode? was, JsonNode? now)
+        private static Text? DescribeItemChanges(JsonNode? previous, JsonNode? current)
         {
-            var old = List(was, "id");
-            var next = List(now, "id");
+            var old = ItemsByKey(previous, "id");
+            var next = ItemsByKey(current, "id");
             Text[] diff =
             [
                 .. next.Where(pair => !old.ContainsKey(pair.Key))
                     .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"thêm “{label.Vi}”", $"“{label.En}” is new")),
-                .. next.Where(pair => old.TryGetValue(pair.Key, out var before) && !Same(before, pair.Value))
+                .. next.Where(pair => old.TryGetValue(pair.Key, out var before) && !AreEqual(before, pair.Value))
                     .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"“{label.Vi}” thay đổi", $"“{label.En}” changed")),
                 .. old.Where(pair => !next.ContainsKey(pair.Key))
@@ -290,84 +300,102 @@ public static class DefinitionChanges
                 : new(string.Join(", ", diff.Select(text => text.Vi)), string.Join(", ", diff.Select(text => text.En)));
         }
 
-        private void OfStep(HumanStep was, HumanStep step)
+        private void CompareStep(HumanStep previous, HumanStep step)
         {
-            OfDeadline(was, step);
-            if (!Same(Raw(beforeFile, step.Id)["who"], Raw(afterFile, step.Id)["who"]))
+            CompareDeadline(previous, step);
+            if (!AreEqual(NodeJson(beforeFile, step.Id)["who"], NodeJson(afterFile, step.Id)["who"]))
             {
                 var vi = People(step.Who).Vi;
                 var en = People(step.Who).En;
-                if (vi != People(was.Who).Vi)
-                    About(
+                if (vi != People(previous.Who).Vi)
+                    AddForNode(
                         step,
-                        $"do {vi} xử lý thay vì {People(was.Who).Vi}",
-                        $"is handled by {en} instead of {People(was.Who).En}"
+                        $"do {vi} xử lý thay vì {People(previous.Who).Vi}",
+                        $"is handled by {en} instead of {People(previous.Who).En}"
                     );
                 else
-                    About(step, "điều kiện chọn người xử lý thay đổi", "who handles it is chosen another way");
+                    AddForNode(step, "điều kiện chọn người xử lý thay đổi", "who handles it is chosen another way");
             }
-            if (was.Class != step.Class)
-                About(
+            if (previous.Class != step.Class)
+                AddForNode(
                     step,
-                    $"mức bảo mật {ClassOf(step)} thay vì {ClassOf(was)}",
-                    $"class {ClassOf(step)} instead of {ClassOf(was)}"
+                    $"mức bảo mật {ClassOf(step)} thay vì {ClassOf(previous)}",
+                    $"class {ClassOf(step)} instead of {ClassOf(previous)}"
                 );
+            CompareOutcomes(previous, step);
+            CompareFields(previous, step);
+        }
+
+        private void CompareOutcomes(HumanStep previous, HumanStep step)
+        {
             foreach (var outcome in step.Outcomes)
             {
-                if (was.Outcome(outcome.Id) is not { } old)
-                    About(step, $"thêm kết quả “{outcome.Label.Vi}”", $"the outcome “{outcome.Label.En}” is new");
+                if (previous.Outcome(outcome.Id) is not { } old)
+                    AddForNode(step, $"thêm kết quả “{outcome.Label.Vi}”", $"the outcome “{outcome.Label.En}” is new");
                 else if (old.Label.Vi != outcome.Label.Vi)
-                    About(
+                    AddForNode(
                         step,
                         $"kết quả “{outcome.Label.Vi}” thay vì “{old.Label.Vi}”",
                         $"the outcome “{outcome.Label.En}” instead of “{old.Label.En}”"
                     );
                 else if (
-                    !Same(
+                    !AreEqual(
                         InStep(beforeFile, step.Id, "outcomes", outcome.Id),
                         InStep(afterFile, step.Id, "outcomes", outcome.Id)
                     )
                 )
-                    About(step, $"kết quả “{outcome.Label.Vi}” thay đổi", $"the outcome “{outcome.Label.En}” changed");
+                    AddForNode(
+                        step,
+                        $"kết quả “{outcome.Label.Vi}” thay đổi",
+                        $"the outcome “{outcome.Label.En}” changed"
+                    );
             }
-            foreach (var gone in was.Outcomes.Where(outcome => step.Outcome(outcome.Id) is null))
-                About(step, $"bỏ kết quả “{gone.Label.Vi}”", $"the outcome “{gone.Label.En}” is gone");
+            foreach (var removed in previous.Outcomes.Where(outcome => step.Outcome(outcome.Id) is null))
+                AddForNode(step, $"bỏ kết quả “{removed.Label.Vi}”", $"the outcome “{removed.Label.En}” is gone");
+        }
+
+        private void CompareFields(HumanStep previous, HumanStep step)
+        {
             foreach (var field in step.Fields)
             {
-                if (was.Field(field.Id) is not { } old)
-                    About(
+                if (previous.Field(field.Id) is not { } old)
+                    AddForNode(
                         step,
                         $"thêm mục “{field.Label.Vi}”{(field.Required ? " (bắt buộc)" : "")}",
                         $"the field “{field.Label.En}” is new{(field.Required ? " (required)" : "")}"
                     );
                 else if (old.Required != field.Required)
-                    About(
+                    AddForNode(
                         step,
                         $"mục “{field.Label.Vi}” {(field.Required ? "nay bắt buộc" : "không còn bắt buộc")}",
                         $"the field “{field.Label.En}” is {(field.Required ? "now" : "no longer")} required"
                     );
                 else if (
-                    !Same(
+                    !AreEqual(
                         InStep(beforeFile, step.Id, "fields", field.Id),
                         InStep(afterFile, step.Id, "fields", field.Id)
                     )
                 )
-                    About(step, $"mục “{field.Label.Vi}” thay đổi", $"the field “{field.Label.En}” changed");
+                    AddForNode(step, $"mục “{field.Label.Vi}” thay đổi", $"the field “{field.Label.En}” changed");
             }
-            foreach (var gone in was.Fields.Where(field => step.Field(field.Id) is null))
-                About(step, $"bỏ mục “{gone.Label.Vi}”", $"the field “{gone.Label.En}” is gone");
+            foreach (var removed in previous.Fields.Where(field => step.Field(field.Id) is null))
+                AddForNode(step, $"bỏ mục “{removed.Label.Vi}”", $"the field “{removed.Label.En}” is gone");
         }
 
-        private void OfDeadline(HumanStep was, HumanStep step)
+        private void CompareDeadline(HumanStep previous, HumanStep step)
         {
-            var old = was.Deadline;
-            var now = step.Deadline;
-            if (old is null && now is null)
+            var old = previous.Deadline;
+            var current = step.Deadline;
+            if (old is null && current is null)
                 return;
             if (old is null)
-                About(step, $"có hạn{Length(now!, " {0}").Vi}", $"has a deadline{Length(now!, " of {0}").En}");
-            else if (now is null)
-                About(
+                AddForNode(
+                    step,
+                    $"có hạn{Length(current!, " {0}").Vi}",
+                    $"has a deadline{Length(current!, " of {0}").En}"
+                );
+            else if (current is null)
+                AddForNode(
                     step,
                     $"không còn hạn{Length(old, " (trước là {0})").Vi}",
                     $"has no deadline any more{Length(old, " (it was {0})").En}"
@@ -376,62 +404,59 @@ public static class DefinitionChanges
             {
                 if (
                     old.Rule is not null
-                    && now.Rule is not null
-                    && old.Rule != now.Rule
-                    && Instead(old.Rule, now.Rule) is { } instead
+                    && current.Rule is not null
+                    && old.Rule != current.Rule
+                    && Instead(old.Rule, current.Rule) is { } instead
                 )
-                    About(step, $"hạn {instead.Vi}", $"due in {instead.En}");
+                    AddForNode(step, $"hạn {instead.Vi}", $"due in {instead.En}");
                 else if (
-                    (old.Rule is null || now.Rule is null)
-                    && DurationOf(old) is { } had
-                    && DurationOf(now) is { } has
-                    && had != has
+                    (old.Rule is null || current.Rule is null)
+                    && DurationOf(old) is { } oldDuration
+                    && DurationOf(current) is { } newDuration
+                    && oldDuration != newDuration
                 )
-                    About(step, $"hạn {Instead(had, has).Vi}", $"due in {Instead(had, has).En}");
-                else if (
-                    (old.Rule is null) != (now.Rule is null)
-                    || !Same(
-                        Raw(beforeFile, step.Id)["deadline"]?["lasts"],
-                        Raw(afterFile, step.Id)["deadline"]?["lasts"]
-                    )
-                )
-                    About(step, "cách đặt thời hạn thay đổi", "its deadline is set another way");
-                if (old.Statutory != now.Statutory)
-                    About(
+                    AddForNode(
                         step,
-                        now.Statutory ? "hạn nay là pháp định" : "hạn nay là nội bộ",
-                        now.Statutory ? "its deadline is now statutory" : "its deadline is now internal"
+                        $"hạn {Instead(oldDuration, newDuration).Vi}",
+                        $"due in {Instead(oldDuration, newDuration).En}"
                     );
-                foreach (var change in ReminderChanges(old.Plan, now.Plan))
-                    About(step, change.Vi, change.En);
-                if (
-                    !Same(Raw(beforeFile, step.Id)["deadline"]?["from"], Raw(afterFile, step.Id)["deadline"]?["from"])
-                    || !Same(
-                        Raw(beforeFile, step.Id)["deadline"]?["when"],
-                        Raw(afterFile, step.Id)["deadline"]?["when"]
-                    )
-                    || !Same(Raw(beforeFile, step.Id)["deadline"]?["due"], Raw(afterFile, step.Id)["deadline"]?["due"])
-                )
-                    About(step, "ngày bắt đầu tính hạn thay đổi", "its deadline counts from another day");
+                else if ((old.Rule is null) != (current.Rule is null) || HasChanged("lasts"))
+                    AddForNode(step, "cách đặt thời hạn thay đổi", "its deadline is set another way");
+                if (old.Statutory != current.Statutory)
+                    AddForNode(
+                        step,
+                        current.Statutory ? "hạn nay là pháp định" : "hạn nay là nội bộ",
+                        current.Statutory ? "its deadline is now statutory" : "its deadline is now internal"
+                    );
+                foreach (var change in ReminderChanges(old.Plan, current.Plan))
+                    AddForNode(step, change.Vi, change.En);
+                if (HasChanged("from") || HasChanged("when") || HasChanged("due"))
+                    AddForNode(step, "ngày bắt đầu tính hạn thay đổi", "its deadline counts from another day");
             }
+
+            bool HasChanged(string property) =>
+                !AreEqual(
+                    NodeJson(beforeFile, step.Id)["deadline"]?[property],
+                    NodeJson(afterFile, step.Id)["deadline"]?[property]
+                );
         }
 
-        private IEnumerable<Text> ReminderChanges(Deadlines.ReminderPlan was, Deadlines.ReminderPlan now)
+        private IEnumerable<Text> ReminderChanges(Deadlines.ReminderPlan previous, Deadlines.ReminderPlan current)
         {
-            if (was.IsSameAs(now))
+            if (previous.IsSameAs(current))
                 return [];
             var changed = new Text("mốc nhắc thay đổi", "its reminders changed");
-            if (was.Designed is null && now.Designed is null)
+            if (previous.Designed is null && current.Designed is null)
                 return [changed];
-            var oldRows = was.Find(rules, on, province)?.Rungs ?? [];
-            var newRows = now.Find(rules, on, province)?.Rungs ?? [];
+            var oldRows = previous.Find(rules, on, province)?.Rungs ?? [];
+            var newRows = current.Find(rules, on, province)?.Rungs ?? [];
             return new ReminderWords(roles, after).Changes(oldRows, newRows).DefaultIfEmpty(changed);
         }
 
         private static JsonNode? SpanWithoutReminders(WorkflowDocument file, string id) =>
-            Without(Member(file, "spans", id), "ladder", "schedule");
+            Without(InProcedure(file, "spans", id), "ladder", "schedule");
 
-        private void OfLines()
+        private void CompareLines()
         {
             foreach (
                 var from in after
@@ -447,104 +472,103 @@ public static class DefinitionChanges
                     .Distinct()
             )
             {
-                var was = Targets(before, from.Id, port);
-                var now = Targets(after, from.Id, port);
-                if (was.SetEquals(now))
+                var previous = Targets(before, from.Id, port);
+                var current = Targets(after, from.Id, port);
+                if (previous.SetEquals(current))
                     continue;
                 var label = PortLabel(from, port);
-                if (now.Count == 0)
-                    About(
+                if (current.Count == 0)
+                    AddForNode(
                         from,
-                        $"“{label.Vi}” không còn nối tới “{Names(before, was).Vi}”",
-                        $"“{label.En}” no longer leads to “{Names(before, was).En}”"
+                        $"“{label.Vi}” không còn nối tới “{Names(before, previous).Vi}”",
+                        $"“{label.En}” no longer leads to “{Names(before, previous).En}”"
                     );
-                else if (was.Count == 0)
-                    About(
+                else if (previous.Count == 0)
+                    AddForNode(
                         from,
-                        $"“{label.Vi}” nay dẫn tới “{Names(after, now).Vi}”",
-                        $"“{label.En}” now leads to “{Names(after, now).En}”"
+                        $"“{label.Vi}” nay dẫn tới “{Names(after, current).Vi}”",
+                        $"“{label.En}” now leads to “{Names(after, current).En}”"
                     );
                 else
-                    About(
+                    AddForNode(
                         from,
-                        $"“{label.Vi}” nay dẫn tới “{Names(after, now).Vi}” thay vì “{Names(before, was).Vi}”",
-                        $"“{label.En}” now leads to “{Names(after, now).En}” instead of “{Names(before, was).En}”"
+                        $"“{label.Vi}” nay dẫn tới “{Names(after, current).Vi}” thay vì “{Names(before, previous).Vi}”",
+                        $"“{label.En}” now leads to “{Names(after, current).En}” instead of “{Names(before, previous).En}”"
                     );
             }
         }
 
-        private void Ports(Node node, IEnumerable<string> was, IEnumerable<string> now, string property)
+        private void ComparePorts(Node node, IEnumerable<string> previous, IEnumerable<string> current, string property)
         {
-            var old = was.ToArray();
-            var next = now.ToArray();
+            var old = previous.ToArray();
+            var next = current.ToArray();
             foreach (var port in next.Except(old))
-                About(node, $"thêm nhánh “{port}”", $"the branch “{port}” is new");
+                AddForNode(node, $"thêm nhánh “{port}”", $"the branch “{port}” is new");
             foreach (var port in old.Except(next))
-                About(node, $"bỏ nhánh “{port}”", $"the branch “{port}” is gone");
+                AddForNode(node, $"bỏ nhánh “{port}”", $"the branch “{port}” is gone");
             if (
                 old.ToHashSet().SetEquals(next)
-                && !Same(Raw(beforeFile, node.Id)[property], Raw(afterFile, node.Id)[property])
+                && !AreEqual(NodeJson(beforeFile, node.Id)[property], NodeJson(afterFile, node.Id)[property])
             )
-                About(node, "điều kiện của các nhánh thay đổi", "the conditions of its branches changed");
+                AddForNode(node, "điều kiện của các nhánh thay đổi", "the conditions of its branches changed");
         }
 
         /// <summary>Compares one of the procedure's own lists, whose items have an id and a label.</summary>
-        private void Members(string list, string key, string vi, string en)
+        private void CompareList(string list, string key, string vi, string en)
         {
-            var was = List(Procedure(beforeFile)[list], key);
-            var now = List(Procedure(afterFile)[list], key);
-            foreach (var (id, otherNode) in now)
-                if (!was.TryGetValue(id, out var old))
-                    Say(
+            var previous = ItemsByKey(Procedure(beforeFile)[list], key);
+            var current = ItemsByKey(Procedure(afterFile)[list], key);
+            foreach (var (id, item) in current)
+                if (!previous.TryGetValue(id, out var old))
+                    Add(null, $"Thêm {vi} “{Label(item, id).Vi}”.", $"The {en} “{Label(item, id).En}” is new.");
+                else if (!AreEqual(old, item))
+                    Add(
                         null,
-                        $"Thêm {vi} “{Label(otherNode, id).Vi}”.",
-                        $"The {en} “{Label(otherNode, id).En}” is new."
+                        $"{vi.UpperFirst()} “{Label(item, id).Vi}” thay đổi.",
+                        $"The {en} “{Label(item, id).En}” changed."
                     );
-                else if (!Same(old, otherNode))
-                    Say(
-                        null,
-                        $"{vi.UpperFirst()} “{Label(otherNode, id).Vi}” thay đổi.",
-                        $"The {en} “{Label(otherNode, id).En}” changed."
-                    );
-            foreach (var (id, node) in was.Where(pair => !now.ContainsKey(pair.Key)))
-                Say(null, $"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” is gone.");
+            foreach (var (id, node) in previous.Where(pair => !current.ContainsKey(pair.Key)))
+                Add(null, $"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” is gone.");
         }
 
-        private void About(Node node, string vi, string en) =>
-            Say(node.Id, $"{Place(node).Vi}: {vi}.", $"{Place(node).En}: {en}.");
+        private void AddForNode(Node node, string vi, string en) =>
+            Add(node.Id, $"{TitleOf(node).Vi}: {vi}.", $"{TitleOf(node).En}: {en}.");
 
-        private void Say(string? node, string vi, string en) =>
+        private void Add(string? node, string vi, string en) =>
             changes.Add(new DefinitionChange(node, new Text(vi, en)));
 
-        private Text Place(Node node) =>
+        private Text TitleOf(Node node) =>
             node.Holds && numbers.TryGetValue(node.Id, out var number)
                 ? new($"Bước {number} “{node.Label.Vi}”", $"Step {number} “{node.Label.En}”")
                 : new($"“{node.Label.Vi}”", $"“{node.Label.En}”");
 
         /// <summary>Returns "10 thay vì 15 ngày làm việc". If the units differ, both durations are written in full.</summary>
-        private Text? Instead(string? was, string? now)
+        private Text? Instead(string? previous, string? current)
         {
-            var old = Duration(was);
-            var next = Duration(now);
+            var old = Duration(previous);
+            var next = Duration(current);
             if (old is null || next is null)
                 return new Text(
-                    $"{RuleWords(now).Vi} thay vì {RuleWords(was).Vi}",
-                    $"{RuleWords(now).En} instead of {RuleWords(was).En}"
+                    $"{RuleWords(current).Vi} thay vì {RuleWords(previous).Vi}",
+                    $"{RuleWords(current).En} instead of {RuleWords(previous).En}"
                 );
             if (old == next)
                 return new Text(
-                    $"vẫn {next.Vi}, theo quy định khác ({RuleWords(now).Vi})",
-                    $"{next.En} as before, by another rule ({RuleWords(now).En})"
+                    $"vẫn {next.Vi}, theo quy định khác ({RuleWords(current).Vi})",
+                    $"{next.En} as before, by another rule ({RuleWords(current).En})"
                 );
             return Instead(old, next);
         }
 
-        private static Text Instead(Deadlines.Duration was, Deadlines.Duration now) =>
-            was.Unit == now.Unit
-                ? new Text($"{Math.Abs(now.Amount)} thay vì {was.Vi}", $"{Math.Abs(now.Amount)} instead of {was.En}")
-                : new Text($"{now.Vi} thay vì {was.Vi}", $"{now.En} instead of {was.En}");
+        private static Text Instead(Deadlines.Duration previous, Deadlines.Duration current) =>
+            previous.Unit == current.Unit
+                ? new Text(
+                    $"{Math.Abs(current.Amount)} thay vì {previous.Vi}",
+                    $"{Math.Abs(current.Amount)} instead of {previous.En}"
+                )
+                : new Text($"{current.Vi} thay vì {previous.Vi}", $"{current.En} instead of {previous.En}");
 
-        /// <summary>Returns the step's usual duration: that of its rule, or else the drawing's length that has no condition.</summary>
+        /// <summary>Returns the step's usual duration: that of its rule, or else the workflow's length that has no condition.</summary>
         private Deadlines.Duration? DurationOf(StepDeadline deadline) =>
             Duration(deadline.Rule) ?? deadline.Lasts.FirstOrDefault(length => length.When is null)?.Length;
 
@@ -627,9 +651,9 @@ public static class DefinitionChanges
         private static Text KindOf(WorkflowDocument file, string id) =>
             StepKinds.Of(TypeOf(file, id))?.Name ?? new Text(TypeOf(file, id));
 
-        private static string TypeOf(WorkflowDocument file, string id) => (string?)Raw(file, id)["type"] ?? "";
+        private static string TypeOf(WorkflowDocument file, string id) => (string?)NodeJson(file, id)["type"] ?? "";
 
-        private static JsonObject Raw(WorkflowDocument file, string id) =>
+        private static JsonObject NodeJson(WorkflowDocument file, string id) =>
             (file.Json["root"]?["activities"] as JsonArray)
                 ?.OfType<JsonObject>()
                 .FirstOrDefault(activity => (string?)activity["id"] == id)
@@ -638,13 +662,13 @@ public static class DefinitionChanges
         private static JsonObject Procedure(WorkflowDocument file) =>
             file.Json["customProperties"]?["procedure"] as JsonObject ?? [];
 
-        private static JsonObject? Member(WorkflowDocument file, string list, string id) =>
-            List(Procedure(file)[list], "id").GetValueOrDefault(id);
+        private static JsonObject? InProcedure(WorkflowDocument file, string list, string id) =>
+            ItemsByKey(Procedure(file)[list], "id").GetValueOrDefault(id);
 
         private static JsonObject? InStep(WorkflowDocument file, string step, string list, string id) =>
-            List(Raw(file, step)[list], "id").GetValueOrDefault(id);
+            ItemsByKey(NodeJson(file, step)[list], "id").GetValueOrDefault(id);
 
-        private static Dictionary<string, JsonObject> List(JsonNode? list, string key)
+        private static Dictionary<string, JsonObject> ItemsByKey(JsonNode? list, string key)
         {
             var found = new Dictionary<string, JsonObject>();
             foreach (var node in (list as JsonArray ?? []).OfType<JsonObject>())
@@ -667,9 +691,9 @@ public static class DefinitionChanges
         }
 
         /// <summary>Compares two values. An empty value equals a missing one.</summary>
-        private static bool Same(JsonNode? a, JsonNode? b) => JsonNode.DeepEquals(Filled(a), Filled(b));
+        private static bool AreEqual(JsonNode? a, JsonNode? b) => JsonNode.DeepEquals(NullIfEmpty(a), NullIfEmpty(b));
 
-        private static JsonNode? Filled(JsonNode? node) =>
+        private static JsonNode? NullIfEmpty(JsonNode? node) =>
             node is JsonArray { Count: 0 } or JsonObject { Count: 0 }
             || node is JsonValue value && value.TryGetValue<string>(out var text) && text.Length == 0
             || node is JsonValue flag && flag.TryGetValue<bool>(out var on) && !on

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Publishing;
 
 /// <summary>Puts reminder rows into words: "2 working days after → the head of the unit".</summary>
-/// <param name="definition">gives the names of form fields; null if the drawing is not at hand</param>
+/// <param name="definition">gives the names of form fields; null if the workflow is not at hand</param>
 public sealed class ReminderWords(Roles roles, Definition? definition = null)
 {
     /// <summary>Names everybody whom a row reminds.</summary>
@@ -19,21 +19,24 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
     /// <summary>One phrase for each row that is new or gone.</summary>
     internal IEnumerable<Text> Changes(ImmutableArray<LadderRung> before, ImmutableArray<LadderRung> after)
     {
-        var gone = before.Where(row => !after.Any(row.IsSameAs)).ToList();
+        var removed = before.Where(row => !after.Any(row.IsSameAs)).ToList();
         foreach (var row in after.Where(row => !before.Any(row.IsSameAs)))
         {
-            var now = Row(row);
-            if (gone.Find(old => When(old) == When(row)) is not { } replaced)
+            var newText = Row(row);
+            if (removed.Find(old => When(old) == When(row)) is not { } replaced)
             {
-                yield return new($"thêm lần nhắc {now.Vi}", $"new reminder {now.En}");
+                yield return new($"thêm lần nhắc {newText.Vi}", $"new reminder {newText.En}");
                 continue;
             }
-            gone.Remove(replaced);
-            var was = Row(replaced);
-            yield return new($"nay nhắc {now.Vi} (trước đây: {was.Vi})", $"now reminds {now.En} (it was: {was.En})");
+            removed.Remove(replaced);
+            var oldText = Row(replaced);
+            yield return new(
+                $"nay nhắc {newText.Vi} (trước đây: {oldText.Vi})",
+                $"now reminds {newText.En} (it was: {oldText.En})"
+            );
         }
-        foreach (var was in gone.Select(Row))
-            yield return new($"bỏ lần nhắc {was.Vi}", $"no longer reminds {was.En}");
+        foreach (var oldText in removed.Select(Row))
+            yield return new($"bỏ lần nhắc {oldText.Vi}", $"no longer reminds {oldText.En}");
     }
 
     private Text Row(LadderRung row)

@@ -8,16 +8,16 @@ namespace Procedures.Publishing;
 /// <summary>Quotes the paragraphs that a new version adds to its papers, or removes from them.</summary>
 public static partial class WordingChanges
 {
-    /// <param name="templates">what a paper says if its drawing does not reword it</param>
+    /// <param name="templates">what a paper says if its workflow does not reword it</param>
     public static IEnumerable<DefinitionChange> Between(Definition before, Definition after, TemplateTexts templates)
     {
         foreach (var paper in after.Papers)
         {
-            var was = paper.In(before);
-            if (was is null || was.Html == paper.Html && was.Wording == paper.Wording)
+            var oldPaper = paper.In(before);
+            if (oldPaper is null || oldPaper.Html == paper.Html && oldPaper.Wording == paper.Wording)
                 continue;
             var step = paper.Of.FirstOrDefault(after.Nodes.ContainsKey);
-            var oldText = ParagraphsOf(was, before, templates);
+            var oldText = ParagraphsOf(oldPaper, before, templates);
             var newText = ParagraphsOf(paper, after, templates);
             foreach (var words in oldText.Except(newText))
                 yield return new(
@@ -47,7 +47,7 @@ public static partial class WordingChanges
         var paragraphs = EndOfParagraph().Split(PaperTemplate.Mark().Replace(html, WordsOf));
         return [.. paragraphs.Select(Plain).Where(words => words.Length > 0)];
 
-        // a field stands under its name, and a condition prints nothing
+        // a field is shown by its name, and a condition prints nothing
         string WordsOf(Match mark)
         {
             var path = mark.Groups["word"].Value;

@@ -52,8 +52,8 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
     /// <summary>The records that no later one with the same subject and the same keys follows.</summary>
     internal static IEnumerable<KeptRecord> WithoutFollower(IEnumerable<KeptRecord> records, RecordRule kind) =>
         records
-            .GroupBy(kept => (kept.Subject, kept.KeptBy, kept.Key(kind)))
-            .Select(series => series.MaxBy(kept => (kept.Record.From, kept.Record.Id))!);
+            .GroupBy(record => (record.Subject, record.KeptBy, record.Key(kind)))
+            .Select(series => series.MaxBy(record => (record.Record.From, record.Record.Id))!);
 
     internal string Key(RecordRule kind) =>
         string.Join('|', kind.Fields.Where(field => field.Key).Select(field => this[field.Id].Print()));

@@ -22,7 +22,7 @@ public sealed class RecordCounter(
         var all = Measure(figure, records);
         if (figure.By is not { } field)
             return all;
-        var byOption = records.ToLookup(kept => kept[field].Print());
+        var byOption = records.ToLookup(record => record[field].Print());
         var parts = OptionsOf(field).Select(option => (option.Label, Count: Measure(figure, [.. byOption[option.Id]])));
         return all with { Parts = [.. parts.Where(part => !part.Count.Records.IsEmpty)] };
     }
@@ -32,10 +32,12 @@ public sealed class RecordCounter(
 
     private RecordCount Measure(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
     {
-        var isMeant = Filter(figure);
-        var begun = records.Where(kept => isMeant(kept) && period.Covers(kept.Record.From));
-        var inForce = records.Where(kept => isMeant(kept) && kept.IsInForce(Day));
-        var last = KeptRecord.WithoutFollower(records, kind).Where(kept => isMeant(kept) && !kept.IsOfFormerMember);
+        var matches = Filter(figure);
+        var begun = records.Where(record => matches(record) && period.Covers(record.Record.From));
+        var inForce = records.Where(record => matches(record) && record.IsInForce(Day));
+        var last = KeptRecord
+            .WithoutFollower(records, kind)
+            .Where(record => matches(record) && !record.IsOfFormerMember);
         // an office may choose any count rule, so the amount is limited to keep the dates valid
         var amount = Math.Min(CountOf(figure.Rule), Day.Year - 1);
         return figure.Measure switch
@@ -47,9 +49,9 @@ public sealed class RecordCounter(
             RecordMeasure.Young => Share(inForce, member => member.BirthDate > Day.AddYears(-amount)),
             RecordMeasure.Vacant => Vacant(figure.Field ?? "", inForce),
             RecordMeasure.Ending => Listed(
-                last.Where(kept => kept.Record.To >= Day && kept.Record.To <= Day.AddMonths(amount))
+                last.Where(record => record.Record.To >= Day && record.Record.To <= Day.AddMonths(amount))
             ),
-            RecordMeasure.Ended => Listed(last.Where(kept => kept.Record.To < Day)),
+            RecordMeasure.Ended => Listed(last.Where(record => record.Record.To < Day)),
             RecordMeasure.Coverage => Coverage(inForce),
             RecordMeasure.Due => Due(figure, begun),
         };
@@ -63,7 +65,7 @@ public sealed class RecordCounter(
         var option = OptionsOf(field)
             .FirstOrDefault(option => option.Label.Vi.Equals(figure.Is, StringComparison.OrdinalIgnoreCase));
         var wanted = option?.Id ?? figure.Is ?? "";
-        return kept => kept[field].Print() == wanted;
+        return record => record[field].Print() == wanted;
     }
 
     private static RecordCount Listed(IEnumerable<KeptRecord> records)
@@ -75,27 +77,27 @@ public sealed class RecordCounter(
     private static RecordCount Holders(IEnumerable<KeptRecord> records)
     {
         var listed = records.ToImmutableArray();
-        return new(listed.DistinctBy(kept => kept.Subject).Count()) { Records = listed };
+        return new(listed.DistinctBy(record => record.Subject).Count()) { Records = listed };
     }
 
     private static RecordCount Share(IEnumerable<KeptRecord> records, Func<MemberRecord, bool> counts) =>
-        Holders(records.Where(kept => kept.Member is { } member && counts(member))) with
+        Holders(records.Where(record => record.Member is { } member && counts(member))) with
         {
             Whole = Holders(records).Number,
         };
 
     private static RecordCount Sum(RecordFigure figure, ImmutableArray<KeptRecord> records)
     {
-        decimal? SumOf(string? field) => field is null ? null : records.Sum(kept => kept[field].Number);
+        decimal? SumOf(string? field) => field is null ? null : records.Sum(record => record[field].Number);
         return new(SumOf(figure.Field) ?? 0, SumOf(figure.Over)) { Records = records };
     }
 
     private RecordCount Vacant(string field, IEnumerable<KeptRecord> records)
     {
-        var taken = records.Select(kept => kept[field].Print());
+        var usedOptions = records.Select(record => record[field].Print());
         ImmutableArray<Text> vacant =
         [
-            .. OptionsOf(field).ExceptBy(taken, option => option.Id).Select(option => option.Label),
+            .. OptionsOf(field).ExceptBy(usedOptions, option => option.Id).Select(option => option.Label),
         ];
         return new(vacant.Length) { Missing = vacant };
     }
@@ -106,7 +108,7 @@ public sealed class RecordCounter(
             .WithinAt(unit, Day)
             .Where(id => directory.ParentAt(id, Day) == unit && !OrganisationTypes.IsCell(directory.TypeAt(id, Day)))
             .ToArray();
-        var ofCommittee = records.ToLookup(kept => kept.Organisation);
+        var ofCommittee = records.ToLookup(record => record.Organisation);
         var without = committees.Where(id => !ofCommittee.Contains(id));
         return Holders(committees.SelectMany(id => ofCommittee[id])) with
         {
@@ -118,7 +120,7 @@ public sealed class RecordCounter(
     /// <summary>A record counts once per organisation and day. One holder's extra records do not make up for another's missing ones.</summary>
     private RecordCount Due(RecordFigure figure, IEnumerable<KeptRecord> records)
     {
-        var ofHolder = records.ToLookup(kept => kept[figure.Field ?? ""].Whole);
+        var ofHolder = records.ToLookup(record => record[figure.Field ?? ""].Whole);
         var provincial = directory.Committee(directory.Root, Day).Select(seat => seat.Person).ToHashSet();
         var holders = directory
             .WithinAt(unit, Day)
@@ -131,7 +133,7 @@ public sealed class RecordCounter(
         {
             var rule = provincial.Contains(posts.Key) ? figure.ProvinceRule ?? figure.Rule : figure.Rule;
             var due = CountOf(rule) * WholeMonthsOf([.. posts]) / 12;
-            var done = Listed(ofHolder[posts.Key.Value].DistinctBy(kept => (kept.Subject, kept.Record.From)));
+            var done = Listed(ofHolder[posts.Key.Value].DistinctBy(record => (record.Subject, record.Record.From)));
             parts.Add((new Text(posts.First().Name), done with { Whole = due }));
         }
         var counted = parts.Sum(part => Math.Min(part.Count.Number, part.Count.Whole!.Value));

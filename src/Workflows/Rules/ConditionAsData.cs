@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Rules;
 
-/// <summary>Reads and writes conditions in rule files, in the same format as in drawings.</summary>
+/// <summary>Reads and writes conditions in rule files, in the same format as in workflows.</summary>
 internal sealed class ConditionAsData : JsonConverter<Condition>
 {
     public override Condition Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
@@ -13,9 +13,9 @@ internal sealed class ConditionAsData : JsonConverter<Condition>
         {
             return Condition.Parse(document.RootElement.Clone());
         }
-        catch (DefinitionException wrong)
+        catch (DefinitionException exception)
         {
-            throw new JsonException(wrong.Message, wrong);
+            throw new JsonException(exception.Message, exception);
         }
     }
 

@@ -38,30 +38,30 @@ internal sealed record OwnRule(
             return content.Deserialize<OwnRule>(RuleJson.Strict)
                 ?? throw new FormatException("a rule value says something");
         }
-        catch (Exception wrong) when (wrong is JsonException or ArgumentException)
+        catch (Exception exception) when (exception is JsonException or ArgumentException)
         {
-            throw new FormatException(wrong.Message, wrong);
+            throw new FormatException(exception.Message, exception);
         }
     }
 
     public static RuleValue Value(OwnEntry entry)
     {
         var (id, scope) = IdOf(entry.Key);
-        var says = Read(entry.Content!.Value);
+        var rule = Read(entry.Content!.Value);
         return new(
             id,
             Version(entry),
-            says.Content,
+            rule.Content,
             entry.Basis,
             entry.From,
             entry.To,
             scope,
             entry.State,
-            says.Vi,
-            says.En,
-            says.Note,
-            says.ShortVi,
-            says.ShortEn
+            rule.Vi,
+            rule.En,
+            rule.Note,
+            rule.ShortVi,
+            rule.ShortEn
         );
     }
 

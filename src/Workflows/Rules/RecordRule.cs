@@ -40,7 +40,7 @@ public sealed record RecordRule(string Vi, string En, bool OfOrganisations = fal
 
     public RecordField? Field(string? id) => Fields.FirstOrDefault(field => field.Id == id);
 
-    /// <summary>The kind as drawings see it, with the organisation that keeps each record as one more value.</summary>
+    /// <summary>The kind as workflows see it, with the organisation that keeps each record as one more value.</summary>
     public RecordKind AsKind(string id) =>
         new(
             id,

@@ -22,15 +22,14 @@ public sealed class RuleBook
             );
         foreach (var group in values.Values)
             RefuseOverlaps(group);
-        (own, recorded) = (
-            OwnLayer.Empty,
-            All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded)
-        );
+        own = OwnLayer.Empty;
+        recorded = All.DistinctBy(value => value.Recorded).ToFrozenDictionary(value => value.Recorded);
     }
 
     private RuleBook(RuleBook shipped, OwnLayer own)
     {
-        (values, this.own) = (shipped.values, own);
+        values = shipped.values;
+        this.own = own;
         var entered = own
             .Entries.Where(entry => entry is { Kind: OwnRule.Kind, Content: not null })
             .ToDictionary(entry => entry.Number, OwnRule.Value);
@@ -134,9 +133,9 @@ public sealed class RuleBook
                     return []; // the competence table lies beside the rules
             }
         }
-        catch (Exception wrong) when (wrong is JsonException or ArgumentException)
+        catch (Exception exception) when (exception is JsonException or ArgumentException)
         {
-            throw new FormatException($"a rule file cannot be read: {wrong.Message}", wrong);
+            throw new FormatException($"a rule file cannot be read: {exception.Message}", exception);
         }
         throw new FormatException("a rule file is an object with \"rules\"");
     }

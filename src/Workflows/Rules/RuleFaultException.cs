@@ -1,7 +1,7 @@
 namespace Procedures.Rules;
 
 /// <summary>
-/// The rules or the competence table cannot answer what a drawing asks. If a token is moving, the token is parked. If a user is entering
+/// The rules or the competence table cannot answer what a workflow asks. If a token is moving, the token is parked. If a user is entering
 /// data, the request is refused with the sentence, and no input is lost.
 /// </summary>
 public abstract class RuleFaultException : Exception

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Rules;
 
-/// <summary>Rule values: numbers with units, shares, lists, grades, criteria, gates, ladders, each by its own <see cref="RuleForm"/>.</summary>
+/// <summary>Rule values: numbers with units, shares, lists, grades, criteria, gates, reminder schedules, each by its own <see cref="RuleForm"/>.</summary>
 internal sealed class RuleKind : OwnKind
 {
     private const string Vi = "sentence",
@@ -38,8 +38,11 @@ internal sealed class RuleKind : OwnKind
                         .ToImmutableArray()
             );
 
-    public override Text NameOf(string key, JsonElement content) =>
-        OwnRule.Read(content) is var rule ? new(rule.Vi, rule.En) : null!;
+    public override Text NameOf(string key, JsonElement content)
+    {
+        var rule = OwnRule.Read(content);
+        return new(rule.Vi, rule.En);
+    }
 
     public override Text Words(string key, JsonElement content, OwnLook look) => NameOf(key, content);
 
@@ -87,47 +90,50 @@ internal sealed class RuleKind : OwnKind
     {
         var rule = OwnRule.Read(now);
         var form = rule.Content.Form.Fill(rule.Content);
-        (form[Vi], form[En], form[Brief], form[Note]) = (rule.Vi, rule.En, rule.ShortVi, rule.Note);
+        form[Vi] = rule.Vi;
+        form[En] = rule.En;
+        form[Brief] = rule.ShortVi;
+        form[Note] = rule.Note;
         return form;
     }
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var read = new Typed(typed);
+        var input = new Typed(typed);
         var before = now is { } content ? OwnRule.Read(content) : null;
         var errors = ImmutableArray.CreateBuilder<FieldError>();
-        RuleContent holds;
+        RuleContent newContent;
         try
         {
-            holds = (before?.Content.Form ?? FormOf(key)).Read(read, before?.Content);
+            newContent = (before?.Content.Form ?? FormOf(key)).Read(input, before?.Content);
         }
-        catch (WrongRule wrong)
+        catch (WrongRule exception)
         {
-            return new(null, [wrong.Error]);
+            return new(null, [exception.Error]);
         }
-        var vi = Followed(Vi, before?.Vi);
-        var brief = Followed(Brief, before?.ShortVi);
+        var vi = UpdatedText(Vi, before?.Vi);
+        var brief = UpdatedText(Brief, before?.ShortVi);
         if (errors.Count > 0)
             return new(null, errors.ToImmutable());
         // if the user did not edit the English sentence, it gets the new value, or else the Vietnamese sentence replaces it
         var en =
-            read.Word(En) is { } english && english != before?.En ? english
-            : before is not null && read.Word(Vi) == before.Vi
-                ? RuleSentence.Follow(before.En, before.Content, holds, Language.English) ?? vi!
+            input.Word(En) is { } english && english != before?.En ? english
+            : before is not null && input.Word(Vi) == before.Vi
+                ? RuleSentence.Follow(before.En, before.Content, newContent, Language.English) ?? vi!
             : vi!;
         var briefEn =
-            before?.ShortEn is { } shortEn && read.Word(Brief) == before.ShortVi
-                ? RuleSentence.Follow(shortEn, before.Content, holds, Language.English)
+            before?.ShortEn is { } shortEn && input.Word(Brief) == before.ShortVi
+                ? RuleSentence.Follow(shortEn, before.Content, newContent, Language.English)
                 : null;
-        return new(new OwnRule(holds, vi!, en, read.Word(Note), brief, briefEn).ToJson(), []);
+        return new(new OwnRule(newContent, vi!, en, input.Word(Note), brief, briefEn).ToJson(), []);
 
         // puts the new value into a text that the user did not edit, or asks the user to rewrite it
-        string? Followed(string field, string? words)
+        string? UpdatedText(string field, string? words)
         {
-            if (before is null || words is null || read.Word(field) != words)
-                return read.Word(field);
-            if (RuleSentence.Follow(words, before.Content, holds, Language.Vietnamese) is { } followed)
-                return followed;
+            if (before is null || words is null || input.Word(field) != words)
+                return input.Word(field);
+            if (RuleSentence.Follow(words, before.Content, newContent, Language.Vietnamese) is { } updated)
+                return updated;
             errors.Add(
                 new(
                     field,
@@ -152,7 +158,7 @@ internal sealed class RuleKind : OwnKind
         try
         {
             var rule = OwnRule.Read(content);
-            // drawings expect a certain kind of content, so a share can never become a number of days
+            // workflows expect a certain kind of content, so a share can never become a number of days
             return
                 look.Rules.All.FirstOrDefault(value => value.Id == OwnRule.IdOf(key).Id) is { } known
                 && known.Content.GetType() != rule.Content.GetType()
@@ -162,9 +168,12 @@ internal sealed class RuleKind : OwnKind
                 )
                 : null;
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            return new($"Không đọc được nội dung: {wrong.Message}", $"The content cannot be read: {wrong.Message}");
+            return new(
+                $"Không đọc được nội dung: {exception.Message}",
+                $"The content cannot be read: {exception.Message}"
+            );
         }
     }
 
@@ -173,7 +182,7 @@ internal sealed class RuleKind : OwnKind
     /// </summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key)
     {
-        var named = Behind(OwnRule.IdOf(key).Id, drawing.Facts.Rules);
+        var named = WithDependentRules(OwnRule.IdOf(key).Id, drawing.Facts.Rules);
         foreach (var use in Checks.UnknownRule.Named(drawing).Where(use => named.Contains(use.Rule)))
             yield return new(
                 use.Node,
@@ -191,7 +200,7 @@ internal sealed class RuleKind : OwnKind
 
     public override string? CountsBy(string key) => OwnRule.IdOf(key).Id;
 
-    private static HashSet<string> Behind(string id, RuleBook? rules)
+    private static HashSet<string> WithDependentRules(string id, RuleBook? rules)
     {
         HashSet<string> named = [id];
         while (

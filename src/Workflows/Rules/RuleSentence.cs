@@ -9,11 +9,11 @@ namespace Procedures.Rules;
 internal static class RuleSentence
 {
     /// <summary>The sentence with the new value in place of the old one; null: it must be written anew.</summary>
-    public static string? Follow(string sentence, RuleContent before, RuleContent now, Language language)
+    public static string? Follow(string sentence, RuleContent before, RuleContent after, Language language)
     {
-        if (before.Equals(now) || !SaysItself(now))
+        if (before.Equals(after) || !AppearsInSentence(after))
             return sentence;
-        foreach (var (old, fresh) in Pairs(before, now, language))
+        foreach (var (old, fresh) in Pairs(before, after, language))
         {
             var found = Regex.Matches(
                 sentence,
@@ -22,22 +22,26 @@ internal static class RuleSentence
             );
             if (found is not [var only])
                 continue;
-            var put = char.IsUpper(sentence[only.Index]) ? fresh.UpperFirst() : fresh;
-            return string.Concat(sentence.AsSpan(0, only.Index), put, sentence.AsSpan(only.Index + only.Length));
+            var replacement = char.IsUpper(sentence[only.Index]) ? fresh.UpperFirst() : fresh;
+            return string.Concat(
+                sentence.AsSpan(0, only.Index),
+                replacement,
+                sentence.AsSpan(only.Index + only.Length)
+            );
         }
         return null;
     }
 
     /// <summary>Checks whether the value appears in the sentence as a word or number. Lists, grades and criteria are shown separately.</summary>
-    private static bool SaysItself(RuleContent content) =>
+    private static bool AppearsInSentence(RuleContent content) =>
         content is ThresholdRule or DurationRule or CountRule or FlagRule or ExtensionRule or CapRule;
 
     /// <summary>Returns the ways in which the old and new values may be written in the sentence, longest first.</summary>
-    private static IEnumerable<(string Old, string New)> Pairs(RuleContent before, RuleContent now, Language language)
+    private static IEnumerable<(string Old, string New)> Pairs(RuleContent before, RuleContent after, Language language)
     {
-        if (before is not FlagRule && RuleValue.InShort(before) is { } old && RuleValue.InShort(now) is { } fresh)
+        if (before is not FlagRule && RuleValue.InShort(before) is { } old && RuleValue.InShort(after) is { } fresh)
             yield return (old.In(language), fresh.In(language));
-        switch (before, now)
+        switch (before, after)
         {
             case (ThresholdRule { Threshold: var a }, ThresholdRule { Threshold: var b }) when a.Strict == b.Strict:
                 yield return ($"{a.Part}/{a.Whole}", $"{b.Part}/{b.Whole}");

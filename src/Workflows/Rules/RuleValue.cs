@@ -72,7 +72,7 @@ public sealed record RuleValue(
     public CriteriaRule Criteria => Is<CriteriaRule>();
 
     /// <summary>
-    /// The text for papers and mails, with the source if there is one. Only the person who prepares a paper sees that a value is assumed;
+    /// The text for papers and emails, with the source if there is one. Only the person who prepares a paper sees that a value is assumed;
     /// the paper never says so.
     /// </summary>
     [JsonIgnore]
@@ -110,7 +110,7 @@ public sealed record RuleValue(
             _ => null,
         };
 
-    /// <summary>Whether the day lies within from and to.</summary>
+    /// <summary>Whether the day is within from and to.</summary>
     public bool CoversDay(DateOnly day) => From <= day && (To is null || day <= To);
 
     /// <summary>What a case notes of a value that it used.</summary>

@@ -40,20 +40,20 @@ public sealed record ExampleWork
             ?? (offer.FindsOutcome ? null : offer.Outcomes.Select(offered => offered.Outcome.Id).FirstOrDefault());
         var chosen = step.Outcome(outcome ?? "");
         var data = FromExamples ? JsonNode.Parse(offer.Examples.GetRawText())!.AsObject() : [];
-        Lay(data, Data);
+        ApplyOverrides(data, Data);
         if (RequiredOnly)
             AddRequired(province, @case, step, outcome, data);
         if (Told is { } shortForm)
             step.Lay(data, shortForm);
         if (FromExamples)
-            Drop(province, @case, step, chosen, data, offer.Prefill);
-        var given = JsonSerializer.SerializeToElement(data);
+            RemoveOptional(province, @case, step, chosen, data, offer.Prefill);
+        var form = JsonSerializer.SerializeToElement(data);
         return new CompleteWorkItem(
             item.Id,
             item.Version,
             outcome,
-            given,
-            Lines(province, @case, step, outcome, given),
+            form,
+            DossierTicks(province, @case, step, outcome, form),
             Comment ?? (chosen?.CommentRequired == true ? Reason : null),
             ReturnTo
         )
@@ -62,9 +62,9 @@ public sealed record ExampleWork
         };
     }
 
-    private static void Lay(JsonObject data, JsonObject? over)
+    private static void ApplyOverrides(JsonObject data, JsonObject? overrides)
     {
-        foreach (var (name, value) in over ?? [])
+        foreach (var (name, value) in overrides ?? [])
             if (value is null)
                 data.Remove(name);
             else
@@ -101,7 +101,7 @@ public sealed record ExampleWork
     }
 
     /// <summary>Removes the fields that a person would leave empty: optional fields, and fields that only another outcome requires.</summary>
-    private void Drop(
+    private void RemoveOptional(
         SimulatedProvince province,
         SimulatedCase @case,
         HumanStep step,
@@ -110,7 +110,7 @@ public sealed record ExampleWork
         JsonElement prefill
     )
     {
-        var given = JsonSerializer.SerializeToElement(data);
+        var form = JsonSerializer.SerializeToElement(data);
         foreach (var field in step.Fields)
         {
             if (
@@ -121,12 +121,12 @@ public sealed record ExampleWork
                 || Told?.ContainsKey(field.Id) == true
             )
                 continue;
-            var asked = province.See(@case, step, given, outcome?.Id, values =>
+            var isRequired = province.See(@case, step, form, outcome?.Id, values =>
                 field.RequiredWhen?.Holds(values) == true
             );
             // A reason for being late is asked for by the deadline, not by the field.
             if (
-                !asked
+                !isRequired
                 && field.Id != step.Deadline?.BreachReason
                 && @case.Definition.Spans.All(span => span.BreachReason != field.Id)
             )
@@ -134,7 +134,7 @@ public sealed record ExampleWork
         }
     }
 
-    private ImmutableSortedDictionary<string, DossierTick> Lines(
+    private ImmutableSortedDictionary<string, DossierTick> DossierTicks(
         SimulatedProvince province,
         SimulatedCase @case,
         HumanStep step,
@@ -152,8 +152,8 @@ public sealed record ExampleWork
             if (@case.State.Dossier.GetValueOrDefault(line.Code)?.State == DossierState.Checked)
                 continue;
             if (
-                @case.Definition.DossierLine(line.Code)?.When is { } asked
-                && !province.See(@case, step, data, outcome, asked.Holds)
+                @case.Definition.DossierLine(line.Code)?.When is { } condition
+                && !province.See(@case, step, data, outcome, condition.Holds)
             )
                 continue;
             lines = lines.Add(line.Code, new DossierTick(DossierState.Checked, null, null, null, null));
@@ -165,24 +165,24 @@ public sealed record ExampleWork
 public sealed partial class SimulatedProvince
 {
     /// <summary>Runs a function on the values that a form's conditions see.</summary>
-    internal T See<T>(SimulatedCase @case, HumanStep step, JsonElement data, string? outcome, Func<IValues, T> look) =>
-        Ask(@case, facts =>
-            look(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now).Values(step, data, outcome))
+    internal T See<T>(SimulatedCase @case, HumanStep step, JsonElement data, string? outcome, Func<IValues, T> read) =>
+        WithFacts(@case, facts =>
+            read(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now).Values(step, data, outcome))
         );
 
     /// <summary>Runs a function on the engine's own view of a case.</summary>
-    internal T See<T>(SimulatedCase @case, Func<Run, T> look) =>
-        Ask(@case, facts => look(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now)));
+    internal T See<T>(SimulatedCase @case, Func<Run, T> read) =>
+        WithFacts(@case, facts => read(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now)));
 
     /// <summary>What may be raised in a case now: withdrawal, moves, events.</summary>
     public ImmutableArray<Interrupt> Interrupts(SimulatedCase @case) =>
         @case.State.IsClosed
             ? []
-            : Ask(@case, facts => OfferWork.Interrupts(@case.State, @case.Definition, facts, Actor.Clock, Now));
+            : WithFacts(@case, facts => OfferWork.Interrupts(@case.State, @case.Definition, facts, Actor.Clock, Now));
 
     /// <summary>
     /// Completes a step with example values, and confirms it as the second person if that is required.
-    /// If the step has no open work item, it is refused as already done.
+    /// If the step has no open task, it is refused as already done.
     /// </summary>
     public Decision Complete(SimulatedCase @case, string step, ExampleWork? work = null, Actor? by = null)
     {

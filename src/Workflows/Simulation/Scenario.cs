@@ -63,9 +63,9 @@ public sealed record Scenario(
                 throw new FormatException($"a step of a scenario has no “{word}”");
             return scenario;
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            throw new FormatException($"a scenario cannot be read: {wrong.Message}", wrong);
+            throw new FormatException($"a scenario cannot be read: {exception.Message}", exception);
         }
     }
 }

@@ -5,7 +5,7 @@ namespace Procedures.Simulation;
 /// <param name="Sentence">in English, with the ids that the file uses</param>
 public sealed record ScenarioFailure(int Step, string Sentence)
 {
-    /// <summary>The same for an administrator. The Vietnamese text uses the names of the drawing.</summary>
+    /// <summary>The same for an administrator. The Vietnamese text uses the names of the workflow.</summary>
     public Text Explanation { get; init; } = new(Sentence);
 
     /// <summary>What would make the expectation true. Null: the step itself could not be done.</summary>

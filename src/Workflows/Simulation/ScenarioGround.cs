@@ -13,7 +13,7 @@ public sealed record ScenarioGround(SimulatedScene Scene, OrganisationId Cell)
     public ImmutableSortedDictionary<string, OrganisationId> Places { get; init; } =
         ImmutableSortedDictionary<string, OrganisationId>.Empty;
 
-    /// <summary>Official members of the cell in the story's order: @official-1 is the first.</summary>
+    /// <summary>Full members of the cell in the scenario's order: @official-1 is the first.</summary>
     public ImmutableArray<PersonId> Officials { get; init; } = [];
 
     /// <summary>The version that <see cref="ScenarioGiven.Version"/> names.</summary>

@@ -5,8 +5,8 @@ namespace Procedures.Simulation;
 /// <summary>The state of a scenario's case after a step. Two runs of a scenario are compared by these states.</summary>
 /// <param name="Step">the step's number, from 1</param>
 /// <param name="Waiting">steps with open work, and waits</param>
-/// <param name="Deadlines">due days of open deadlines</param>
-/// <param name="Mails">mails sent so far</param>
+/// <param name="Deadlines">due dates of open deadlines</param>
+/// <param name="Mails">emails sent so far</param>
 /// <param name="Refused">code of the refusal when the step was refused</param>
 public sealed record ScenarioMoment(
     int Step,

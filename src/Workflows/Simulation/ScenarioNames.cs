@@ -5,12 +5,12 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>Vietnamese names for the ids in a scenario. An id that the drawing does not know stays as it is.</summary>
+/// <summary>Vietnamese names for the ids in a scenario. An id that the workflow does not know stays as it is.</summary>
 internal sealed class ScenarioNames(SimulatedCase? @case)
 {
     public const string Nothing = "không có";
 
-    private Definition? Drawing => @case?.Definition;
+    private Definition? Definition => @case?.Definition;
 
     /// <summary>A sentence about where the case is now.</summary>
     public string Standing
@@ -29,8 +29,8 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     /// <summary>A step or a span.</summary>
     public string Step(string id)
     {
-        var span = Drawing?.Spans.FirstOrDefault(span => span.Id == id);
-        return Quoted(Drawing?.Nodes.GetValueOrDefault(id)?.Label ?? span?.Name, id);
+        var span = Definition?.Spans.FirstOrDefault(span => span.Id == id);
+        return Quoted(Definition?.Nodes.GetValueOrDefault(id)?.Label ?? span?.Name, id);
     }
 
     public string Outcome(string? step, string id) => Quoted(HumanStepOf(step)?.Outcome(id)?.Label, id);
@@ -41,7 +41,7 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     public string Option(string step, string field, string value) =>
         HumanStepOf(step)?.Field(field)?.Options.FirstOrDefault(option => option.Id == value)?.Label.Vi ?? Value(value);
 
-    /// <param name="move">the step, its old due day and its new one, with spaces between them</param>
+    /// <param name="move">the step, its old due date and its new one, with spaces between them</param>
     public string Move(string move) =>
         move.Split(' ') is [var step, var before, var after]
             ? $"{Step(step)} từ {Value(before)} sang {Value(after)}"
@@ -49,13 +49,13 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
 
     public string Result(string id)
     {
-        var end = Drawing?.Nodes.Values.OfType<FinishNode>().FirstOrDefault(end => end.Result == id);
+        var end = Definition?.Nodes.Values.OfType<FinishNode>().FirstOrDefault(end => end.Result == id);
         return Quoted(end?.Label ?? PeriodEnds.NameOf(id), id);
     }
 
     public string Paper(string code) =>
         Quoted(
-            Drawing?.Papers.FirstOrDefault(paper => paper.Code == code)?.Name ?? Drawing?.DossierLine(code)?.Name,
+            Definition?.Papers.FirstOrDefault(paper => paper.Code == code)?.Name ?? Definition?.DossierLine(code)?.Name,
             code
         );
 
@@ -102,7 +102,7 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
             _ => $"{value}",
         };
 
-    private HumanStep? HumanStepOf(string? id) => Drawing?.Nodes.GetValueOrDefault(id ?? "") as HumanStep;
+    private HumanStep? HumanStepOf(string? id) => Definition?.Nodes.GetValueOrDefault(id ?? "") as HumanStep;
 
     private static string Quoted(Text? name, string id) => $"“{name?.Vi ?? id}”";
 }

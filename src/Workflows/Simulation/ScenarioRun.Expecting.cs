@@ -18,28 +18,34 @@ public sealed partial class ScenarioRun
 
     private void Check(ScenarioExpectation expected, string? step)
     {
+        CheckRefusal(expected, step);
         CheckAnswer(expected, step);
         CheckWork(expected);
+        CheckProgress(expected);
+        CheckDeadlines(expected);
         CheckTime(expected);
         CheckPapers(expected);
         CheckRegister(expected);
+        CheckRecords(expected);
+        CheckMemberCounts(expected);
+        CheckCompetence(expected);
         CheckSent(expected);
         if (expected.History is { } history)
-            foreach (var (at, text) in Many<string>(history).Index())
+            foreach (var (index, text) in ReadList<string>(history).Index())
                 if (!History().Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))
                     Fail(
                         $"the history does not tell “{text}”: {string.Join(" | ", History())}",
                         $"Lịch sử hồ sơ không có câu “{text}”.",
-                        new(["history", at])
+                        new(["history", index])
                     );
     }
 
-    private static ImmutableArray<T> Many<T>(JsonElement element) =>
+    private static ImmutableArray<T> ReadList<T>(JsonElement element) =>
         element.ValueKind == JsonValueKind.Array
             ? [.. element.EnumerateArray().Select(item => item.Deserialize<T>(Strict)!)]
             : [element.Deserialize<T>(Strict)!];
 
-    private void CheckAnswer(ScenarioExpectation expected, string? step)
+    private void CheckRefusal(ScenarioExpectation expected, string? step)
     {
         if (expected.Refused is { ValueKind: not JsonValueKind.False } refused)
         {
@@ -52,7 +58,7 @@ public sealed partial class ScenarioRun
             else
             {
                 if (refused.ValueKind != JsonValueKind.True)
-                    foreach (var text in Many<string>(refused))
+                    foreach (var text in ReadList<string>(refused))
                         if (
                             refusal.Code != text
                             && !refusal
@@ -61,16 +67,20 @@ public sealed partial class ScenarioRun
                                 .Any(sentence => sentence.Vi.Contains(text, StringComparison.OrdinalIgnoreCase))
                         )
                             Fail(
-                                $"the refusal does not say “{text}”: {Words(refusal)}",
+                                $"the refusal does not say “{text}”: {Describe(refusal)}",
                                 $"Lý do từ chối khác với kịch bản. {Names.Refused(step, refusal)}"
                             );
                 if (expected.ErrorAt is { } path && !refusal.Errors.ContainsKey(path))
                     Fail(
-                        $"the refusal has no error at {path}: {Words(refusal)}",
+                        $"the refusal has no error at {path}: {Describe(refusal)}",
                         $"Chỗ bị báo lỗi khác với kịch bản. {Names.Refused(step, refusal)}"
                     );
             }
         }
+    }
+
+    private void CheckAnswer(ScenarioExpectation expected, string? step)
+    {
         var answer = (decision as Accepted)?.Answer;
         if (expected.Outcome is { } outcome && decision is not Refused)
             compare.Same(
@@ -79,12 +89,12 @@ public sealed partial class ScenarioRun
                 answer?.Outcome
             );
         if (expected.Explains is { } explained && decision is not Refused)
-            foreach (var (at, text) in Many<string>(explained).Index())
+            foreach (var (index, text) in ReadList<string>(explained).Index())
                 if (answer?.Explanation?.Vi.Contains(text, StringComparison.OrdinalIgnoreCase) != true)
                     Fail(
                         $"the answer does not explain “{text}”: {answer?.Explanation?.Vi}",
                         $"Lời giải thích kết quả không có câu “{text}”.",
-                        new(["explains", at])
+                        new(["explains", index])
                     );
         if (expected.Opened is { } procedure && opened.All(@case => @case.State.Procedure != procedure))
             Fail($"no case of {procedure} was opened", "Hệ thống không tự mở hồ sơ như kịch bản ghi.", new(["opened"]));
@@ -103,14 +113,14 @@ public sealed partial class ScenarioRun
                 },
                 moves.Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}"),
                 moved
-                    .Where(move => moves.Any(otherMove => otherMove.Of == move.Of))
+                    .Where(move => moves.Any(expectedMove => expectedMove.Of == move.Of))
                     .Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}")
             );
     }
 
     private bool IsLateEntry()
     {
-        var entry = Current.Entries.LastOrDefault(otherEntry => otherEntry.Events.OfType<WorkItemCompleted>().Any());
+        var entry = Current.Entries.LastOrDefault(candidate => candidate.Events.OfType<WorkItemCompleted>().Any());
         return entry is not null
             && entry.On < entry.At.Day
             && entry.Events.OfType<DeadlineEnded>().All(ended => ended.LateDays == 0);
@@ -156,7 +166,7 @@ public sealed partial class ScenarioRun
                     IsConverted = true,
                     NameOf = value => value == NoForm ? "bước chưa mở" : Names.Option(step, field.Name, value),
                 },
-                Value.From(JsonSerializer.SerializeToElement(Named(field.Value))).Print(),
+                Value.From(JsonSerializer.SerializeToElement(ResolveNames(field.Value))).Print(),
                 OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : NoForm
             );
         foreach (var (step, parts) in expected.Warns ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty)
@@ -166,6 +176,10 @@ public sealed partial class ScenarioRun
                 OfferOf(step, null)?.Warnings.Select(warning => parts.FirstOrDefault(warning.Vi.Contains, warning.Vi))
                     ?? []
             );
+    }
+
+    private void CheckProgress(ScenarioExpectation expected)
+    {
         foreach (var (step, times) in expected.Visits ?? ImmutableSortedDictionary<string, int>.Empty)
             compare.Same(
                 new(["visits", step], $"visits of {step}", $"Số lần qua {Names.Step(step)}"),
@@ -184,12 +198,12 @@ public sealed partial class ScenarioRun
                 result,
                 Current.State.Outcome
             );
-        foreach (var (at, rule) in (expected.RulesUsed ?? []).Index())
+        foreach (var (index, rule) in (expected.RulesUsed ?? []).Index())
             if (!Current.State.RulesUsed.Any(used => used.StartsWith(rule + "@", StringComparison.Ordinal)))
                 Fail(
                     $"the rule {rule} was not used: {string.Join(", ", Current.State.RulesUsed)}",
                     $"Hồ sơ không dùng quy định “{RuleName(rule)}”.",
-                    new(["rulesUsed", at])
+                    new(["rulesUsed", index])
                 );
     }
 
@@ -212,10 +226,12 @@ public sealed partial class ScenarioRun
         return Province.Look(Current, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
     }
 
-    private void CheckTime(ScenarioExpectation expected)
+    private void CheckDeadlines(ScenarioExpectation expected)
     {
         foreach (
-            var (at, deadline) in expected.Deadline is { } deadlines ? Many<ExpectedDeadline>(deadlines).Index() : []
+            var (index, deadline) in expected.Deadline is { } deadlines
+                ? ReadList<ExpectedDeadline>(deadlines).Index()
+                : []
         )
         {
             var name = Names.Step(deadline.Of);
@@ -229,20 +245,20 @@ public sealed partial class ScenarioRun
                 Fail(
                     $"there is no deadline of {deadline.Of}",
                     $"Hồ sơ không có hạn của {name}.",
-                    new(["deadline", at])
+                    new(["deadline", index])
                 );
                 continue;
             }
             if (deadline.Due is { } due)
                 compare.Same(
-                    new(["deadline", at, "due"], $"the deadline of {deadline.Of}", $"Hạn của {name}"),
+                    new(["deadline", index, "due"], $"the deadline of {deadline.Of}", $"Hạn của {name}"),
                     due,
                     found.Due
                 );
             if (deadline.Statutory is { } statutory)
                 compare.Same(
                     new(
-                        ["deadline", at, "statutory"],
+                        ["deadline", index, "statutory"],
                         $"statutory, of {deadline.Of},",
                         $"Hạn của {name} là hạn theo quy định"
                     ),
@@ -251,7 +267,11 @@ public sealed partial class ScenarioRun
                 );
             if (deadline.Start is { } start)
                 compare.Same(
-                    new(["deadline", at, "start"], $"the start of {deadline.Of}", $"Ngày bắt đầu tính hạn của {name}"),
+                    new(
+                        ["deadline", index, "start"],
+                        $"the start of {deadline.Of}",
+                        $"Ngày bắt đầu tính hạn của {name}"
+                    ),
                     start,
                     found.Start
                 );
@@ -262,16 +282,20 @@ public sealed partial class ScenarioRun
                 Fail(
                     $"the deadline of {deadline.Of} does not explain “{text}”: {found.Explanation.Vi}",
                     $"Cách tính hạn của {name}: {found.Explanation.Vi}; kịch bản ghi “{text}”.",
-                    new(["deadline", at, "explains"], JsonSerializer.SerializeToElement(found.Explanation.Vi))
+                    new(["deadline", index, "explains"], JsonSerializer.SerializeToElement(found.Explanation.Vi))
                 );
         }
-        foreach (var (at, id) in (expected.NoDeadline ?? []).Index())
+        foreach (var (index, id) in (expected.NoDeadline ?? []).Index())
             if (Current.DeadlineOf(id) is { } open)
                 Fail(
                     $"the deadline of {id} is still open ({open.Due:yyyy-MM-dd})",
                     $"Hạn của {Names.Step(id)} vẫn còn, đến {ScenarioNames.Value(open.Due)}.",
-                    new(["noDeadline", at])
+                    new(["noDeadline", index])
                 );
+    }
+
+    private void CheckTime(ScenarioExpectation expected)
+    {
         if (expected.Late is { } late)
         {
             var lateDays = Current.Events.OfType<DeadlineEnded>().LastOrDefault(ended => ended.Of == late.Of)?.LateDays;
@@ -282,12 +306,12 @@ public sealed partial class ScenarioRun
                 lateDays
             );
         }
-        foreach (var (at, mail) in (expected.Mails ?? []).Index())
-            if (!Sent.Any(sent => Fits(mail, sent)))
+        foreach (var (index, mail) in (expected.Mails ?? []).Index())
+            if (!Sent.Any(sent => Matches(mail, sent)))
                 Fail(
                     $"no such mail {mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to {string.Join(", ", mail.To ?? [])}; sent: {string.Join("; ", Sent.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}",
                     $"Ngày {ScenarioNames.Value(mail.On)} không có thư như kịch bản ghi.",
-                    new(["mails", at])
+                    new(["mails", index])
                 );
         foreach (var (day, count) in expected.MailsOn ?? ImmutableSortedDictionary<string, int>.Empty)
         {
@@ -312,7 +336,7 @@ public sealed partial class ScenarioRun
 
     private IEnumerable<SimulatedMail> Sent => Province.Mails.Where(mail => mail.Case == Current);
 
-    private bool Fits(ExpectedMail expected, SimulatedMail mail) =>
+    private bool Matches(ExpectedMail expected, SimulatedMail mail) =>
         mail.On == expected.On
         && (expected.Of is null || mail.Of == expected.Of)
         && (expected.Rung is null || mail.Rung == expected.Rung)
@@ -337,29 +361,39 @@ public sealed partial class ScenarioRun
 
     private void CheckPapers(ScenarioExpectation expected)
     {
-        foreach (var (at, paper) in expected.Document is { } papers ? Many<ExpectedDocument>(papers).Index() : [])
+        foreach (
+            var (index, paper) in expected.Document is { } papers ? ReadList<ExpectedDocument>(papers).Index() : []
+        )
         {
-            var found = Current.State.Papers.LastOrDefault(otherPaper =>
-                otherPaper.Code == paper.Code && otherPaper.Lapsed == paper.Lapsed
+            var found = Current.State.Papers.LastOrDefault(candidate =>
+                candidate.Code == paper.Code && candidate.Lapsed == paper.Lapsed
             );
             if (found is null)
             {
                 Fail(
                     $"there is no {(paper.Lapsed ? "lapsed " : "")}paper {paper.Code}",
                     $"Không có văn bản {Names.Paper(paper.Code)} như kịch bản ghi.",
-                    new(["document", at])
+                    new(["document", index])
                 );
                 continue;
             }
             if (paper.Number is { } given)
                 compare.Same(
-                    new(["document", at, "number"], $"the number of {paper.Code}", $"Số của {Names.Paper(paper.Code)}"),
+                    new(
+                        ["document", index, "number"],
+                        $"the number of {paper.Code}",
+                        $"Số của {Names.Paper(paper.Code)}"
+                    ),
                     given,
                     found.Number
                 );
             if (paper.Date is { } date)
                 compare.Same(
-                    new(["document", at, "date"], $"the date of {paper.Code}", $"Ngày của {Names.Paper(paper.Code)}"),
+                    new(
+                        ["document", index, "date"],
+                        $"the date of {paper.Code}",
+                        $"Ngày của {Names.Paper(paper.Code)}"
+                    ),
                     date,
                     found.Date
                 );
@@ -396,41 +430,47 @@ public sealed partial class ScenarioRun
                     property.Value.ValueKind == JsonValueKind.Null ? null
                         : property.Name == "cell" ? Place(property.Value.GetString()!)?.ToString()
                         : property.Value.ToString(),
-                    row is null ? null : Registered(row, property.Name)
+                    row is null ? null : RegisterValue(row, property.Name)
                 );
         }
-        foreach (var (at, record) in (expected.Records ?? []).Index())
+    }
+
+    private void CheckRecords(ScenarioExpectation expected)
+    {
+        foreach (var (index, record) in (expected.Records ?? []).Index())
         {
             var kind = Province.Rules.AnyKind(record.Record, Province.Today);
             var name = ScenarioNames.Record(kind, record.Record);
             var person = record.Of is { } of ? new PersonId(IdOf(of.TrimStart('@'))) : Current.State.Subject.Person;
-            var noted = Province.Register.Records(record.Record, person, person is null ? about : null).LastOrDefault();
-            if (record.None != noted is null)
+            var actual = Province
+                .Register.Records(record.Record, person, person is null ? subjectOrganisation : null)
+                .LastOrDefault();
+            if (record.None != actual is null)
                 Fail(
-                    $"the register has {(noted is null ? "no" : "a")} {record.Record}",
-                    $"Mục {name} {(noted is null ? "chưa" : "đã")} được ghi vào sổ, khác với kịch bản.",
-                    new(["records", at])
+                    $"the register has {(actual is null ? "no" : "a")} {record.Record}",
+                    $"Mục {name} {(actual is null ? "chưa" : "đã")} được ghi vào sổ, khác với kịch bản.",
+                    new(["records", index])
                 );
-            if (noted is null)
+            if (actual is null)
                 continue;
             if (record.From is { } from)
                 compare.Same(
-                    new(["records", at, "from"], $"the first day of {record.Record}", $"Ngày bắt đầu của {name}"),
+                    new(["records", index, "from"], $"the first day of {record.Record}", $"Ngày bắt đầu của {name}"),
                     from,
-                    noted.From
+                    actual.From
                 );
             if (record.To is { } to)
                 compare.Same(
-                    new(["records", at, "to"], $"the last day of {record.Record}", $"Ngày cuối của {name}"),
+                    new(["records", index, "to"], $"the last day of {record.Record}", $"Ngày cuối của {name}"),
                     to,
-                    noted.To
+                    actual.To
                 );
             if (record.Values is not { } values)
                 continue;
             foreach (var value in values.EnumerateObject())
                 compare.Same(
                     new(
-                        ["records", at, "values", value.Name],
+                        ["records", index, "values", value.Name],
                         $"{record.Record}.{value.Name}",
                         $"{ScenarioNames.RecordValue(kind, value.Name)} ở mục {name}"
                     )
@@ -439,9 +479,13 @@ public sealed partial class ScenarioRun
                         NameOf = GradeName,
                     },
                     Value.From(value.Value).Print(),
-                    Value.At(noted.Data, value.Name).Print()
+                    Value.At(actual.Data, value.Name).Print()
                 );
         }
+    }
+
+    private void CheckMemberCounts(ScenarioExpectation expected)
+    {
         if (expected.Headcount is { } members)
             compare.Same(
                 new(["headcount"], "the headcount", "Số đảng viên của chi bộ"),
@@ -463,6 +507,10 @@ public sealed partial class ScenarioRun
                     found.Counted.Any(member => member.Member == Current.State.Subject.Person)
                 );
         }
+    }
+
+    private void CheckCompetence(ScenarioExpectation expected)
+    {
         if (expected.Competence is not { } competence)
             return;
         var table = Province.See(Current, run => run.Competence.On(competence.On)) is { IsByGrade: true } byGrade
@@ -523,7 +571,7 @@ public sealed partial class ScenarioRun
             _ => ScenarioNames.Value(value),
         };
 
-    private static string? Registered(MemberRecord row, string property) =>
+    private static string? RegisterValue(MemberRecord row, string property) =>
         property switch
         {
             "state" => row.State,

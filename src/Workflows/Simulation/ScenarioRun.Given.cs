@@ -3,28 +3,24 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>What the register knows before the story begins.</summary>
+/// <summary>What the register knows before the scenario begins.</summary>
 public sealed partial class ScenarioRun
 {
-    private void Note(ScenarioRecord noted)
+    private void AddRecord(ScenarioRecord record)
     {
-        var name = noted.Of?.TrimStart('@');
+        var name = record.Of?.TrimStart('@');
         var isOfPerson = name is null
             ? ground.Subject is not null
             : name == "helper"
                 || name.StartsWith("official-", StringComparison.Ordinal)
                 || name.StartsWith("person-", StringComparison.Ordinal);
-        var values = noted.Values is { } given ? JsonSerializer.SerializeToElement(Named(given)) : CaseJson.Empty;
-        Province.Register.Note(
-            isOfPerson
-                ? name is null
-                    ? ground.Subject
-                    : new PersonId(IdOf(name))
-                : null,
-            isOfPerson ? null
-                : name is null ? about
-                : Place(name),
-            new RegisterRecord(0, noted.Record, noted.From, noted.To, values)
-        );
+        var values = record.Values is { } given
+            ? JsonSerializer.SerializeToElement(ResolveNames(given))
+            : CaseJson.Empty;
+        var row = new RegisterRecord(0, record.Record, record.From, record.To, values);
+        if (isOfPerson)
+            Province.Register.Note(name is null ? ground.Subject : new PersonId(IdOf(name)), null, row);
+        else
+            Province.Register.Note(null, name is null ? subjectOrganisation : Place(name), row);
     }
 }

@@ -2,11 +2,11 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>Letting the clock of a story go on.</summary>
+/// <summary>Advances the clock of a scenario.</summary>
 public sealed partial class ScenarioRun
 {
     /// <summary>A scenario waits at most this many years for something to happen.</summary>
-    private const int MostYears = 2;
+    private const int MaxYears = 2;
 
     private bool waitedInVain;
 
@@ -20,26 +20,26 @@ public sealed partial class ScenarioRun
             );
         else if (until is not ("task" or "deadline" or "mail"))
             throw new InvalidOperationException($"One waits for a task, a deadline or a mail, not for “{until}”.");
-        else if (Province.AdvanceUntil(until, Province.Today.AddYears(MostYears)) is { } run)
+        else if (Province.AdvanceUntil(until, Province.Today.AddYears(MaxYears)) is { } run)
             opened.AddRange(run.Opened);
         else
             (waitedInVain, decision) = (true, new Refused(NothingComes(until)));
-        if (opened.LastOrDefault() is { } called)
-            current = called;
+        if (opened.LastOrDefault() is { } newCase)
+            current = newCase;
     }
 
     /// <summary>If the case only waits for a day, moves the clock until there is work again.</summary>
-    private bool PassesWait() =>
+    private bool TryPassWait() =>
         Current.State.Deadlines.Values.Any(deadline => deadline.IsWait)
-        && Province.AdvanceUntil("task", Province.Today.AddYears(MostYears)) is not null;
+        && Province.AdvanceUntil("task", Province.Today.AddYears(MaxYears)) is not null;
 
     /// <summary>After years of waiting in vain, returns the run as it was before the wait, with the failure added.</summary>
-    private ScenarioRun BeforeWaiting(ScenarioRun stood)
+    private ScenarioRun BeforeWaiting(ScenarioRun earlierRun)
     {
-        (stood.number, stood.decision) = (number, decision);
-        stood.failures.Add(failures[^1]);
-        stood.moments.Add(ScenarioMoment.Of(number, stood));
-        return stood;
+        (earlierRun.number, earlierRun.decision) = (number, decision);
+        earlierRun.failures.Add(failures[^1]);
+        earlierRun.moments.Add(ScenarioMoment.Of(number, earlierRun));
+        return earlierRun;
     }
 
     private static Refusal NothingComes(string until) =>

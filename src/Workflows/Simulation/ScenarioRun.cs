@@ -11,7 +11,7 @@ public sealed partial class ScenarioRun
     private readonly Scenario scenario;
     private readonly ScenarioGround ground;
     private readonly ScenarioSubject subject;
-    private readonly Definition? tried;
+    private readonly Definition? definitionUnderTest;
     private ScenarioComparison compare;
     private List<ScenarioFailure> failures = [];
     private List<SimulatedCase> opened = [];
@@ -20,7 +20,7 @@ public sealed partial class ScenarioRun
     private readonly string opener;
 
     /// <summary>The organisation that the case is about, if its subject is an organisation.</summary>
-    private readonly OrganisationId about;
+    private readonly OrganisationId subjectOrganisation;
     private int number;
     private SimulatedCase? current;
     private Decision? decision;
@@ -35,15 +35,16 @@ public sealed partial class ScenarioRun
         CancellationToken cancel
     )
     {
-        (this.scenario, this.ground) = (scenario, ground);
+        this.scenario = scenario;
+        this.ground = ground;
         subject = variant.Given.Subject ?? new ScenarioSubject();
-        Definition[] drawn = [.. definitions];
-        tried = drawn.FirstOrDefault(definition => definition.Id == scenario.Procedure);
-        isAboutOrganisation = tried?.SubjectKind == Subject.OrganisationKind;
-        opener = OpenerOf(ground.Earlier ?? tried);
+        Definition[] allDefinitions = [.. definitions];
+        definitionUnderTest = allDefinitions.FirstOrDefault(definition => definition.Id == scenario.Procedure);
+        isAboutOrganisation = definitionUnderTest?.SubjectKind == Subject.OrganisationKind;
+        opener = OpenerOf(ground.Earlier ?? definitionUnderTest);
         Province = new SimulatedProvince(
             ground.Scene,
-            drawn.Select(definition => definition.Id == ground.Earlier?.Id ? ground.Earlier : definition),
+            allDefinitions.Select(definition => definition.Id == ground.Earlier?.Id ? ground.Earlier : definition),
             Instant.StartOf(variant.Given.Clock) + TimeSpan.FromHours(8),
             cancel
         )
@@ -51,17 +52,17 @@ public sealed partial class ScenarioRun
             ChecksReplay = checksReplay,
         };
         compare = new(Province, Fail);
-        var isOnlyForProvince = tried?.Start.For is [OrganisationTypes.Province];
+        var isOnlyForProvince = definitionUnderTest?.Start.For is [OrganisationTypes.Province];
         var named = subject.Organisation ?? (isOnlyForProvince ? Places.Province : null);
-        about = named is { } place
+        subjectOrganisation = named is { } place
             ? Place(place) ?? throw new FormatException($"“{place}” is no place of the scene")
             : ground.Cell;
-        Province.Recurring = (scenario.Procedure, about);
-        foreach (var noted in variant.Given.Records ?? [])
-            Note(noted);
+        Province.Recurring = (scenario.Procedure, subjectOrganisation);
+        foreach (var record in variant.Given.Records ?? [])
+            AddRecord(record);
     }
 
-    /// <summary>The province as the story leaves it.</summary>
+    /// <summary>The province at the end of the scenario.</summary>
     public SimulatedProvince Province { get; private set; }
     public IReadOnlyList<ScenarioFailure> Failures => failures;
 
@@ -111,24 +112,14 @@ public sealed partial class ScenarioRun
         {
             cancel.ThrowIfCancellationRequested();
             run.number++;
-            var goesOn = run.Play(step);
+            var canContinue = run.Play(step);
             run.moments.Add(ScenarioMoment.Of(run.number, run));
-            if (!goesOn)
-                return run.waitedInVain
-                    ? run.BeforeWaiting(
-                        Of(
-                            scenario,
-                            variant with
-                            {
-                                Steps = variant.Steps[..(run.number - 1)],
-                            },
-                            ground,
-                            definitions,
-                            checksReplay,
-                            cancel
-                        )
-                    )
-                    : run;
+            if (canContinue)
+                continue;
+            if (!run.waitedInVain)
+                return run;
+            var beforeWait = variant with { Steps = variant.Steps[..(run.number - 1)] };
+            return run.BeforeWaiting(Of(scenario, beforeWait, ground, definitions, checksReplay, cancel));
         }
         return run;
     }
@@ -158,14 +149,16 @@ public sealed partial class ScenarioRun
     private bool Play(ScenarioStep step)
     {
         var before = failures.Count;
-        (decision, moved, waitedInVain) = (null, [], false);
+        decision = null;
+        moved = [];
+        waitedInVain = false;
         opened.Clear();
         try
         {
             if (step.At is { } day)
                 opened.AddRange(Province.AdvanceTo(day).Opened);
-            if (opened.LastOrDefault() is { } called)
-                current = called;
+            if (opened.LastOrDefault() is { } newCase)
+                current = newCase;
             if (step.Case is { } procedure)
                 current = Province.Cases.LastOrDefault(@case => @case.State.Procedure == procedure)
                     ?? throw new InvalidOperationException($"There is no case of {procedure}.");
@@ -177,8 +170,8 @@ public sealed partial class ScenarioRun
                 Check(expected, step.Step);
         }
         // A scenario is user input. If it names something that does not exist, report a failure instead of throwing.
-        catch (Exception wrong)
-            when (wrong
+        catch (Exception exception)
+            when (exception
                     is InvalidOperationException
                         or ArgumentException
                         or KeyNotFoundException
@@ -186,14 +179,14 @@ public sealed partial class ScenarioRun
                         or JsonException
             )
         {
-            Fail($"{step.Do} {step.Step ?? step.To}: {wrong.Message}", WhyNotDone(step, wrong.Message));
+            Fail($"{step.Do} {step.Step ?? step.To}: {exception.Message}", WhyNotDone(step, exception.Message));
             return false;
         }
         // After an unexpected refusal, the rest of the scenario cannot run.
         if (decision is Refused refused && step.Expect?.Refused is null)
         {
             Fail(
-                $"{step.Do} {step.Step ?? step.To} was refused: {Words(refused.Refusal)}",
+                $"{step.Do} {step.Step ?? step.To} was refused: {Describe(refused.Refusal)}",
                 Names.Refused(step.Step, refused.Refusal)
             );
             return false;
@@ -247,7 +240,7 @@ public sealed partial class ScenarioRun
             case "migrate":
                 decision = Province.Migrate(
                     Current,
-                    tried!,
+                    definitionUnderTest!,
                     step.Mapping ?? ImmutableSortedDictionary<string, string>.Empty
                 );
                 break;
@@ -269,8 +262,8 @@ public sealed partial class ScenarioRun
 
     private void Open(ScenarioStep step)
     {
-        var whom =
-            isAboutOrganisation ? new Subject(Subject.OrganisationKind, null, about, "")
+        var caseSubject =
+            isAboutOrganisation ? new Subject(Subject.OrganisationKind, null, subjectOrganisation, "")
             : ground.Subject is { } member ? new Subject(Subject.Member, member, null, "")
             : new Subject(Subject.Applicant, null, null, subject.Name ?? "Người xin vào Đảng 001")
             {
@@ -278,15 +271,15 @@ public sealed partial class ScenarioRun
             };
         var found = Province.Open(
             scenario.Procedure,
-            isAboutOrganisation ? about : ground.Cell,
-            whom,
+            isAboutOrganisation ? subjectOrganisation : ground.Cell,
+            caseSubject,
             By(step) ?? Post(opener),
-            step.Data is { } data ? JsonSerializer.SerializeToElement(Named(data)) : null,
+            step.Data is { } data ? JsonSerializer.SerializeToElement(ResolveNames(data)) : null,
             period: step.Period
         );
         decision = found.Decision;
-        if (found.Case is { } made)
-            current = made;
+        if (found.Case is { } newCase)
+            current = newCase;
     }
 
     private void Go(ScenarioStep step)
@@ -308,7 +301,7 @@ public sealed partial class ScenarioRun
             {
                 if (Current.WorkItemOf(step.To!) is not null)
                     return;
-                if (step.Until is "task" && PassesWait())
+                if (step.Until is "task" && TryPassWait())
                     continue;
                 throw new InvalidOperationException(
                     $"waits at {string.Join(", ", Current.State.Tokens.Values.Select(token => token.Node + (token.Fault is { } fault ? $" ({fault})" : "")))} ({Current.State.Status} {Current.State.Outcome})"
@@ -323,7 +316,7 @@ public sealed partial class ScenarioRun
             decision = Province.Complete(Current, next.Step, work);
             if (decision is not Refused refused)
                 continue;
-            throw new InvalidOperationException($"{next.Step} was refused: {Words(refused.Refusal)}");
+            throw new InvalidOperationException($"{next.Step} was refused: {Describe(refused.Refusal)}");
         }
         throw new InvalidOperationException("comes to no end");
     }
@@ -335,8 +328,8 @@ public sealed partial class ScenarioRun
         new()
         {
             Outcome = outcome,
-            Data = data is { } given ? Named(given).AsObject() : null,
-            Told = shortForm is { } counts ? Named(counts).AsObject() : null,
+            Data = data is { } given ? ResolveNames(given).AsObject() : null,
+            Told = shortForm is { } counts ? ResolveNames(counts).AsObject() : null,
             Comment = step?.Comment,
             ReturnTo = step?.ReturnTo,
             RequiredOnly = step?.RequiredOnly ?? false,
@@ -361,7 +354,7 @@ public sealed partial class ScenarioRun
     {
         var reason = step.Reason ?? ExampleWork.Reason;
         var on = step.On ?? Province.Today;
-        var data = step.Data is { } given ? JsonSerializer.SerializeToElement(Named(given)) : (JsonElement?)null;
+        var data = step.Data is { } given ? JsonSerializer.SerializeToElement(ResolveNames(given)) : (JsonElement?)null;
         var by = By(step) ?? (step.Do == "extend" ? Post("committee-secretary@decider") : Post("cell-secretary@cell"));
         return step.Do switch
         {
@@ -400,12 +393,12 @@ public sealed partial class ScenarioRun
     private Actor? By(ScenarioStep step) => step.By is { } post ? Post(post) : null;
 
     /// <summary>
-    /// Returns the default opener of a case: the cell's secretary or, if that post may not open it, the first post that the drawing names.
+    /// Returns the default opener of a case: the cell's secretary or, if that post may not open it, the first post that the workflow names.
     /// </summary>
     private static string OpenerOf(Definition? procedure) =>
-        procedure?.Start.Who is { IsDefaultOrEmpty: false } may
-        && may.All(who => who.Role != Roles.CellSecretary)
-        && may.FirstOrDefault(who => who.Role is not null) is { } first
+        procedure?.Start.Who is { IsDefaultOrEmpty: false } openers
+        && openers.All(who => who.Role != Roles.CellSecretary)
+        && openers.FirstOrDefault(who => who.Role is not null) is { } first
             ? $"{first.Role}@{first.Of ?? Places.Cell}"
             : $"{Roles.CellSecretary}@{Places.Cell}";
 
@@ -418,15 +411,7 @@ public sealed partial class ScenarioRun
                 Province.Organisations.NameOf(new PersonId(IdOf(post[1..]))) ?? post
             );
         if (post.StartsWith('@'))
-            return new Actor(
-                new PersonId(
-                    (int)
-                        Value
-                            .From(JsonSerializer.SerializeToElement(Named(JsonSerializer.SerializeToElement(post))))
-                            .Number!.Value
-                ),
-                post
-            );
+            return new Actor(new PersonId(IdOf(post[1..])), post);
         var parts = post.Split('@');
         var place = parts is [_, var of] ? Place(of) : null;
         if (place is null)
@@ -462,10 +447,11 @@ public sealed partial class ScenarioRun
     private Competence Competent =>
         Province.CompetentIn(scenario.Procedure, Home, current?.State.EventDate ?? Province.Today);
 
-    private OrganisationId Home => current?.State.Organisation ?? (about == default ? ground.Cell : about);
+    private OrganisationId Home =>
+        current?.State.Organisation ?? (subjectOrganisation == default ? ground.Cell : subjectOrganisation);
 
     /// <summary>Replaces "@helper", "@official-5" and "@cell" in the data with ids.</summary>
-    private JsonNode Named(JsonElement data) =>
+    private JsonNode ResolveNames(JsonElement data) =>
         data.ValueKind switch
         {
             JsonValueKind.Object => new JsonObject(
@@ -473,11 +459,13 @@ public sealed partial class ScenarioRun
                     .Select(property =>
                         KeyValuePair.Create(
                             property.Name,
-                            property.Value.ValueKind == JsonValueKind.Null ? null : (JsonNode?)Named(property.Value)
+                            property.Value.ValueKind == JsonValueKind.Null
+                                ? null
+                                : (JsonNode?)ResolveNames(property.Value)
                         )
                     )
             ),
-            JsonValueKind.Array => new JsonArray([.. data.EnumerateArray().Select(Named)]),
+            JsonValueKind.Array => new JsonArray([.. data.EnumerateArray().Select(ResolveNames)]),
             JsonValueKind.String when data.GetString() is ['@', .. var name] => JsonValue.Create(IdOf(name)),
             _ => JsonNode.Parse(data.GetRawText())!,
         };
@@ -501,6 +489,6 @@ public sealed partial class ScenarioRun
                 : null;
     }
 
-    private static string Words(Refusal refusal) =>
+    private static string Describe(Refusal refusal) =>
         $"{refusal.Code}: {refusal.Sentence.Vi} {string.Join(" ", refusal.Errors.Select(error => $"[{error.Key}: {string.Join(" ", error.Value.Select(text => text.Vi))}]"))}";
 }

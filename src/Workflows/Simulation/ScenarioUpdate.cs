@@ -3,9 +3,9 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>Fits a scenario to a drawing that was changed on purpose, one difference at a time.</summary>
+/// <summary>Fits a scenario to a workflow that was changed on purpose, one difference at a time.</summary>
 /// <param name="steps">the steps of one variant, as they are in its file; they are changed in place</param>
-/// <param name="before">the drawing for which the scenario was written</param>
+/// <param name="before">the workflow for which the scenario was written</param>
 public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definition after)
 {
     private const string Expect = "expect";
@@ -29,7 +29,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
     /// <returns>what was changed; null when a person must rewrite the scenario</returns>
     public Text? Apply(ScenarioRun run)
     {
-        // a parked case is a fault of the drawing, and no scenario should learn to expect it
+        // a parked case is a fault of the workflow, and no scenario should learn to expect it
         if (run.Cause is not { } failure || run.Case?.State.Faults.Any() == true)
             return null;
         var step = steps[failure.Step - 1]!.AsObject();
@@ -45,8 +45,8 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
             step["to"] = before.Lines.FirstOrDefault(line => line.From == id)?.To;
         else
         {
-            Take(step, name => !BesideCommand.Contains(name));
-            Take(step[Expect], name => AboutResponse.Contains(name));
+            Extract(step, name => !BesideCommand.Contains(name));
+            Extract(step[Expect], name => AboutResponse.Contains(name));
         }
         return new($"Không làm bước “{removed.Label.Vi}” nữa.", $"The step “{removed.Label.En}” is no longer done.");
     }
@@ -60,7 +60,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
         if (id is null || wasRefusedItself)
             return null;
         var openedBy = Array.FindLastIndex(moments, moment => !moment.Waiting.Contains(id)) + 1;
-        var aboutCase = Take(steps[openedBy]![Expect], name => !AboutResponse.Contains(name));
+        var aboutCase = Extract(steps[openedBy]![Expect], name => !AboutResponse.Contains(name));
         steps.Insert(
             openedBy + 1,
             new JsonObject
@@ -104,12 +104,12 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
             });
 
     /// <summary>Removes some properties from an object, and returns them.</summary>
-    private static JsonObject Take(JsonNode? from, Func<string, bool> isTaken)
+    private static JsonObject Extract(JsonNode? from, Func<string, bool> isMatch)
     {
         var properties = from as JsonObject ?? [];
-        var taken = properties.Where(property => isTaken(property.Key)).ToArray();
-        foreach (var (name, _) in taken)
+        var matches = properties.Where(property => isMatch(property.Key)).ToArray();
+        foreach (var (name, _) in matches)
             properties.Remove(name);
-        return new(taken);
+        return new(matches);
     }
 }

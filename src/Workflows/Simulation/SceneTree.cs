@@ -31,8 +31,8 @@ public sealed class SceneTree
         Offices = new(10);
 
     private static readonly DateOnly Founded = new(2011, 1, 19),
-        LastOldDay = new(2026, 7, 25),
-        Voting = new(2012, 1, 19);
+        LastDateOfOldTypes = new(2026, 7, 25),
+        VotingStart = new(2012, 1, 19);
     private static readonly string[] CommitteePosts =
     [
         Roles.CommitteeSecretary,
@@ -48,20 +48,21 @@ public sealed class SceneTree
     private readonly List<BodyMember> seats = [];
     private readonly List<MemberRow> members = [];
     private readonly ScenarioScene scene;
-    private readonly PostBook known;
+    private readonly PostBook postBook;
 
-    private SceneTree(ScenarioScene scene, PostBook known)
+    private SceneTree(ScenarioScene scene, PostBook postBook)
     {
-        (this.scene, this.known) = (scene, known);
+        this.scene = scene;
+        this.postBook = postBook;
         AddOrganisations();
         AddCell();
         AddOthers();
         AddCommittees();
         AddInspection();
-        AddOwn();
+        AddCustomPosts();
     }
 
-    /// <summary>Official member number n of the cell, from 1: secretary, deputy, teller, helper, the others.</summary>
+    /// <summary>Full member number n of the cell, from 1: secretary, deputy, teller, helper, the others.</summary>
     public static PersonId Official(int number) => new(number);
 
     public static PersonId Helper(ScenarioScene scene) => new(Math.Min(4, scene.Officials));
@@ -80,7 +81,7 @@ public sealed class SceneTree
         if (subject?.JoinDate is { } joined)
             tree.AddProbationer(subject, joined);
         if (subject is { Official: { } official, Post: { } post })
-            tree.Give(Official(official), post);
+            tree.AddPostOrSeat(Official(official), post);
         if (subject is { Official: { } former, Expelled: { } since })
             tree.members.Add(
                 new MemberRow(
@@ -95,7 +96,7 @@ public sealed class SceneTree
                 )
             );
         return new SimulatedScene(
-            new OrganisationDirectory(1, tree.organisations, tree.positions, [], tree.seats, tree.known),
+            new OrganisationDirectory(1, tree.organisations, tree.positions, [], tree.seats, tree.postBook),
             tables.Competence,
             tables.Rules,
             tables.Calendar,
@@ -213,8 +214,8 @@ public sealed class SceneTree
                 Dated.Since(parent, Founded),
                 after is null
                     ? Dated.Since(before, Founded)
-                    : [new(before, Founded, LastOldDay), new(after, LastOldDay.AddDays(1))],
-                flag is null ? [] : [new(flag, Founded, LastOldDay)],
+                    : [new(before, Founded, LastDateOfOldTypes), new(after, LastDateOfOldTypes.AddDays(1))],
+                flag is null ? [] : [new(flag, Founded, LastDateOfOldTypes)],
                 "rural",
                 Founded
             )
@@ -229,7 +230,7 @@ public sealed class SceneTree
             AddOfficial(Official(number), Cell, elsewhere: number > scene.Officials - scene.Elsewhere);
         for (var number = 1; number <= scene.Probationers; number++)
         {
-            // The scene's other probationers have dates far from the scenario's days, so that their own cases do not open during it.
+            // The scene's other probationary members have dates far from the scenario's days, so that their own cases do not open during it.
             var person = new PersonId(800 + number);
             members.Add(
                 new MemberRow(
@@ -246,17 +247,17 @@ public sealed class SceneTree
                 )
             );
         }
-        Hold(Official(1), Cell, Roles.CellSecretary);
+        AddPost(Official(1), Cell, Roles.CellSecretary);
         if (scene.Officials >= 2)
-            Hold(Official(2), Cell, Roles.CellDeputy);
+            AddPost(Official(2), Cell, Roles.CellDeputy);
         if (scene.Officials >= 3)
-            Hold(Official(3), Cell, Roles.Teller);
+            AddPost(Official(3), Cell, Roles.Teller);
         if (scene.CellCommittee > 0)
             Seat(Cell, Bodies.CellCommittee, Enumerable.Range(1, scene.CellCommittee).Select(Official));
         if (!IsGrassrootsCell)
             return;
         foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk])
-            Hold(Official(1), Cell, role);
+            AddPost(Official(1), Cell, role);
     }
 
     private void AddOthers()
@@ -265,12 +266,12 @@ public sealed class SceneTree
         {
             for (var number = 1; number <= 8; number++)
                 AddOfficial(new PersonId(first + number), cell);
-            Hold(new PersonId(first + 1), cell, Roles.CellSecretary);
-            Hold(new PersonId(first + 2), cell, Roles.CellDeputy);
-            Hold(new PersonId(first + 3), cell, Roles.Teller);
+            AddPost(new PersonId(first + 1), cell, Roles.CellSecretary);
+            AddPost(new PersonId(first + 2), cell, Roles.CellDeputy);
+            AddPost(new PersonId(first + 3), cell, Roles.Teller);
             if (IsGrassrootsCell && cell == OtherCell)
                 foreach (var role in (string[])[Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.Clerk])
-                    Hold(new PersonId(first + 1), cell, role);
+                    AddPost(new PersonId(first + 1), cell, role);
         }
     }
 
@@ -299,21 +300,21 @@ public sealed class SceneTree
             {
                 var person = new PersonId(++next);
                 AddOfficial(person, Offices);
-                Hold(person, id, role);
+                AddPost(person, id, role);
                 holders.Add(person);
             }
-            var standing = id == Sectional ? 0 : scene.Standing;
-            var full = Math.Max(scene.Committee, standing);
-            while (holders.Count < full)
+            var standingSize = id == Sectional ? 0 : scene.Standing;
+            var committeeSize = Math.Max(scene.Committee, standingSize);
+            while (holders.Count < committeeSize)
             {
                 var person = new PersonId(++next);
                 AddOfficial(person, Offices);
                 holders.Add(person);
             }
-            Seat(id, Bodies.FullCommittee, holders.Take(id == Grassroots ? scene.Committee : full));
-            Seat(id, Bodies.StandingCommittee, holders.Take(standing));
+            Seat(id, Bodies.FullCommittee, holders.Take(id == Grassroots ? scene.Committee : committeeSize));
+            Seat(id, Bodies.StandingCommittee, holders.Take(standingSize));
             if (id == Province)
-                Seat(id, Bodies.PermanentMembers, holders.Take(standing));
+                Seat(id, Bodies.PermanentMembers, holders.Take(standingSize));
         }
     }
 
@@ -336,29 +337,33 @@ public sealed class SceneTree
             ];
             foreach (var person in commission)
                 AddOfficial(person, Offices);
-            Hold(commission[0], id, Roles.InspectionHead);
-            Hold(commission[1], id, Roles.InspectionOfficer);
+            AddPost(commission[0], id, Roles.InspectionHead);
+            AddPost(commission[1], id, Roles.InspectionOfficer);
             Seat(id, Bodies.InspectionCommission, commission);
         }
     }
 
     /// <summary>The posts that an office has added, each with a holder wherever there is such a post.</summary>
-    private void AddOwn()
+    private void AddCustomPosts()
     {
-        var own = known.Roles.Kinds.Where(kind => !kind.Retired && !Roles.Shipped.IsKnown(kind.Id)).ToArray();
-        foreach (var organisation in own.Length == 0 ? [] : organisations.ToArray())
+        var customPosts = postBook
+            .Roles.Kinds.Where(kind => !kind.Retired && !Roles.Shipped.IsKnown(kind.Id))
+            .ToArray();
+        foreach (var organisation in customPosts.Length == 0 ? [] : organisations.ToArray())
         foreach (
-            var (index, kind) in own.Index().Where(indexed => indexed.Item.At.Contains(organisation.Types[0].Value))
+            var (index, kind) in customPosts
+                .Index()
+                .Where(indexed => indexed.Item.At.Contains(organisation.Types[0].Value))
         )
         {
             var person = new PersonId(100_000 + 1000 * organisation.Id.Value + index);
             AddOfficial(person, Offices);
-            Hold(person, organisation.Id, kind.Id);
+            AddPost(person, organisation.Id, kind.Id);
         }
     }
 
     /// <summary>A post, or a seat in a body: "organisation-head@commune", "full-committee@commune".</summary>
-    private void Give(PersonId person, string post)
+    private void AddPostOrSeat(PersonId person, string post)
     {
         var at = post.Split('@') switch
         {
@@ -369,10 +374,10 @@ public sealed class SceneTree
                 $"somebody of the story holds a post @cell, @commune or @province, not “{post}”"
             ),
         };
-        if (known.Bodies.IsKnown(post.Split('@')[0]))
+        if (postBook.Bodies.IsKnown(post.Split('@')[0]))
             Seat(at, post.Split('@')[0], [person]);
         else
-            Hold(person, at, post.Split('@')[0]);
+            AddPost(person, at, post.Split('@')[0]);
     }
 
     private void AddProbationer(ScenarioSubject subject, DateOnly joined)
@@ -401,15 +406,15 @@ public sealed class SceneTree
         members.Add(row with { Record = record });
     }
 
-    /// <summary>An official member with the right to vote, counted in a cell from a day.</summary>
+    /// <summary>A full member with the right to vote, counted in a cell from a day.</summary>
     public static MemberRow OfficialRow(PersonId person, OrganisationId cell, DateOnly from, Instant recorded) =>
         new(
             Person(person, cell) with
             {
                 State = MemberStates.Official,
                 JoinDate = Founded,
-                OfficialDate = Voting,
-                VotingFrom = Voting,
+                OfficialDate = VotingStart,
+                VotingFrom = VotingStart,
             },
             from,
             null,
@@ -428,11 +433,11 @@ public sealed class SceneTree
             cell
         );
 
-    private void Hold(PersonId person, OrganisationId organisation, string role) =>
+    private void AddPost(PersonId person, OrganisationId organisation, string role) =>
         positions.Add(new Position(positions.Count + 1, person, NameOf(person), organisation, role, Founded));
 
-    private void Seat(OrganisationId organisation, string body, IEnumerable<PersonId> sitting) =>
-        seats.AddRange(sitting.Select(person => new BodyMember(organisation, body, person, NameOf(person), Founded)));
+    private void Seat(OrganisationId organisation, string body, IEnumerable<PersonId> people) =>
+        seats.AddRange(people.Select(person => new BodyMember(organisation, body, person, NameOf(person), Founded)));
 
     private string NameOf(PersonId person) => members.First(row => row.Person == person).Record.Name;
 }

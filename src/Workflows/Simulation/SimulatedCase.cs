@@ -20,7 +20,7 @@ public sealed class SimulatedCase
     public IReadOnlyList<CaseEntry> Entries => entries;
     public IEnumerable<CaseEvent> Events => entries.SelectMany(entry => entry.Events);
 
-    /// <summary>The open work item of a step; null when there is none.</summary>
+    /// <summary>The open task of a step; null when there is none.</summary>
     public WorkItem? WorkItemOf(string step) => State.WorkItems.Values.LastOrDefault(item => item.Step == step);
 
     /// <summary>The open deadline of a step or span; null when there is none.</summary>
@@ -55,7 +55,7 @@ public sealed class SimulatedCase
             : null;
     }
 
-    internal CaseState Before(int entry) => CaseEntry.Fold(entries.Where(otherEntry => otherEntry.Number < entry));
+    internal CaseState Before(int entry) => CaseEntry.Fold(entries.Where(earlier => earlier.Number < entry));
 
     private static string? Difference(string found, string expected)
     {

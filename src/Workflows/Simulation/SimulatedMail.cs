@@ -2,11 +2,11 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>A mail that a case would have sent.</summary>
-/// <param name="On">The day it left.</param>
+/// <summary>An email that a case would have sent.</summary>
+/// <param name="On">The date on which it was sent.</param>
 /// <param name="Of">The step or span that it is about, or the step of a notice.</param>
-/// <param name="Rung">The rung of the ladder as its distance from the due day (−10, 0, 1); null for a notice.</param>
-/// <param name="Due">The due day of a reminder.</param>
+/// <param name="Rung">The reminder, given as its distance from the due date (−10, 0, 1); null for a notice.</param>
+/// <param name="Due">The due date of a reminder.</param>
 public sealed record SimulatedMail(
     SimulatedCase Case,
     DateOnly On,
@@ -17,10 +17,10 @@ public sealed record SimulatedMail(
     Text? Subject
 )
 {
-    /// <summary>The event that caused the mail.</summary>
+    /// <summary>The event that caused the email.</summary>
     public required CaseEvent Event { get; init; }
 
-    /// <summary>The state of the case when the mail was sent.</summary>
+    /// <summary>The state of the case when the email was sent.</summary>
     public required CaseState State { get; init; }
 }
 

@@ -3,10 +3,10 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>Continuing from the same moment in another way, or under another version.</summary>
+/// <summary>Copies the province, to continue on another path or under another version.</summary>
 public sealed partial class SimulatedProvince
 {
-    /// <summary>Returns a province that continues on its own. The mails sent so far are left behind.</summary>
+    /// <summary>Returns a province that continues on its own. The emails sent so far are left behind.</summary>
     internal SimulatedProvince Copy()
     {
         var copy = (SimulatedProvince)MemberwiseClone();

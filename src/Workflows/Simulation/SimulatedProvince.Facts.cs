@@ -11,19 +11,19 @@ namespace Procedures.Simulation;
 public sealed partial class SimulatedProvince
 {
     /// <summary>Asks the engine, loading the facts it needs until it answers.</summary>
-    private T Ask<T>(SimulatedCase? @case, Func<Facts, T> ask, WorkingCalendar? calendar = null)
+    private T WithFacts<T>(SimulatedCase? @case, Func<Facts, T> query, WorkingCalendar? calendar = null)
     {
         var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
         {
             AreInvented = true,
             // the engine's own tests load facts as a host does
-            Source = ChecksReplay ? null : key => Answer(@case, key),
+            Source = ChecksReplay ? null : key => LoadFact(@case, key),
         };
         while (true)
         {
             try
             {
-                var answer = ask(facts);
+                var answer = query(facts);
                 var needed = answer switch
                 {
                     Needs needs => needs.Keys,
@@ -33,17 +33,17 @@ public sealed partial class SimulatedProvince
                 if (needed.IsEmpty)
                     return answer;
                 foreach (var key in needed)
-                    facts.Add(key, Answer(@case, key));
+                    facts.Add(key, LoadFact(@case, key));
             }
             catch (FactMissing missing)
             {
                 foreach (var key in missing.Keys)
-                    facts.Add(key, Answer(@case, key));
+                    facts.Add(key, LoadFact(@case, key));
             }
         }
     }
 
-    private object? Answer(SimulatedCase? @case, FactKey key) =>
+    private object? LoadFact(SimulatedCase? @case, FactKey key) =>
         key switch
         {
             MemberFact member => Register.Member(member.Person, member.On, Now),
@@ -54,13 +54,13 @@ public sealed partial class SimulatedProvince
             CaseNumberFact number => NextCaseNumber(number.Prefix, number.Year),
             // a simulation ignores the office's earlier numbers, so its books begin with the year
             PaperBookFact book => book.On.Year,
-            PaperNumberFact paper => paperNumbers.Any(taken =>
-                taken.Book == paper.Book && PaperNumbers.AreSame(taken.Number, paper.Number, paper.Book.Series)
+            PaperNumberFact paper => paperNumbers.Any(used =>
+                used.Book == paper.Book && PaperNumbers.AreSame(used.Number, paper.Number, paper.Book.Series)
             )
                 ? NumberStanding.Taken
                 : NumberStanding.Free,
             SamePaperFact paper => cases
-                .SelectMany(otherCase => otherCase.State.Papers)
+                .SelectMany(candidate => candidate.State.Papers)
                 .Any(issued =>
                     issued.Code == paper.Code
                     && issued.Date == paper.On
@@ -87,28 +87,28 @@ public sealed partial class SimulatedProvince
             SharedMeetingFact meeting => SharedMeeting(meeting),
             EarlierCasesFact earlier => Earlier(earlier),
             WaitingFact waiting => Waiting(waiting),
-            OtherCaseFact other => cases.Single(otherCase => otherCase.Id == other.Case).State,
+            OtherCaseFact other => cases.Single(candidate => candidate.Id == other.Case).State,
             RecordNumberFact number => Register.IsTaken(number),
-            UnderReviewFact review => cases.Any(otherCase =>
-                otherCase.Id != review.Except
-                && !otherCase.State.IsClosed
-                && otherCase.State.IsReview
-                && otherCase.State.Subject.Person == review.Person
+            UnderReviewFact review => cases.Any(candidate =>
+                candidate.Id != review.Except
+                && !candidate.State.IsClosed
+                && candidate.State.IsReview
+                && candidate.State.Subject.Person == review.Person
             ),
             CaseTallyFact tally => CaseTally.Of([
                 .. cases
-                    .Where(otherCase =>
-                        otherCase.State.Procedure == tally.Procedure
-                        && IsVisibleWithin(otherCase.State, tally.Within)
-                        && otherCase.State.Outcome != PeriodEnds.OutOfScope
-                        && IsSince(otherCase.State, tally.Since)
+                    .Where(candidate =>
+                        candidate.State.Procedure == tally.Procedure
+                        && IsVisibleWithin(candidate.State, tally.Within)
+                        && candidate.State.Outcome != PeriodEnds.OutOfScope
+                        && IsSince(candidate.State, tally.Since)
                     )
-                    .Select(otherCase => (otherCase.State.Outcome, MeetingOf(otherCase))),
+                    .Select(candidate => (candidate.State.Outcome, MeetingOf(candidate))),
             ]),
             OverdueFact overdue => cases
-                .Where(otherCase => IsVisibleWithin(otherCase.State, overdue.Within))
-                .Sum(otherCase =>
-                    otherCase.State.Deadlines.Values.Count(deadline =>
+                .Where(candidate => IsVisibleWithin(candidate.State, overdue.Within))
+                .Sum(candidate =>
+                    candidate.State.Deadlines.Values.Count(deadline =>
                         deadline is { WorkItem: not null, Reminder: null } && deadline.Due < overdue.On
                     )
                 ),
@@ -187,8 +187,8 @@ public sealed partial class SimulatedProvince
     private int NextPaperNumber(NextPaperNumberFact next) =>
         1
         + paperNumbers
-            .Where(taken => taken.Book == next.Book)
-            .Select(taken => PaperNumbers.SerialOf(taken.Number))
+            .Where(used => used.Book == next.Book)
+            .Select(used => PaperNumbers.SerialOf(used.Number))
             .DefaultIfEmpty()
             .Max();
 

@@ -6,11 +6,11 @@ namespace Procedures.Simulation;
 /// <summary>The clock, and what falls due on the way.</summary>
 public sealed partial class SimulatedProvince
 {
-    /// <summary>The hour at which the daily job opens the cases that are due. It runs before the day's mails.</summary>
+    /// <summary>The hour at which the daily job opens the cases that are due. It runs before the day's emails.</summary>
     private static readonly TimeSpan OpeningHour = TimeSpan.FromHours(6);
 
     /// <summary>The limit on simulated time. A clock that is moved to the next century would have to run through every day.</summary>
-    private const int MostYears = 30;
+    private const int MaxYears = 30;
 
     private DateOnly lastOpening;
 
@@ -19,11 +19,11 @@ public sealed partial class SimulatedProvince
     {
         if (to < Now)
             throw new ArgumentException($"The clock is at {Now} and does not go back to {to}.", nameof(to));
-        if (to.Day > start.Day.AddYears(MostYears))
-            throw new InvalidOperationException($"A story does not go on for more than {MostYears} years.");
-        var sent = mails.Count;
-        var opened = cases.Count;
-        var ran = 0;
+        if (to.Day > start.Day.AddYears(MaxYears))
+            throw new InvalidOperationException($"A story does not go on for more than {MaxYears} years.");
+        var mailsBefore = mails.Count;
+        var casesBefore = cases.Count;
+        var deadlinesFired = 0;
         while (true)
         {
             cancel.ThrowIfCancellationRequested();
@@ -33,8 +33,8 @@ public sealed partial class SimulatedProvince
             {
                 if (next.At > Now)
                     Now = next.At;
-                Pass(next.Case, next.Deadline);
-                ran++;
+                FireDeadline(next.Case, next.Deadline);
+                deadlinesFired++;
             }
             else if (opening <= to)
             {
@@ -47,18 +47,18 @@ public sealed partial class SimulatedProvince
                 break;
         }
         Now = to;
-        return new SimulatedRun(ran, [.. cases.Skip(opened)], [.. mails.Skip(sent)]);
+        return new SimulatedRun(deadlinesFired, [.. cases.Skip(casesBefore)], [.. mails.Skip(mailsBefore)]);
     }
 
     /// <summary>
-    /// Moves the clock to 08:00 of the next day with new work ("task"), a mail ("mail") or an open deadline that is due ("deadline").
+    /// Moves the clock to 08:00 of the next day with new work ("task"), an email ("mail") or an open deadline that is due ("deadline").
     /// Returns what happened, or null if nothing of that kind happens by the given last day.
     /// </summary>
     public SimulatedRun? AdvanceUntil(string what, DateOnly atMost)
     {
-        var opened = cases.Count;
-        var sent = mails.Count;
-        var ran = 0;
+        var casesBefore = cases.Count;
+        var mailsBefore = mails.Count;
+        var deadlinesFired = 0;
         var items = Items();
         if (what == "deadline")
             return
@@ -73,9 +73,9 @@ public sealed partial class SimulatedProvince
                 : null;
         for (var day = Today.AddDays(1); day <= atMost; day = day.AddDays(1))
         {
-            ran += AdvanceTo(day).Deadlines;
-            if (what == "mail" ? mails.Count > sent : Items().Except(items).Any() || cases.Count > opened)
-                return new SimulatedRun(ran, [.. cases.Skip(opened)], [.. mails.Skip(sent)]);
+            deadlinesFired += AdvanceTo(day).Deadlines;
+            if (what == "mail" ? mails.Count > mailsBefore : Items().Except(items).Any() || cases.Count > casesBefore)
+                return new SimulatedRun(deadlinesFired, [.. cases.Skip(casesBefore)], [.. mails.Skip(mailsBefore)]);
         }
         return null;
 
@@ -83,7 +83,7 @@ public sealed partial class SimulatedProvince
             [.. cases.SelectMany(@case => @case.State.WorkItems.Keys.Select(item => (@case.Id, item)))];
     }
 
-    /// <summary>The day of a deadline's reminder, by its place in the drawing or the preset; null if there is no such row.</summary>
+    /// <summary>The day of a deadline's reminder, by its place in the workflow or the preset; null if there is no such row.</summary>
     public DateOnly? DayOfReminder(Deadline deadline, int row)
     {
         var reminders = deadline.Plan.Find(Rules, deadline.Start, scene.Province)?.Reminders(deadline.Due, Calendar);
@@ -108,7 +108,7 @@ public sealed partial class SimulatedProvince
         return first;
     }
 
-    private void Pass(SimulatedCase @case, Deadline deadline)
+    private void FireDeadline(SimulatedCase @case, Deadline deadline)
     {
         Handle(@case, new TimePassed(deadline.Id) { By = Actor.Clock });
         // A deadline that fires and schedules the same instant again would block the clock for ever.
@@ -129,9 +129,7 @@ public sealed partial class SimulatedProvince
         {
             foreach (
                 var organisation in Organisations
-                    .All.Where(otherOrganisation =>
-                        Recurring is not { Place: var place } || otherOrganisation.Id == place
-                    )
+                    .All.Where(unit => Recurring is not { Place: var place } || unit.Id == place)
                     .ToArray()
             )
                 OpenPeriods(
@@ -155,7 +153,7 @@ public sealed partial class SimulatedProvince
 
     /// <summary>What a procedure would suggest today about somebody, or an organisation.</summary>
     public ImmutableArray<Suggestion> SuggestedAbout(string procedure, Subject subject, OrganisationId organisation) =>
-        Ask(null, facts =>
+        WithFacts(null, facts =>
             new OpeningCheck(definitions[procedure], facts, subject, organisation, Now)
                 .Suggested(start.Day)
                 .ToImmutableArray()
@@ -164,7 +162,7 @@ public sealed partial class SimulatedProvince
     private void OpenPeriods(Definitions.Definition definition, Subject subject, OrganisationId organisation)
     {
         foreach (
-            var occasion in Ask(null, facts =>
+            var occasion in WithFacts(null, facts =>
                 new OpeningCheck(definition, facts, subject, organisation, Now).Due(start.Day, _ => false).ToArray()
             )
         )
@@ -173,9 +171,9 @@ public sealed partial class SimulatedProvince
 
     private void OpenDaily(Definitions.Definition definition, MemberRecord member)
     {
-        if (Ask(null, facts => DailyOpening.DayFor(definition, facts, member, Now)) is not { } day || day > Today)
+        if (WithFacts(null, facts => DailyOpening.DayFor(definition, facts, member, Now)) is not { } day || day > Today)
             return;
-        var key = Ask(null, facts => DailyOpening.Key(definition, facts, member, Now));
+        var key = WithFacts(null, facts => DailyOpening.Key(definition, facts, member, Now));
         if (!openedOnce.Add(key))
             return;
         Open(definition.Id, member.Cell, new Subject(Subject.Member, member.Id, null, member.Name), Actor.Clock);

@@ -32,7 +32,7 @@ public sealed record SimulatedScene(
 
 /// <summary>
 /// A province in memory on a virtual clock. It has the real engine, rules, calendar and competence, a register with history, numbers and
-/// mails. It does what the host does in a step's transaction, in the same order, but stores nothing. Scenarios and trials of drafts run in
+/// emails. It does what the host does in a step's transaction, in the same order, but stores nothing. Scenarios and trials of drafts run in
 /// it. It is not thread-safe.
 /// </summary>
 public sealed partial class SimulatedProvince
@@ -58,7 +58,8 @@ public sealed partial class SimulatedProvince
         CancellationToken cancel = default
     )
     {
-        (this.start, this.cancel) = (start, cancel);
+        this.start = start;
+        this.cancel = cancel;
         Organisations = scene.Organisations;
         Competence = scene.Competence;
         Rules = scene.Rules;
@@ -135,47 +136,16 @@ public sealed partial class SimulatedProvince
             Occasion = occasion,
             Period = period,
         };
-        var decision = Ask(null, facts => Engine.Decide(null, definition, facts, command, Now));
+        var decision = WithFacts(null, facts => Engine.Decide(null, definition, facts, command, Now));
         if (decision is not Accepted accepted)
             return (null, decision);
-        if (
-            accepted.State.Occasion is { } once
-            && cases.FirstOrDefault(other =>
-                other.State.Procedure == procedure
-                && other.State.Occasion?.Key == once.Key
-                && IsSame(other.State.Subject, accepted.State.Subject)
-            )
-                is { } before
-        )
-            return (
-                null,
-                Decision.Refuse(
-                    once.Period is { Name: var had }
-                        ? new Refusal(
-                            "already-open",
-                            $"Kỳ {had.Vi} của {accepted.State.Subject.Name} đã có hồ sơ {before.State.Number}.",
-                            $"{accepted.State.Subject.Name} has the case {before.State.Number} for {had.En} already."
-                        )
-                        : AlreadyOpen(before)
-                )
-            );
+        if (RefuseRepeatedOccasion(procedure, accepted.State) is { } repeated)
+            return (null, Decision.Refuse(repeated));
         if (known is null && subject is { Kind: Subject.Applicant, Person: { } person })
-            Register.Add(
-                new MemberRow(
-                    new MemberRecord(
-                        person,
-                        subject.Name,
-                        subject.Facts.BirthDate,
-                        "",
-                        "",
-                        MemberStates.Sympathiser,
-                        organisation
-                    ),
-                    Today,
-                    null,
-                    Now,
-                    "opened"
-                )
+            Record(
+                new(person, subject.Name, subject.Facts.BirthDate, "", "", MemberStates.Sympathiser, organisation),
+                Today,
+                "opened"
             );
         var opened = new SimulatedCase(definition, accepted.State);
         cases.Add(opened);
@@ -184,23 +154,43 @@ public sealed partial class SimulatedProvince
         return (opened, decision);
     }
 
+    private Refusal? RefuseRepeatedOccasion(string procedure, CaseState state)
+    {
+        if (state.Occasion is not { } occasion)
+            return null;
+        var before = cases.FirstOrDefault(other =>
+            other.State.Procedure == procedure
+            && other.State.Occasion?.Key == occasion.Key
+            && IsSame(other.State.Subject, state.Subject)
+        );
+        if (before is null)
+            return null;
+        return occasion.Period is { Name: var periodName }
+            ? new Refusal(
+                "already-open",
+                $"Kỳ {periodName.Vi} của {state.Subject.Name} đã có hồ sơ {before.State.Number}.",
+                $"{state.Subject.Name} has the case {before.State.Number} for {periodName.En} already."
+            )
+            : AlreadyOpen(before);
+    }
+
     /// <summary>Gives a command to a case. What is accepted is written at once; what is refused changes nothing.</summary>
     public Decision Handle(SimulatedCase @case, Command command)
     {
-        var decision = Ask(@case, facts => Engine.Decide(@case.State, @case.Definition, facts, command, Now));
+        var decision = WithFacts(@case, facts => Engine.Decide(@case.State, @case.Definition, facts, command, Now));
         if (decision is not Accepted accepted)
             return decision;
-        if (Taken(@case, accepted) is { } other)
+        if (FindDuplicate(@case, accepted) is { } other)
             return Decision.Refuse(AlreadyOpen(other));
         Write(@case, command, accepted);
         foreach (var (joined, alike) in AnswerAlike.After(accepted, @case.Definition, command.By))
-            Handle(cases.Single(otherCase => otherCase.Id == joined), alike);
+            Handle(cases.Single(candidate => candidate.Id == joined), alike);
         return decision;
     }
 
-    /// <summary>What a work item offers now.</summary>
+    /// <summary>What a task offers now.</summary>
     public Offer Look(SimulatedCase @case, int workItem, Actor by, JsonElement? typed = null) =>
-        Ask(@case, facts => OfferWork.Look(@case.State, @case.Definition, facts, workItem, by, Now, typed))
+        WithFacts(@case, facts => OfferWork.Look(@case.State, @case.Definition, facts, workItem, by, Now, typed))
             is Offered offered
             ? offered.Offer
             : throw new InvalidOperationException("An offer was not answered.");
@@ -208,7 +198,9 @@ public sealed partial class SimulatedProvince
     /// <param name="then">the state of the case when the paper was made</param>
     public Competence? CompetenceOfPaper(SimulatedCase @case, CaseState then, DateOnly on) =>
         (
-            (OfferedCompetence)Ask(@case, facts => OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now))
+            (OfferedCompetence)WithFacts(@case, facts =>
+                OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now)
+            )
         ).Row;
 
     /// <summary>Saves a form unfinished.</summary>
@@ -241,7 +233,7 @@ public sealed partial class SimulatedProvince
         [
             .. from @case in cases
             where !@case.State.IsClosed
-            let decision = Ask(
+            let decision = WithFacts(
                 @case,
                 facts =>
                     Engine.Decide(
@@ -287,29 +279,30 @@ public sealed partial class SimulatedProvince
         );
         @case.Append(entry, accepted.State);
         foreach (var @event in accepted.Events)
-            Carry(@case, before, entry, @event);
-        if (ChecksReplay && @case.Replay() is { } wrong)
-            throw new InvalidOperationException($"After {command.GetType().Name}: {wrong}");
-        Follow(@case, accepted.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects));
+            Apply(@case, before, entry, @event);
+        if (ChecksReplay && @case.Replay() is { } difference)
+            throw new InvalidOperationException($"After {command.GetType().Name}: {difference}");
+        RerouteOtherCases(@case, accepted.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects));
     }
 
     /// <summary>Moves other open cases along when their member moves or their cell is dissolved.</summary>
-    private void Follow(SimulatedCase @case, IEnumerable<RegisterEffect> effects)
+    private void RerouteOtherCases(SimulatedCase @case, IEnumerable<RegisterEffect> effects)
     {
-        var done = effects.ToArray();
-        var moved = done.OfType<MemberEffect>()
+        var allEffects = effects.ToArray();
+        var moved = allEffects
+            .OfType<MemberEffect>()
             .Where(effect => effect is MovedToCell or MovedIn)
             .Select(effect => effect.Of ?? @case.State.Subject.Person)
             .ToHashSet();
-        var ended = done.OfType<OrganisationDissolved>().Select(effect => effect.Organisation).ToHashSet();
+        var ended = allEffects.OfType<OrganisationDissolved>().Select(effect => effect.Organisation).ToHashSet();
         if (moved.Count + ended.Count == 0)
             return;
         foreach (
             var other in cases
-                .Where(otherCase =>
-                    otherCase != @case
-                    && !otherCase.State.IsClosed
-                    && (moved.Contains(otherCase.State.Subject.Person) || ended.Contains(otherCase.State.Organisation))
+                .Where(candidate =>
+                    candidate != @case
+                    && !candidate.State.IsClosed
+                    && (moved.Contains(candidate.State.Subject.Person) || ended.Contains(candidate.State.Organisation))
                 )
                 .ToArray()
         )
@@ -324,13 +317,13 @@ public sealed partial class SimulatedProvince
     }
 
     /// <summary>Applies the effects that an event has outside its case.</summary>
-    private void Carry(SimulatedCase @case, CaseState before, CaseEntry entry, CaseEvent @event)
+    private void Apply(SimulatedCase @case, CaseState before, CaseEntry entry, CaseEvent @event)
     {
         switch (@event)
         {
             case RegisterChanged changed:
                 foreach (var effect in changed.Effects)
-                    Carry(
+                    Apply(
                         @case,
                         effect,
                         string.Create(CultureInfo.InvariantCulture, $"{@case.State.Number}#{entry.Number}")
@@ -340,43 +333,17 @@ public sealed partial class SimulatedProvince
                 paperNumbers.Add((new PaperBook(issued.Paper.Issuer, issued.Series, issued.Year), issued.Paper.Number));
                 break;
             case Reminded reminded:
-                mails.Add(
-                    new SimulatedMail(
-                        @case,
-                        Today,
-                        reminded.Of,
-                        RungOf(@case, before, reminded),
-                        reminded.Due,
-                        reminded.To,
-                        null
-                    )
-                    {
-                        Event = reminded,
-                        State = @case.State,
-                    }
-                );
+                AddMail(reminded.Of, reminded.To, null, RungOf(@case, before, reminded), reminded.Due);
                 break;
             case NoticeSent notice:
-                mails.Add(
-                    new SimulatedMail(@case, Today, notice.Step, null, null, notice.To, notice.Subject)
-                    {
-                        Event = notice,
-                        State = @case.State,
-                    }
-                );
+                AddMail(notice.Step, notice.To, notice.Subject);
                 break;
             case MeetingCalled called:
-                mails.Add(
-                    new SimulatedMail(@case, Today, called.Step, null, null, called.To, called.Words)
-                    {
-                        Event = called,
-                        State = @case.State,
-                    }
-                );
+                AddMail(called.Step, called.To, called.Words);
                 break;
             case PapersHandedOver handed:
                 Handle(
-                    cases.Single(otherCase => otherCase.Id == handed.To),
+                    cases.Single(candidate => candidate.Id == handed.To),
                     TakeOverPapers.Of(
                         @case.State,
                         handed,
@@ -393,9 +360,17 @@ public sealed partial class SimulatedProvince
                     identities[(@case.State.Procedure, value)] = @case;
                 break;
         }
+
+        void AddMail(
+            string step,
+            ImmutableArray<Recipient> to,
+            Text? subject,
+            int? rung = null,
+            DateOnly? due = null
+        ) => mails.Add(new(@case, Today, step, rung, due, to, subject) { Event = @event, State = @case.State });
     }
 
-    private void Carry(SimulatedCase @case, RegisterEffect effect, string cause)
+    private void Apply(SimulatedCase @case, RegisterEffect effect, string cause)
     {
         if (effect is MemberEffect member && (member.Of ?? @case.State.Subject.Person) is { } person)
             Register.Apply(person, member, Now, cause);
@@ -419,7 +394,7 @@ public sealed partial class SimulatedProvince
     }
 
     /// <summary>Returns another open case that contains the same identity number.</summary>
-    private SimulatedCase? Taken(SimulatedCase @case, Accepted accepted) =>
+    private SimulatedCase? FindDuplicate(SimulatedCase @case, Accepted accepted) =>
         accepted
             .Events.OfType<WorkItemCompleted>()
             .SelectMany(completed => IdentitiesIn(@case, completed))

@@ -29,7 +29,7 @@ public sealed class SimulatedRegister
     {
         if (rows.TryGetValue(person, out var history))
             return history;
-        return known is null || known.Persons.Contains(person) || person.Value >= FirstNew
+        return known is null || known.Persons.Contains(person) || person.Value >= FirstNewPersonId
             ? []
             : throw new MissingPeopleException { Person = person };
     }
@@ -79,11 +79,11 @@ public sealed class SimulatedRegister
     }
 
     /// <summary>Far above the numbers of a real register.</summary>
-    private const int FirstNew = 2_000_000_000;
+    private const int FirstNewPersonId = 2_000_000_000;
 
     /// <summary>Returns a person id that is not used yet.</summary>
     public PersonId NewPerson() =>
-        new(Math.Max(known is null ? 1 : FirstNew, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
+        new(Math.Max(known is null ? 1 : FirstNewPersonId, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
 
     private readonly List<(
         PersonId? Person,

@@ -8,11 +8,11 @@ namespace Procedures.Figures.Forms;
 /// </summary>
 public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới kết nạp", "Members admitted"))
 {
-    private const string Of = Figure.Admitted,
-        Again = Of + ".again",
-        Union = Of + ".youth-union",
-        Religion = Of + ".religion",
-        Education = Of + ".education-",
+    private const string Prefix = Figure.Admitted,
+        Readmitted = Prefix + ".again",
+        Union = Prefix + ".youth-union",
+        Religion = Prefix + ".religion",
+        Education = Prefix + ".education-",
         Admitting = "grassroots.admitting",
         NotAdmitting = "grassroots.not-admitting";
 
@@ -31,17 +31,17 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
         [
-            new(Of, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
-            new(Of + MemberLines.Women, new("Phụ nữ", "Women"), 1),
-            new(Of + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
+            new(Prefix, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
+            new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
+            new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
             new(Religion, new("Có tôn giáo", "Of a religion"), 1),
             new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Members of the Youth Union"), 1),
-            new(Again, new("Kết nạp lại", "Admitted again"), 1),
-            .. MemberLines.OfAges(Of, look),
+            new(Readmitted, new("Kết nạp lại", "Admitted again"), 1),
+            .. MemberLines.OfAges(Prefix, look),
             new(null, new("Trình độ học vấn", "Education")),
             .. Schooling.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
             new(null, new("Nghề nghiệp", "Occupation")),
-            .. MembershipForm.Occupations(Of),
+            .. MembershipForm.Occupations(Prefix),
             new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
             new(Admitting, new("Có kết nạp đảng viên", "That admitted members"), 1),
             new(NotAdmitting, new("Chưa kết nạp được đảng viên", "That admitted nobody"), 1),
@@ -51,29 +51,29 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
     {
         var people = unit.Moves.AdmittedIn(unit.Unit);
         var known = unit.Knows(people.Count);
-        MemberLines.Count(Of, [.. people.Select(move => move.Who)], unit, known, tally);
+        MemberLines.Count(Prefix, [.. people.Select(move => move.Who)], unit, known, tally);
         tally.Set(
             Figure.AdmittedDecided,
             unit.Moves.Of(unit.Unit, UnitMoves.Decided),
             unit.Knows(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
         );
-        tally.Leave(MembershipForm.Occupations(Of));
-        tally.Set(Again, people.Count(move => move.Who.Readmitted), known);
+        tally.Leave(MembershipForm.Occupations(Prefix));
+        tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), known);
 
-        AdmittedPerson?[] asked = [.. people.Select(move => unit.Admissions.GetValueOrDefault(move.Person))];
+        AdmittedPerson?[] answers = [.. people.Select(move => unit.Admissions.GetValueOrDefault(move.Person))];
         tally.Set(
             Union,
-            asked.Count(admitted => admitted?.YouthUnion == true),
-            known && asked.All(admitted => admitted?.YouthUnion is not null)
+            answers.Count(admitted => admitted?.YouthUnion == true),
+            known && answers.All(admitted => admitted?.YouthUnion is not null)
         );
         tally.Set(
             Religion,
-            asked.Count(admitted => admitted is { Religion.Length: > 0 }),
-            known && asked.All(admitted => admitted?.Religion is not null)
+            answers.Count(admitted => admitted is { Religion.Length: > 0 }),
+            known && answers.All(admitted => admitted?.Religion is not null)
         );
-        var schooled = known && asked.All(admitted => admitted?.Education is not null);
+        var isEducationKnown = known && answers.All(admitted => admitted?.Education is not null);
         foreach (var (id, _) in Schooling)
-            tally.Set(Education + id, asked.Count(admitted => admitted?.Education == id), schooled);
+            tally.Set(Education + id, answers.Count(admitted => admitted?.Education == id), isEducationKnown);
 
         var grassroots = unit.Organisations.Count(organisation => OrganisationTypes.IsGrassroots(organisation.Type));
         tally.Set(Admitting, unit.GrassrootsAdmitting, known);

@@ -12,9 +12,9 @@ public sealed record EthnicityForm()
         1
     );
 
-    private const string Of = "ethnicity.",
+    private const string Prefix = "ethnicity.",
         Women = "ethnicity-women.",
-        Unsaid = "-";
+        NotEntered = "-";
 
     public override IEnumerable<FormRow> Rows(FormLook look)
     {
@@ -22,20 +22,24 @@ public sealed record EthnicityForm()
         yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of these: women"), 1);
         // the country's largest group first, then the others by name, and members without an entry last
         foreach (
-            var id in look.EndsOf(Of)
+            var id in look.EndsOf(Prefix)
                 .OrderBy(id =>
                     id switch
                     {
                         "kinh" => 0,
                         "other" => 2,
-                        Unsaid => 3,
+                        NotEntered => 3,
                         _ => 1,
                     }
                 )
                 .ThenBy(id => Ethnicities.NameOf(id), StringComparer.Ordinal)
         )
         {
-            yield return new(Of + id, id == Unsaid ? new("Chưa ghi dân tộc", "Not noted") : Ethnicities.LabelOf(id), 1)
+            yield return new(
+                Prefix + id,
+                id == NotEntered ? new("Chưa ghi dân tộc", "Not noted") : Ethnicities.LabelOf(id),
+                1
+            )
             {
                 IsRare = true,
             };
@@ -50,8 +54,8 @@ public sealed record EthnicityForm()
         foreach (var member in unit.Members)
         {
             // an imported spelling may contain a dot, which separates the parts of an id
-            var id = member.Ethnicity.Length == 0 ? Unsaid : member.Ethnicity.Replace('.', ' ');
-            tally.Add(Of + id, unit.IsKnown);
+            var id = member.Ethnicity.Length == 0 ? NotEntered : member.Ethnicity.Replace('.', ' ');
+            tally.Add(Prefix + id, unit.IsKnown);
             tally.Add(Women + id, unit.IsKnown, member.Sex == "female" ? 1 : 0);
         }
     }

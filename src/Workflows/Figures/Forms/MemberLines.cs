@@ -39,7 +39,7 @@ internal static class MemberLines
         foreach (var (id, _) in unit.Bands.AgeGroups)
             tally.Set($"{figure}.{id}", 0, known);
         var years = 0L;
-        var of = 0L;
+        var peopleWithAge = 0L;
         foreach (var member in people)
         {
             if (member.AgeOn(unit.On) is not { } age)
@@ -48,9 +48,10 @@ internal static class MemberLines
                 continue;
             }
             tally.Add($"{figure}.{unit.Bands.GroupOf(age)}", known);
-            (years, of) = (years + age, of + 1);
+            years += age;
+            peopleWithAge++;
         }
-        tally.Set(figure + Ages, years, known, of);
+        tally.Set(figure + Ages, years, known, peopleWithAge);
     }
 
     private static bool IsOfMinority(CountedMember member) => member.Ethnicity.Length > 0 && member.Ethnicity != Kinh;

@@ -7,43 +7,53 @@ namespace Procedures.Figures.Forms;
 /// </summary>
 public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng viên", "The members"))
 {
-    private const string Of = Figure.Members,
-        Probationary = Of + ".probationary",
-        Exempt = Of + ".exempt",
-        Unsaid = Of + ".joined-unknown";
+    private const string Prefix = Figure.Members,
+        Probationary = Prefix + ".probationary",
+        Exempt = Prefix + ".exempt",
+        JoinDateUnknown = Prefix + ".joined-unknown";
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
         [
-            new(Of, new("Tổng số đảng viên", "All members")) { Mark = "I" },
-            new(Of + MemberLines.Women, new("Phụ nữ", "Women"), 1),
+            new(Prefix, new("Tổng số đảng viên", "All members")) { Mark = "I" },
+            new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
             new(Probationary, new("Đảng viên dự bị", "Probationers"), 1),
-            new(Of + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
+            new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
             EthnicityForm.OfReligion,
             new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Excused from work and Party life"), 1),
-            .. MemberLines.OfAges(Of, look),
+            .. MemberLines.OfAges(Prefix, look),
             new(null, new("Thời gian vào Đảng", "When they joined")),
-            .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Of}.{group.Id}", group.Name, 1)),
-            .. look.Shown.Contains(Unsaid)
-                ? [new FormRow(Unsaid, new("Chưa ghi ngày vào Đảng", "Day of joining not noted"), 1) { IsRare = true }]
+            .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Prefix}.{group.Id}", group.Name, 1)),
+            .. look.Shown.Contains(JoinDateUnknown)
+                ?
+                [
+                    new FormRow(JoinDateUnknown, new("Chưa ghi ngày vào Đảng", "Day of joining not noted"), 1)
+                    {
+                        IsRare = true,
+                    },
+                ]
                 : Array.Empty<FormRow>(),
             new(null, new("Nghề nghiệp", "Occupation")),
-            .. Occupations(Of),
+            .. Occupations(Prefix),
             new(null, new("Trình độ", "Schooling")),
             .. Schooling,
         ];
 
     private static readonly FormRow[] Schooling =
     [
-        new(Of + ".schooling-lower", new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or less"), 1),
-        new(Of + ".schooling-upper", new("Học vấn: trung học phổ thông", "School: upper secondary"), 1),
         new(
-            Of + ".schooling-degree",
+            Prefix + ".schooling-lower",
+            new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or less"),
+            1
+        ),
+        new(Prefix + ".schooling-upper", new("Học vấn: trung học phổ thông", "School: upper secondary"), 1),
+        new(
+            Prefix + ".schooling-degree",
             new("Chuyên môn: cao đẳng, đại học trở lên", "Profession: college, university or more"),
             1
         ),
-        new(Of + ".theory-basic", new("Lý luận chính trị: sơ cấp", "Political theory: basic"), 1),
-        new(Of + ".theory-middle", new("Lý luận chính trị: trung cấp", "Political theory: intermediate"), 1),
-        new(Of + ".theory-high", new("Lý luận chính trị: cao cấp, cử nhân", "Political theory: advanced"), 1),
+        new(Prefix + ".theory-basic", new("Lý luận chính trị: sơ cấp", "Political theory: basic"), 1),
+        new(Prefix + ".theory-middle", new("Lý luận chính trị: trung cấp", "Political theory: intermediate"), 1),
+        new(Prefix + ".theory-high", new("Lý luận chính trị: cao cấp, cử nhân", "Political theory: advanced"), 1),
     ];
 
     /// <summary>The lines for occupations, which the register does not store.</summary>
@@ -60,13 +70,16 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
-        MemberLines.Count(Of, [.. unit.Members], unit, unit.IsKnown, tally);
-        tally.Leave([.. Occupations(Of), .. Schooling, EthnicityForm.OfReligion]);
+        MemberLines.Count(Prefix, [.. unit.Members], unit, unit.IsKnown, tally);
+        tally.Leave([.. Occupations(Prefix), .. Schooling, EthnicityForm.OfReligion]);
         tally.Set(Probationary, unit.Members.Count(member => member.State == MemberStates.Probationary), unit.IsKnown);
         tally.Set(Exempt, unit.Members.Count(member => member.Exempt), unit.IsKnown);
         foreach (var (id, _) in unit.Bands.JoinedGroups)
-            tally.Set($"{Of}.{id}", 0, unit.IsKnown);
+            tally.Set($"{Prefix}.{id}", 0, unit.IsKnown);
         foreach (var member in unit.Members)
-            tally.Add(member.JoinDate is { } joined ? $"{Of}.{unit.Bands.GroupOf(joined)}" : Unsaid, unit.IsKnown);
+            tally.Add(
+                member.JoinDate is { } joined ? $"{Prefix}.{unit.Bands.GroupOf(joined)}" : JoinDateUnknown,
+                unit.IsKnown
+            );
     }
 }

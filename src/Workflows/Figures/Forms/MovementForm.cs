@@ -67,7 +67,7 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
             .. In.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
             new(Decrease, new("Giảm trong kỳ", "Went in the period")) { Mark = "C", Sum = Decreases },
             .. Out.Where(figure => figure.Figure != Others || look.Shown.Contains(Others))
-                .SelectMany((figure, at) => One(figure.Figure, figure.Name, at)),
+                .SelectMany((figure, at) => DecreaseRows(figure.Figure, figure.Name, at)),
             .. look.Shown.Contains(Adjusted)
                 ?
                 [
@@ -81,7 +81,7 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
             new(Figure.Members, new("Đảng viên cuối kỳ", "Members at its end")) { Mark = "D" },
         ];
 
-    private static IEnumerable<FormRow> One(string figure, Text name, int at)
+    private static IEnumerable<FormRow> DecreaseRows(string figure, Text name, int at)
     {
         yield return new(figure, name, 1) { Mark = $"{at + 1}", IsRare = figure == Others };
         if (figure == Figure.StruckOff)

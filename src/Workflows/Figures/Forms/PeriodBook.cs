@@ -32,7 +32,7 @@ public sealed class PeriodBook
 {
     private readonly PeriodFacts facts;
     private readonly ILookup<OrganisationId, CountedMember> members;
-    private readonly FrozenDictionary<OrganisationId, int> before;
+    private readonly FrozenDictionary<OrganisationId, int> openingCounts;
     private readonly ILookup<OrganisationId, NotedFigure> noted;
     private readonly UnitMoves moves;
     private readonly Dictionary<OrganisationId, IReadOnlyDictionary<string, CountedFigure>> counted = [];
@@ -42,7 +42,7 @@ public sealed class PeriodBook
     {
         this.facts = facts;
         members = facts.Members.On(facts.On).ToLookup(member => member.Cell);
-        before = Opening().ToFrozenDictionary();
+        openingCounts = Opening().ToFrozenDictionary();
         noted = facts.Noted.ToLookup(figure => figure.Place);
         moves = UnitMoves.Of(facts.Members, facts.Period, facts.Tree);
     }
@@ -65,8 +65,8 @@ public sealed class PeriodBook
             return known;
         var tree = facts.Tree;
         OrganisationId[] within = [.. tree.WithinAt(unit, facts.On)],
-            opened = [.. tree.WithinAt(unit, facts.Period.First.AddDays(-1))];
-        var looked = new UnitFacts(
+            withinAtStart = [.. tree.WithinAt(unit, facts.Period.First.AddDays(-1))];
+        var unitFacts = new UnitFacts(
             unit,
             facts.Period,
             facts.On,
@@ -75,8 +75,8 @@ public sealed class PeriodBook
         )
         {
             Members = [.. within.SelectMany(organisation => members[organisation])],
-            Opening = opened.Sum(organisation => before.GetValueOrDefault(organisation)),
-            Begins = facts.Members.Begins(within.Union(opened)),
+            Opening = withinAtStart.Sum(organisation => openingCounts.GetValueOrDefault(organisation)),
+            Begins = facts.Members.Begins(within.Union(withinAtStart)),
             Moves = moves,
             Organisations =
             [
@@ -100,7 +100,7 @@ public sealed class PeriodBook
         };
         var tally = new FormTally();
         foreach (var form in ReportForm.All)
-            form.Count(looked, tally);
+            form.Count(unitFacts, tally);
         return counted[unit] = tally.Done();
     }
 

@@ -32,8 +32,8 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
                 Mark = $"{at + 1}",
                 Sum = [.. Forms.Select(form => $"{Award}{awarded}.{form.Id}")],
             };
-            foreach (var (form, called) in Forms)
-                yield return new($"{Award}{awarded}.{form}", called, 1);
+            foreach (var (form, formName) in Forms)
+                yield return new($"{Award}{awarded}.{form}", formName, 1);
         }
         yield return new(Badges, new("Tặng Huy hiệu Đảng", "Party badges")) { Mark = "3" };
         foreach (

@@ -55,7 +55,7 @@ internal sealed record UnitFacts(
     public required UnitMoves Moves { get; init; }
 
     /// <summary>Organisations on the day, itself among them, each with its type and the kind of place.</summary>
-    public required IReadOnlyList<(Organisation One, string Type, string Kind)> Organisations { get; init; }
+    public required IReadOnlyList<(Organisation Organisation, string Type, string Kind)> Organisations { get; init; }
 
     /// <summary>The number of grassroots organisations that admitted members, by the member's cell on the day of admission.</summary>
     public required int GrassrootsAdmitting { get; init; }
@@ -63,7 +63,7 @@ internal sealed record UnitFacts(
     /// <summary>Ratings, awards, badges and cards of the period, by figure.</summary>
     public required IReadOnlyDictionary<string, long> Noted { get; init; }
 
-    /// <summary>What the cases of those who were admitted say of them.</summary>
+    /// <summary>Data about the admitted members, from their admission cases.</summary>
     public required IReadOnlyDictionary<PersonId, AdmittedPerson> Admissions { get; init; }
 
     /// <summary>Whether it is known how many there were on the last day.</summary>
@@ -76,7 +76,7 @@ internal sealed record UnitFacts(
     /// Checks whether a count of events is known. If the register covers only part of the period, a positive count is known and zero is
     /// not.
     /// </summary>
-    public bool Knows(long happened) => FigureNumber.OfEvents(happened, new(Period.First, On), Begins).IsKnown;
+    public bool Knows(long count) => FigureNumber.OfEvents(count, new(Period.First, On), Begins).IsKnown;
 }
 
 /// <summary>What the form of an admission asked about somebody. Null: it did not ask.</summary>

@@ -23,26 +23,26 @@ public sealed class UnitMoves
     public static UnitMoves Of(MemberBook members, FigurePeriod period, OrganisationDirectory directory)
     {
         var moves = new UnitMoves();
-        var ways = new Dictionary<(OrganisationId, DateOnly), OrganisationId[]>();
+        var paths = new Dictionary<(OrganisationId, DateOnly), OrganisationId[]>();
         foreach (var move in members.Moves(period))
         {
             if (move.Kind == MemberMoves.Moved)
-                moves.Move(Way(move.From), Way(move.To), 1);
+                moves.Move(PathOf(move.From), PathOf(move.To), 1);
             else
-                foreach (var unit in Way(move.Cell))
+                foreach (var unit in PathOf(move.Cell))
                 {
                     moves.Add(unit, move.Kind, 1);
                     if (move.Kind == MemberMoves.Admitted)
                         moves.AdmittedTo(unit).Add(move);
                 }
 
-            OrganisationId[] Way(OrganisationId? cell) =>
+            OrganisationId[] PathOf(OrganisationId? cell) =>
                 cell is not { } at ? []
-                : ways.TryGetValue((at, move.Day), out var known) ? known
-                : ways[(at, move.Day)] = WayUp(directory, at, move.Day);
+                : paths.TryGetValue((at, move.Day), out var known) ? known
+                : paths[(at, move.Day)] = PathToRoot(directory, at, move.Day);
         }
         foreach (var (who, day) in members.Decided(period))
-        foreach (var unit in WayUp(directory, who.Cell, day))
+        foreach (var unit in PathToRoot(directory, who.Cell, day))
             moves.Add(unit, Decided, 1);
         // an organisation with a new parent brings along the members that it had the day before
         foreach (
@@ -52,7 +52,7 @@ public sealed class UnitMoves
                 .Distinct()
         )
         foreach (var (cell, count) in members.On(day.AddDays(-1)).CountBy(member => member.Cell))
-            moves.Move(WayUp(directory, cell, day.AddDays(-1)), WayUp(directory, cell, day), count);
+            moves.Move(PathToRoot(directory, cell, day.AddDays(-1)), PathToRoot(directory, cell, day), count);
         return moves;
     }
 
@@ -61,7 +61,7 @@ public sealed class UnitMoves
     /// <summary>Returns everybody who was admitted there, including those who are no longer members.</summary>
     public IReadOnlyList<MemberMove> AdmittedIn(OrganisationId unit) => admitted.GetValueOrDefault(unit) ?? [];
 
-    private static OrganisationId[] WayUp(OrganisationDirectory directory, OrganisationId cell, DateOnly day) =>
+    private static OrganisationId[] PathToRoot(OrganisationDirectory directory, OrganisationId cell, DateOnly day) =>
         directory.Find(cell) is null ? [] : [cell, .. directory.AncestorsAt(cell, day)];
 
     private void Move(OrganisationId[] from, OrganisationId[] to, long count)

@@ -20,7 +20,7 @@ public static class FigureLocking
         var tree = book.Register.Tree;
         var period = book.Register.Period;
         if (today <= period.Last)
-            return No(
+            return Refuse(
                 new(
                     "period-runs",
                     $"Kỳ này đến hết ngày {period.Last.Print()} mới chốt được.",
@@ -28,7 +28,7 @@ public static class FigureLocking
                 )
             );
         if (!ReportingUnits.Reports(unit, tree, period.Last))
-            return No(
+            return Refuse(
                 new(
                     "does-not-report",
                     $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
@@ -36,27 +36,27 @@ public static class FigureLocking
                 )
             );
         if (book.IsLocked(unit))
-            return No(new("locked", "Số liệu kỳ này đã chốt.", "The figures of this period are locked already."));
+            return Refuse(new("locked", "Số liệu kỳ này đã chốt.", "The figures of this period are locked already."));
         OrganisationId[] open = [.. OpenBelow(book, unit)];
         if (open.Length > 0 && !forThoseBelow)
         {
             var direct = book.Below(unit).ToArray();
-            var left = direct.Count(organisation => !book.IsLocked(organisation));
-            var all = direct.Length;
-            return No(
+            var unlockedCount = direct.Count(organisation => !book.IsLocked(organisation));
+            var total = direct.Length;
+            return Refuse(
                 Refusal.At(
                     "below",
                     "open-below",
                     new(
-                        $"Còn {left}/{all} đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.",
-                        $"{left} of {all} organisations below have not locked. Wait for them, or lock for them."
+                        $"Còn {unlockedCount}/{total} đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.",
+                        $"{unlockedCount} of {total} organisations below have not locked. Wait for them, or lock for them."
                     )
                 )
             );
         }
         foreach (var organisation in open.Append(unit))
             if (FaultOf(book, organisation) is { } fault)
-                return No(
+                return Refuse(
                     new(
                         "does-not-add-up",
                         $"{tree.NameOf(organisation)}: {fault.Vi}",
@@ -82,5 +82,5 @@ public static class FigureLocking
         return balance.Off == 0 ? null : balance.Words;
     }
 
-    private static LockDecision No(Refusal refusal) => new(refusal, []);
+    private static LockDecision Refuse(Refusal refusal) => new(refusal, []);
 }

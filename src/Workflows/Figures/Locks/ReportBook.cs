@@ -46,10 +46,10 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
             : facts.Locked.Keys.Where(organisation =>
                 register.Tree.Find(organisation) is { Successor: not null } ended
                 && !ended.Exists(register.On)
-                && LastOf(ended, register.Tree) == unit
+                && FinalSuccessorOf(ended, register.Tree) == unit
             );
 
-    private static OrganisationId LastOf(Organisation ended, OrganisationDirectory tree)
+    private static OrganisationId FinalSuccessorOf(Organisation ended, OrganisationDirectory tree)
     {
         var last = ended;
         while (last.Successor is { } next && tree.Find(next) is { } found)
@@ -64,7 +64,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     public IReadOnlyDictionary<string, FigureNumber> Of(OrganisationId unit) =>
         facts.Locked.TryGetValue(unit, out var locked) ? locked
         : reported.TryGetValue(unit, out var known) ? known
-        : reported[unit] = Make(unit);
+        : reported[unit] = Compute(unit);
 
     /// <summary>
     /// Returns by how much today's count exceeds the locked figure. Null if it is not locked, has not changed, or was entered by hand.
@@ -72,24 +72,24 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     public long? Later(OrganisationId unit, string figure) =>
         figure != MovementForm.Opening
         && facts.Locked.TryGetValue(unit, out var locked)
-        && locked.GetValueOrDefault(figure).N is { } then
+        && locked.GetValueOrDefault(figure).N is { } lockedCount
         && !facts.Typed[unit].Any(entry => entry.Figure == figure)
         && register.Of(unit).TryGetValue(figure, out var now)
         && now.IsKnown
-        && now.N != then
-            ? now.N - then
+        && now.N != lockedCount
+            ? now.N - lockedCount
             : null;
 
     /// <summary>Returns the entry of a number that was entered by hand, with its source.</summary>
     public FigureEntry? Typed(OrganisationId unit, string figure) =>
         facts.Typed[unit].LastOrDefault(entry => entry.Figure == figure);
 
-    private Dictionary<string, FigureNumber> Make(OrganisationId unit)
+    private Dictionary<string, FigureNumber> Compute(OrganisationId unit)
     {
         var counted = register.Of(unit);
         var figures = counted.ToDictionary(pair => pair.Key, pair => pair.Value.Number, StringComparer.Ordinal);
         OrganisationId[] below = [.. Below(unit).Concat(merged[unit]).Where(Differs)];
-        var all = Below(unit).Count();
+        var unitsBelow = Below(unit).Count();
         foreach (
             var figure in below
                 .SelectMany(organisation => Of(organisation).Keys)
@@ -99,23 +99,23 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         )
         {
             // a figure that appears only when it counts somebody is zero if it is missing
-            var ours = counted.TryGetValue(figure, out var found)
+            var ownCount = counted.TryGetValue(figure, out var found)
                 ? found
                 : new(0, null, counted[Figure.Members].IsKnown);
-            var theirs = below
+            var reportsBelow = below
                 .Select(organisation =>
                     (
-                        Said: Of(organisation).GetValueOrDefault(figure),
+                        Reported: Of(organisation).GetValueOrDefault(figure),
                         Counted: register.Of(organisation).GetValueOrDefault(figure)
                     )
                 )
-                .Where(entry => entry.Said.IsKnown)
+                .Where(entry => entry.Reported.IsKnown)
                 .ToArray();
             // a figure that the register cannot count is still known if every organisation below has reported it
-            if (ours.IsKnown || theirs.Length > 0 && theirs.Length >= all)
+            if (ownCount.IsKnown || reportsBelow.Length > 0 && reportsBelow.Length >= unitsBelow)
                 figures[figure] = new(
-                    ours.N + theirs.Sum(entry => entry.Said.N!.Value - entry.Counted.N),
-                    ours.Of + theirs.Sum(entry => (entry.Said.Of ?? 0) - (entry.Counted.Of ?? 0))
+                    ownCount.N + reportsBelow.Sum(entry => entry.Reported.N!.Value - entry.Counted.N),
+                    ownCount.Of + reportsBelow.Sum(entry => (entry.Reported.Of ?? 0) - (entry.Counted.Of ?? 0))
                 );
         }
         foreach (var entry in facts.Typed[unit])

@@ -31,8 +31,8 @@ public sealed record Competence(
     /// every grade.
     /// </summary>
     public Power? PowerOf(OrganisationId organisation, string body, string grade) =>
-        Named.Where(otherBody => otherBody.Is(organisation, body)).ToArray() is { Length: > 0 } named
-            ? named.Max(otherBody => otherBody.May.Over(grade))
+        Named.Where(candidate => candidate.Is(organisation, body)).ToArray() is { Length: > 0 } named
+            ? named.Max(candidate => candidate.May.Over(grade))
             : Power.Propose;
 
     /// <summary>Returns the rule value that a body's vote must reach, if the row lists all bodies. Null if it does not list this body.</summary>
@@ -61,13 +61,13 @@ public sealed record Competence(
     {
         if (!IsByGrade)
             return this;
-        var voted = last is null
+        var voterIndex = last is null
             ? -1
             : Array.FindIndex(Named.ToArray(), body =>
                 body.Organisation == last.Organisation && (last.Body is null || body.Body == last.Body)
             );
         // The table may have changed since the ballot. No other body can issue and announce what this one has decided.
-        if (voted < 0 && last is { IsDecided: true, Grade: not null, Body: { } decidingBody })
+        if (voterIndex < 0 && last is { IsDecided: true, Grade: not null, Body: { } decidingBody })
             return this with
             {
                 Proposer = null,
@@ -77,20 +77,23 @@ public sealed record Competence(
                 DeciderBody = decidingBody,
             };
         // an organisation that took the case itself is asked first; a body that has voted is not asked again
-        var next = last is { Body: null } ? Math.Max(0, voted) : voted + 1;
+        var next = last is { Body: null } ? Math.Max(0, voterIndex) : voterIndex + 1;
         // a case that has gone up does not come back to the cell, even if the row does not name the level that has it
         if (last is not null && Named[0].Body == Bodies.CellMeeting)
             next = Math.Max(next, 1);
-        int[] able = [.. Enumerable.Range(0, Named.Length).Where(at => Decides(Named[at], last?.Grade))];
-        if (able.Length == 0)
-            able = [.. Enumerable.Range(0, Named.Length).Where(at => Named[at].DecidesAny)];
+        int[] competentIndexes = [.. Enumerable.Range(0, Named.Length).Where(at => CanDecide(Named[at], last?.Grade))];
+        if (competentIndexes.Length == 0)
+            competentIndexes = [.. Enumerable.Range(0, Named.Length).Where(at => Named[at].DecidesAny)];
         var decider =
             last is { IsDecided: true }
-            && voted >= 0
-            && (last.Grade is null ? Named[voted].DecidesAny : Decides(Named[voted], last.Grade))
-                ? voted
-                : able.Where(at => at >= next).DefaultIfEmpty(able.LastOrDefault(Named.Length - 1)).First();
-        var between = Named
+            && voterIndex >= 0
+            && (last.Grade is null ? Named[voterIndex].DecidesAny : CanDecide(Named[voterIndex], last.Grade))
+                ? voterIndex
+                : competentIndexes
+                    .Where(at => at >= next)
+                    .DefaultIfEmpty(competentIndexes.LastOrDefault(Named.Length - 1))
+                    .First();
+        var proposer = Named
             .Take(decider)
             .Skip(next)
             .LastOrDefault(body =>
@@ -98,9 +101,9 @@ public sealed record Competence(
             );
         return this with
         {
-            Proposer = between?.Organisation,
-            ProposerBody = between?.Body,
-            ProposerRule = between?.Rule,
+            Proposer = proposer?.Organisation,
+            ProposerBody = proposer?.Body,
+            ProposerRule = proposer?.Rule,
             Decider = Named[decider].Organisation,
             DeciderBody = Named[decider].Body,
             DeciderRule = Named[decider].Rule,
@@ -108,14 +111,14 @@ public sealed record Competence(
     }
 
     /// <summary>Checks whether a body may decide a grade. Without a grade, checks all grades that the row lists.</summary>
-    private bool Decides(CompetentBody body, string? grade) =>
+    private bool CanDecide(CompetentBody body, string? grade) =>
         grade is not null
             ? body.May.Over(grade) == Power.Decide
             : body.May.WithAll == Power.Decide
                 || body.May.WithAll is null
                     && Named
                         .SelectMany(named => named.May.ByGrade.Keys)
-                        .All(each => body.May.Over(each) == Power.Decide);
+                        .All(listedGrade => body.May.Over(listedGrade) == Power.Decide);
 
     /// <summary>Returns a sentence that names the competent body on that day and the legal basis, for a user who chose another body.</summary>
     internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>

@@ -27,7 +27,7 @@ public static class CompetenceFields
 }
 
 /// <summary>Builds the form for the rows of a matter (who decides, for whom, on which legal basis) and reads the rows from its input.</summary>
-internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook context)
+internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnLook context)
 {
     private const string Of = "of",
         Body = "body",
@@ -46,19 +46,6 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
 
     public ImmutableArray<Field> Fields()
     {
-        var grades = Grades();
-        // a body or rule that a row already names stays selectable, even if it is retired or no longer in force
-        var named = (now?.Rows ?? [])
-            .SelectMany(row => row.Named)
-            .SelectMany(party => new[] { party.Body, party.OrElse, party.Rule })
-            .ToHashSet();
-        var bodies = context.Known.Bodies.Kinds.Where(body => !body.Retired || named.Contains(body.Id)).ToArray();
-        var shares = context
-            .Rules.All.Where(value =>
-                value.Content is ThresholdRule && (value.CoversDay(context.Today) || named.Contains(value.Id))
-            )
-            .GroupBy(value => value.Id)
-            .Select(same => same.FirstOrDefault(value => value.CoversDay(context.Today)) ?? same.Last());
         Field row = new(Rows, FieldType.Repeat, new("Các dòng", "Rows"))
         {
             Required = true,
@@ -82,79 +69,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                 {
                     ShownWhen = IsClosed,
                 },
-                new(
-                    Parties,
-                    FieldType.Repeat,
-                    new("Ai đề nghị, ai quyết định, từ dưới lên", "Who proposes and who decides, from below")
-                )
-                {
-                    ShownWhen = new Not(IsClosed),
-                    RequiredWhen = new Not(IsClosed),
-                    Fields =
-                    [
-                        new(Body, FieldType.Choice, new("Tập thể", "Body"))
-                        {
-                            Required = true,
-                            Options = [.. bodies.Select(body => new FieldOption(body.Id, body.Name))],
-                        },
-                        new(Of, FieldType.Choice, new("Ở", "At")) { Required = true, Options = Levels },
-                        new(
-                            OrElse,
-                            FieldType.Choice,
-                            new("Nơi không có ban thường vụ thì", "Where there is no standing committee")
-                        )
-                        {
-                            Options =
-                            [
-                                .. bodies
-                                    .Where(body => body.Committee)
-                                    .Select(body => new FieldOption(body.Id, body.Name)),
-                            ],
-                        },
-                        new(May, FieldType.Choice, new("Được", "May"))
-                        {
-                            Required = true,
-                            Options =
-                            [
-                                new("propose", new("đề nghị", "propose")),
-                                new("decide", new("quyết định", "decide")),
-                                .. grades.IsEmpty
-                                    ? (IEnumerable<FieldOption>)[]
-                                    : [new(ByGrade, new("tùy mức", "it depends on the grade"))],
-                            ],
-                        },
-                        .. grades.IsEmpty
-                            ? (IEnumerable<Field>)[]
-                            :
-                            [
-                                new(
-                                    Decides,
-                                    FieldType.MultiChoice,
-                                    new("Quyết định những mức", "Decides on these grades")
-                                )
-                                {
-                                    Options = grades,
-                                    ShownWhen = Is(May, ByGrade),
-                                },
-                                new(Proposes, FieldType.MultiChoice, new("Đề nghị những mức", "Proposes these grades"))
-                                {
-                                    Options = grades,
-                                    ShownWhen = Is(May, ByGrade),
-                                },
-                            ],
-                        new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Share of the votes"))
-                        {
-                            Required = true,
-                            Options =
-                            [
-                                .. shares.Select(value => new FieldOption(value.Id, new(value.Vi, value.En))
-                                {
-                                    Short = value.Short,
-                                }),
-                            ],
-                        },
-                    ],
-                },
+                PartiesField(),
                 new(Targets, FieldType.MultiChoice, new("Chỉ khi người được xét là", "Only if the person concerned is"))
                 {
                     Options =
@@ -194,7 +109,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                 },
             ],
         };
-        return now is null
+        return current is null
             ?
             [
                 new("vi", FieldType.Text, new("Tên việc", "Name of the matter")) { Required = true },
@@ -204,8 +119,92 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             : [row];
     }
 
+    private Field PartiesField()
+    {
+        var grades = Grades();
+        // a body or rule that a row already names stays selectable, even if it is retired or no longer in force
+        var named = (current?.Rows ?? [])
+            .SelectMany(row => row.Named)
+            .SelectMany(party => new[] { party.Body, party.OrElse, party.Rule })
+            .ToHashSet();
+        var bodies = context.Known.Bodies.Kinds.Where(body => !body.Retired || named.Contains(body.Id)).ToArray();
+        var shares = context
+            .Rules.All.Where(value =>
+                value.Content is ThresholdRule && (value.CoversDay(context.Today) || named.Contains(value.Id))
+            )
+            .GroupBy(value => value.Id)
+            .Select(same => same.FirstOrDefault(value => value.CoversDay(context.Today)) ?? same.Last());
+        return new(
+            Parties,
+            FieldType.Repeat,
+            new("Ai đề nghị, ai quyết định, từ dưới lên", "Who proposes and who decides, from below")
+        )
+        {
+            ShownWhen = new Not(IsClosed),
+            RequiredWhen = new Not(IsClosed),
+            Fields =
+            [
+                new(Body, FieldType.Choice, new("Tập thể", "Body"))
+                {
+                    Required = true,
+                    Options = [.. bodies.Select(body => new FieldOption(body.Id, body.Name))],
+                },
+                new(Of, FieldType.Choice, new("Ở", "At")) { Required = true, Options = Levels },
+                new(
+                    OrElse,
+                    FieldType.Choice,
+                    new("Nơi không có ban thường vụ thì", "Where there is no standing committee")
+                )
+                {
+                    Options =
+                    [
+                        .. bodies.Where(body => body.Committee).Select(body => new FieldOption(body.Id, body.Name)),
+                    ],
+                },
+                new(May, FieldType.Choice, new("Được", "May"))
+                {
+                    Required = true,
+                    Options =
+                    [
+                        new("propose", new("đề nghị", "propose")),
+                        new("decide", new("quyết định", "decide")),
+                        .. grades.IsEmpty
+                            ? (IEnumerable<FieldOption>)[]
+                            : [new(ByGrade, new("tùy mức", "it depends on the grade"))],
+                    ],
+                },
+                .. grades.IsEmpty
+                    ? (IEnumerable<Field>)[]
+                    :
+                    [
+                        new(Decides, FieldType.MultiChoice, new("Quyết định những mức", "Decides on these grades"))
+                        {
+                            Options = grades,
+                            ShownWhen = Is(May, ByGrade),
+                        },
+                        new(Proposes, FieldType.MultiChoice, new("Đề nghị những mức", "Proposes these grades"))
+                        {
+                            Options = grades,
+                            ShownWhen = Is(May, ByGrade),
+                        },
+                    ],
+                new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Share of the votes"))
+                {
+                    Required = true,
+                    Options =
+                    [
+                        .. shares.Select(value => new FieldOption(value.Id, new(value.Vi, value.En))
+                        {
+                            Short = value.Short,
+                        }),
+                    ],
+                },
+            ],
+        };
+    }
+
     public JsonObject Fill() =>
-        new() { [Rows] = new JsonArray([.. (now?.Rows ?? []).Index().Select(row => Fill(row.Index, row.Item))]) };
+        new() { [Rows] = new JsonArray([.. (current?.Rows ?? []).Index().Select(row => Fill(row.Index, row.Item))]) };
 
     private static JsonObject Fill(int index, CompetenceRow row) =>
         new()
@@ -224,8 +223,8 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                         .Where(entry => entry.Item1 is not null)
                         .Select(entry => Fill(entry.Item1!, entry.Item2)),
             ]),
-            [Targets] = Words(row.When.SelectMany(condition => condition.Target ?? [])),
-            [Terms] = Words(
+            [Targets] = ToJsonArray(row.When.SelectMany(condition => condition.Target ?? [])),
+            [Terms] = ToJsonArray(
                 row.When.Where(condition => condition.Term is not null)
                     .Select(condition => $"{condition.Term}={Value.From(condition.Is!.Value).Print()}")
             ),
@@ -249,8 +248,8 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                 Power.Decide => "decide",
                 null => ByGrade,
             },
-            [Decides] = Words(may.ByGrade.Where(pair => pair.Value == Power.Decide).Select(pair => pair.Key)),
-            [Proposes] = Words(may.ByGrade.Where(pair => pair.Value == Power.Propose).Select(pair => pair.Key)),
+            [Decides] = ToJsonArray(may.ByGrade.Where(pair => pair.Value == Power.Decide).Select(pair => pair.Key)),
+            [Proposes] = ToJsonArray(may.ByGrade.Where(pair => pair.Value == Power.Propose).Select(pair => pair.Key)),
         };
 
     /// <summary>Reads the rows in their new order. Inconsistent input throws an error that names its field.</summary>
@@ -258,33 +257,33 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     public OwnCompetence Read(Typed typed)
     {
         var rows = typed.Rows(Rows);
-        var letters = (now?.Rows ?? []).Select(row => row.Case).ToHashSet();
+        var rowIds = (current?.Rows ?? []).Select(row => row.Case).ToHashSet();
         // if two rows have the same place, the moved row gets it: a row moved up goes before the other, and a row moved down goes after it
         var read = rows.Select(row =>
                 (
                     Place: row.Number(Place, decimal.MaxValue),
-                    Was: Number(row) ?? decimal.MaxValue,
-                    Row: Row(row, letters)
+                    Was: FormerNumber(row) ?? decimal.MaxValue,
+                    Row: Row(row, rowIds)
                 )
             )
             .OrderBy(entry => entry.Place)
             .ThenBy(entry => entry.Place.CompareTo(entry.Was))
             .Select(entry => entry.Row)
             .ToImmutableArray();
-        return now is null ? new(read, typed.Word("vi"), typed.Word("en")) : now with { Rows = read };
+        return current is null ? new(read, typed.Word("vi"), typed.Word("en")) : current with { Rows = read };
     }
 
-    private static int? Number(Typed typed) =>
+    private static int? FormerNumber(Typed typed) =>
         int.TryParse(typed.Word(Was), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private CompetenceRow Row(Typed typed, HashSet<string> letters)
+    private CompetenceRow Row(Typed typed, HashSet<string> rowIds)
     {
-        var was =
-            Number(typed) is { } number && number >= 1 && number <= (now?.Rows.Length ?? 0)
-                ? now!.Rows[number - 1]
+        var previous =
+            FormerNumber(typed) is { } number && number >= 1 && number <= (current?.Rows.Length ?? 0)
+                ? current!.Rows[number - 1]
                 : null;
         var row = new CompetenceRow(
-            was?.Case ?? Slug.Of("own", letters),
+            previous?.Case ?? Slug.Of("own", rowIds),
             [matter],
             null,
             null,
@@ -294,35 +293,35 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             typed.Word(State)!,
             typed.Word(Basis)!
         );
-        letters.Add(row.Case);
+        rowIds.Add(row.Case);
         row = typed.Yes(Closed)
             ? row with
             {
                 Refused = new(typed.Word(Refused)!, typed.Word(RefusedEn) ?? typed.Word(Refused)!),
             }
-            : Decided(row, typed);
+            : WithParties(row, typed);
         // an unchanged row is kept as it is, with its dates
-        return was is not null && JsonNode.DeepEquals(Fill(0, row), Fill(0, was)) ? was : row;
+        return previous is not null && JsonNode.DeepEquals(Fill(0, row), Fill(0, previous)) ? previous : row;
     }
 
-    private CompetenceRow Decided(CompetenceRow row, Typed typed)
+    private CompetenceRow WithParties(CompetenceRow row, Typed typed)
     {
         CompetentParty[] parties = [.. typed.Rows(Parties).Select(Party)];
         if (parties.Length == 0)
             throw typed.Wrong(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
-        if (CompetenceRow.Undecided(parties) is { } open)
+        if (CompetenceRow.Undecided(parties) is { } undecidedGrade)
             throw typed.Wrong(
                 Parties,
-                open.Length == 0
+                undecidedGrade.Length == 0
                     ? "Chưa có tập thể nào được quyết định."
-                    : $"Chưa có tập thể nào được quyết định {GradeName(open).Vi.ToLowerInvariant()}.",
-                open.Length == 0
+                    : $"Chưa có tập thể nào được quyết định {GradeName(undecidedGrade).Vi.ToLowerInvariant()}.",
+                undecidedGrade.Length == 0
                     ? "No body may decide."
-                    : $"No body may decide on {GradeName(open).En.ToLowerInvariant()}."
+                    : $"No body may decide on {GradeName(undecidedGrade).En.ToLowerInvariant()}."
             );
         // the short form, where nothing depends on a grade
         var isPlain =
-            now?.Rows.Any(other => other.Bodies is not null) != true
+            current?.Rows.Any(other => other.Bodies is not null) != true
             && parties.Length <= 2
             && parties[^1].May!.WithAll == Power.Decide
             && (parties.Length == 1 || parties[0].May!.WithAll == Power.Propose)
@@ -409,7 +408,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     /// <summary>Returns the grades that the matter's rows distinguish. Empty if the rows do not depend on grades.</summary>
     private ImmutableArray<FieldOption> Grades()
     {
-        var named = (now?.Rows ?? [])
+        var named = (current?.Rows ?? [])
             .SelectMany(row => row.Bodies ?? [])
             .SelectMany(party => party.May!.ByGrade.Keys)
             .ToHashSet();
@@ -429,7 +428,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
 
     private Text GradeName(string id) => Grades().FirstOrDefault(grade => grade.Id == id)?.Label ?? new Text(id);
 
-    private static JsonArray Words(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
+    private static JsonArray ToJsonArray(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
 
     private static Compare Is(string field, string value) =>
         new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));

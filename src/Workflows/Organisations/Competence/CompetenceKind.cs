@@ -24,7 +24,7 @@ internal sealed class CompetenceKind : OwnKind
         StretchesOf(files.Competence);
 
     public override Text NameOf(string key, JsonElement content) =>
-        OwnCompetence.Read(content) is { Vi: { } name } read ? new(name, read.En) : new(key);
+        OwnCompetence.Read(content) is { Vi: { } name } competence ? new(name, competence.En) : new(key);
 
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
@@ -35,10 +35,11 @@ internal sealed class CompetenceKind : OwnKind
             : new(Numbered(rows.Select(row => row.Vi)), Numbered(rows.Select(row => row.En)));
     }
 
-    public override Text? Short(string key, JsonElement content) =>
-        OwnCompetence.Read(content).Rows.Length is var rows
-            ? new($"{rows} dòng", rows == 1 ? "1 row" : $"{rows} rows")
-            : null;
+    public override Text? Short(string key, JsonElement content)
+    {
+        var rows = OwnCompetence.Read(content).Rows.Length;
+        return new($"{rows} dòng", rows == 1 ? "1 row" : $"{rows} rows");
+    }
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
         new CompetenceForm(key, now is { } content ? OwnCompetence.Read(content) : null, look).Fields();
@@ -61,9 +62,9 @@ internal sealed class CompetenceKind : OwnKind
                 []
             );
         }
-        catch (WrongRule wrong)
+        catch (WrongRule exception)
         {
-            return new(null, [wrong.Error]);
+            return new(null, [exception.Error]);
         }
     }
 
@@ -71,36 +72,37 @@ internal sealed class CompetenceKind : OwnKind
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {
-        OwnCompetence read;
+        OwnCompetence competence;
         try
         {
-            read = OwnCompetence.Read(content);
+            competence = OwnCompetence.Read(content);
         }
-        catch (FormatException unread)
+        catch (FormatException exception)
         {
             return new(
                 "Nội dung này không phải là thẩm quyền của một việc.",
-                $"This is not the competence of a matter: {unread.Message}"
+                $"This is not the competence of a matter: {exception.Message}"
             );
         }
-        foreach (var (index, row) in read.Rows.Index())
+        foreach (var (index, row) in competence.Rows.Index())
         {
             if (
                 row.Bodies is { } bodies
                 && bodies.All(body => body.May is not null)
-                && CompetenceRow.Undecided(bodies) is { } open
+                && CompetenceRow.Undecided(bodies) is { } undecidedGrade
             )
-                return open.Length == 0
-                        ? new(
-                            $"Dòng {index + 1}: chưa có tập thể nào được quyết định.",
-                            $"Row {index + 1}: no body may decide."
-                        )
-                    : WordsOf(key, look).GradeName(open) is var grade
-                        ? new(
-                            $"Dòng {index + 1}: chưa có tập thể nào được quyết định {grade.Vi.ToLowerInvariant()}.",
-                            $"Row {index + 1}: no body may decide on {grade.En.ToLowerInvariant()}."
-                        )
-                    : null;
+            {
+                if (undecidedGrade.Length == 0)
+                    return new(
+                        $"Dòng {index + 1}: chưa có tập thể nào được quyết định.",
+                        $"Row {index + 1}: no body may decide."
+                    );
+                var grade = WordsOf(key, look).GradeName(undecidedGrade);
+                return new(
+                    $"Dòng {index + 1}: chưa có tập thể nào được quyết định {grade.Vi.ToLowerInvariant()}.",
+                    $"Row {index + 1}: no body may decide on {grade.En.ToLowerInvariant()}."
+                );
+            }
             if (row.Fault([new Matter(key, key, key)], look.Known.Bodies) is { } fault)
                 return new(
                     $"Dòng {index + 1} có nội dung mà bảng thẩm quyền không nhận.",
@@ -137,15 +139,15 @@ internal sealed class CompetenceKind : OwnKind
     /// <summary>Describes how the deciding body would change for a member who holds no office.</summary>
     public override Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OwnLook before, OwnLook after)
     {
-        if (before.Directory is not { } directory || after.Directory is not { } then)
+        if (before.Directory is not { } directory || after.Directory is not { } newDirectory)
             return null;
-        var was = Decider(before.Competence, directory);
-        var now = Decider(after.Competence, then);
-        return was.Vi == now.Vi
+        var oldDecider = Decider(before.Competence, directory);
+        var newDecider = Decider(after.Competence, newDirectory);
+        return oldDecider.Vi == newDecider.Vi
             ? null
             : new(
-                $"{now.Vi} quyết định, thay vì {was.Vi.LowerFirst()}",
-                $"{now.En} decides instead of {was.En.LowerFirst()}"
+                $"{newDecider.Vi} quyết định, thay vì {oldDecider.Vi.LowerFirst()}",
+                $"{newDecider.En} decides instead of {oldDecider.En.LowerFirst()}"
             );
 
         Text Decider(CompetenceTable table, OrganisationDirectory tree) =>

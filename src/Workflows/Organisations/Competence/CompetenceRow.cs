@@ -18,8 +18,8 @@ internal sealed record CompetenceFile(
         for (var i = 0; i < Rows.Length; i++)
             if (Rows[i].Fault(Matters, bodies) is { } fault)
                 return $"Row {i + 1} of the competence table: {fault}.";
-        return Matters.FirstOrDefault(matter => !Rows.Any(row => row.Matters.Contains(matter.Id))) is { } forgotten
-            ? $"The competence table has no row for the matter '{forgotten.Id}'."
+        return Matters.FirstOrDefault(matter => !Rows.Any(row => row.Matters.Contains(matter.Id))) is { } unused
+            ? $"The competence table has no row for the matter '{unused.Id}'."
             : null;
     }
 }
@@ -76,7 +76,7 @@ internal sealed record CompetenceRow(
     {
         if (string.IsNullOrWhiteSpace(Case) || string.IsNullOrWhiteSpace(Basis) || Matters.Length == 0)
             return "case, matters and basis are needed";
-        if (Matters.FirstOrDefault(each => !matters.Any(matter => matter.Id == each)) is { } unknown)
+        if (Matters.FirstOrDefault(id => !matters.Any(matter => matter.Id == id)) is { } unknown)
             return $"'{unknown}' is no matter of the table";
         if (!States.Contains(State))
             return $"'{State}' is no state; use {string.Join(", ", States)}";
@@ -174,7 +174,7 @@ internal sealed record CompetenceCondition(
         if (Type is { } type && !OrganisationTypes.IsKnown(type))
             return $"'{type}' is no organisation type";
         return
-            new[] { Flag, WithoutFlag }.OfType<string>().FirstOrDefault(f => !OrganisationFlags.All.Contains(f))
+            new[] { Flag, WithoutFlag }.OfType<string>().FirstOrDefault(name => !OrganisationFlags.All.Contains(name))
                 is { } flag
             ? $"'{flag}' is no flag"
             : null;

@@ -17,18 +17,21 @@ public sealed class CompetenceTable
     };
     private readonly CompetenceFile file;
     private readonly OwnLayer own;
-    private readonly FrozenDictionary<int, OwnCompetence> entered;
+    private readonly FrozenDictionary<int, OwnCompetence> overridesByNumber;
 
     private CompetenceTable(CompetenceFile file, OwnLayer own)
     {
-        (this.file, this.own) = (file, own);
-        entered = own
+        this.file = file;
+        this.own = own;
+        overridesByNumber = own
             .Entries.Where(entry => entry is { Kind: OwnCompetence.Kind, Content: not null })
             .ToFrozenDictionary(entry => entry.Number, entry => OwnCompetence.Read(entry.Content!.Value));
         Matters =
         [
             .. file.Matters,
-            .. own.Keys(OwnCompetence.Kind).Where(key => file.Matters.All(matter => matter.Id != key)).Select(OfOffice),
+            .. own.Keys(OwnCompetence.Kind)
+                .Where(key => file.Matters.All(matter => matter.Id != key))
+                .Select(CustomMatter),
         ];
     }
 
@@ -74,11 +77,11 @@ public sealed class CompetenceTable
 
     /// <summary>Returns the rows to search for a matter, in order. The first matching row applies.</summary>
     private IEnumerable<CompetenceRow> RowsOf(string matter, DateOnly on) =>
-        own.At(OwnCompetence.Kind, matter, on) is { } entry ? entered[entry.Number].Rows : file.Rows;
+        own.At(OwnCompetence.Kind, matter, on) is { } entry ? overridesByNumber[entry.Number].Rows : file.Rows;
 
-    private Matter OfOffice(string key) =>
+    private Matter CustomMatter(string key) =>
         own.Standing(OwnCompetence.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
-        && entered[last.Number] is { Vi: { } name } named
+        && overridesByNumber[last.Number] is { Vi: { } name } named
             ? new(key, name, named.En ?? name)
             : new(key, key, key);
 
@@ -91,9 +94,9 @@ public sealed class CompetenceTable
         {
             file = JsonSerializer.Deserialize<CompetenceFile>(json, Json);
         }
-        catch (JsonException e)
+        catch (JsonException exception)
         {
-            throw new FormatException($"The competence table cannot be read: {e.Message}", e);
+            throw new FormatException($"The competence table cannot be read: {exception.Message}", exception);
         }
         if (file is not { FormatVersion: 1, Matters.Length: > 0, Rows.Length: > 0 })
             throw new FormatException(
@@ -115,7 +118,7 @@ public sealed class CompetenceTable
         Func<string, bool>? isTarget = null,
         Func<string, Value>? termOf = null
     ) =>
-        Fitting(matter, cell, on, directory, isTarget, termOf) switch
+        FindRow(matter, cell, on, directory, isTarget, termOf) switch
         {
             { Refused: { } refused } => throw new NotOpenedHere(new(refused.Vi, refused.En)),
             { } row when Read(row, cell, on, directory) is { } found => found,
@@ -139,7 +142,7 @@ public sealed class CompetenceTable
         Func<string, bool>? isTarget = null,
         Func<string, Value>? termOf = null
     ) =>
-        Fitting(matter, cell, on, directory, isTarget, termOf) is { Refused: null } row
+        FindRow(matter, cell, on, directory, isTarget, termOf) is { Refused: null } row
             ? Read(row, cell, on, directory)
             : null;
 
@@ -152,7 +155,7 @@ public sealed class CompetenceTable
         Func<string, bool> isTarget
     ) =>
         RowsOf(matter, on).Any(row => row.Refused is not null && row.Holds(matter, on))
-        && Fitting(matter, cell, on, directory, isTarget, null)?.Refused is { } refused
+        && FindRow(matter, cell, on, directory, isTarget, null)?.Refused is { } refused
             ? new(refused.Vi, refused.En)
             : null;
 
@@ -162,7 +165,11 @@ public sealed class CompetenceTable
     /// </summary>
     public ImmutableArray<CompetentParties> Parties(string matter, DateOnly? on) =>
         [
-            .. (on is { } asked ? RowsOf(matter, asked) : [.. file.Rows, .. entered.Values.SelectMany(own => own.Rows)])
+            .. (
+                on is { } date
+                    ? RowsOf(matter, date)
+                    : [.. file.Rows, .. overridesByNumber.Values.SelectMany(own => own.Rows)]
+            )
                 .Where(row =>
                     row.Refused is null && (on is { } day ? row.Holds(matter, day) : row.Matters.Contains(matter))
                 )
@@ -186,13 +193,13 @@ public sealed class CompetenceTable
     /// <summary>Returns the ids of the thresholds that votes on a matter must reach, on any day.</summary>
     public IEnumerable<string> RulesOf(string matter) =>
         file
-            .Rows.Concat(entered.Values.SelectMany(own => own.Rows))
+            .Rows.Concat(overridesByNumber.Values.SelectMany(own => own.Rows))
             .Where(row => row.Matters.Contains(matter))
             .SelectMany(row => row.Named)
             .Select(party => party.Rule)
             .Distinct();
 
-    private CompetenceRow? Fitting(
+    private CompetenceRow? FindRow(
         string matter,
         OrganisationId cell,
         DateOnly on,
@@ -229,21 +236,21 @@ public sealed class CompetenceTable
     {
         if (row.Decider is { } decider)
         {
-            var proposes = row.Proposer is { } proposer ? Acting(proposer, Powers.Proposes) : null;
-            var decides = Acting(decider, Powers.Decides);
+            var proposingBody = row.Proposer is { } proposer ? Acting(proposer, Powers.Proposes) : null;
+            var decidingBody = Acting(decider, Powers.Decides);
             return new Competence(
                 row.Case,
-                proposes?.Organisation,
-                proposes?.Body,
-                proposes?.Rule,
-                decides.Organisation,
-                decides.Body,
-                decides.Rule,
+                proposingBody?.Organisation,
+                proposingBody?.Body,
+                proposingBody?.Rule,
+                decidingBody.Organisation,
+                decidingBody.Body,
+                decidingBody.Rule,
                 row.State,
                 row.Basis
             )
             {
-                Named = proposes is null ? [decides] : [proposes, decides],
+                Named = proposingBody is null ? [decidingBody] : [proposingBody, decidingBody],
             };
         }
         // the level above the grassroots organisation may be the province itself, so the same body is listed only once

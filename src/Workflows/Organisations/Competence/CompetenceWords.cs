@@ -48,7 +48,10 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
 
     private string Of(CompetenceRow row, Language language)
     {
-        var whom = string.Join(language.Say(" và ", " and "), row.When.Select(condition => For(condition, language)));
+        var conditionText = string.Join(
+            language.Say(" và ", " and "),
+            row.When.Select(condition => DescribeCondition(condition, language))
+        );
         var since = (row.From, row.To) switch
         {
             ({ } from, { } to) => language.Say(
@@ -59,11 +62,11 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             (null, { } to) => language.Say($" Đến {to.Print()}.", $" Until {to.Print()}."),
             _ => "",
         };
-        var conditions = whom.Length == 0 ? "" : language.Say("; khi ", ", if ") + whom;
-        return $"{Who(row, language)}{conditions}.{since} {language.Say("Căn cứ", "Legal basis")}: {row.Basis}.";
+        var conditions = conditionText.Length == 0 ? "" : language.Say("; khi ", ", if ") + conditionText;
+        return $"{DescribeBodies(row, language)}{conditions}.{since} {language.Say("Căn cứ", "Legal basis")}: {row.Basis}.";
     }
 
-    private string Who(CompetenceRow row, Language language)
+    private string DescribeBodies(CompetenceRow row, Language language)
     {
         if (row.Refused is { } refused)
             return language.Say($"Không lập hồ sơ (“{refused.Vi}”)", $"No case is opened (“{refused.En}”)");
@@ -71,7 +74,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             return string.Join(
                     "; ",
                     all.Select(party =>
-                        $"{Party(party, language)} ({Share(party, language)}) {What(party.May!, language)}"
+                        $"{Party(party, language)} ({Share(party, language)}) {DescribePowers(party.May!, language)}"
                     )
                 )
                 .UpperFirst();
@@ -103,7 +106,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             ? rule.Short?.In(language) ?? language.Say(rule.Vi, rule.En)
             : party.Rule;
 
-    private string What(Powers may, Language language) =>
+    private string DescribePowers(Powers may, Language language) =>
         may.WithAll switch
         {
             Power.Decide => language.Say("quyết định", "decides"),
@@ -112,12 +115,12 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                 language.Say(" và ", " and "),
                 new[]
                 {
-                    (May: Power.Decide, Says: language.Say("quyết định", "decides on")),
-                    (May: Power.Propose, Says: language.Say("đề nghị", "proposes")),
+                    (May: Power.Decide, Verb: language.Say("quyết định", "decides on")),
+                    (May: Power.Propose, Verb: language.Say("đề nghị", "proposes")),
                 }
                     .Select(entry =>
                         (
-                            entry.Says,
+                            entry.Verb,
                             Grades: grades
                                 .Where(grade => may.Over(grade.Id) == entry.May)
                                 .Select(grade => grade.Name.In(language).LowerFirst())
@@ -125,11 +128,11 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                         )
                     )
                     .Where(entry => entry.Grades.Length > 0)
-                    .Select(entry => $"{entry.Says} {string.Join(", ", entry.Grades)}")
+                    .Select(entry => $"{entry.Verb} {string.Join(", ", entry.Grades)}")
             ),
         };
 
-    private string For(CompetenceCondition condition, Language language)
+    private string DescribeCondition(CompetenceCondition condition, Language language)
     {
         if (condition.Target is { } targets)
             return language.Say("người được xét là ", "the person concerned is ")

@@ -19,13 +19,13 @@ internal sealed record OwnCompetence(ImmutableArray<CompetenceRow> Rows, string?
     {
         try
         {
-            return content.Deserialize<OwnCompetence>(Json) is { Rows.IsDefaultOrEmpty: false } read
-                ? read
+            return content.Deserialize<OwnCompetence>(Json) is { Rows.IsDefaultOrEmpty: false } competence
+                ? competence
                 : throw new FormatException("a matter has rows");
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            throw new FormatException(wrong.Message, wrong);
+            throw new FormatException(exception.Message, exception);
         }
     }
 

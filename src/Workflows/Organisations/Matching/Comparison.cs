@@ -19,9 +19,9 @@ public sealed record RowChoice(string Id, Text Words)
     /// <summary>Takes the list's values.</summary>
     public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Follow the file"));
 
-    public static RowChoice Of(PersonId person, Text words) => new($"person/{person}", words);
+    public static RowChoice Of(PersonId person, Text choices) => new($"person/{person}", choices);
 
-    public static RowChoice Of(OrganisationId cell, Text words) => new($"cell/{cell}", words);
+    public static RowChoice Of(OrganisationId cell, Text choices) => new($"cell/{cell}", choices);
 }
 
 /// <summary>A member's record with the other data that the register has about the member.</summary>
@@ -63,7 +63,7 @@ public static class Comparison
         Mark = "mark";
 
     /// <summary>The fields that cases decide. A list does not change them by itself while a case about the person is open.</summary>
-    private static readonly string[] Decided = [State, Cell, JoinDate, DecisionDate, OfficialDate];
+    private static readonly string[] DecidedByCases = [State, Cell, JoinDate, DecisionDate, OfficialDate];
 
     /// <param name="personal">whether the list has the person's personal number</param>
     /// <param name="openCase">an open case about the person: "Công nhận đảng viên chính thức 2026-000123"</param>
@@ -86,34 +86,38 @@ public static class Comparison
             [] => record.Cell,
             [var organisation] => organisation,
             _ when line.Cells.Contains(record.Cell) => record.Cell,
-            _ => line.Cells.Select(otherOrganisation => (OrganisationId?)otherOrganisation)
-                .FirstOrDefault(otherOrganisation => chosen == $"cell/{otherOrganisation}")
+            _ => line.Cells.Select(candidate => (OrganisationId?)candidate)
+                .FirstOrDefault(candidate => chosen == $"cell/{candidate}")
                 ?? default,
         };
         if (cell == default)
         {
-            var words = line
-                .Cells.Select(otherOrganisation => RowChoice.Of(otherOrganisation, new(cellName(otherOrganisation))))
+            var choices = line
+                .Cells.Select(candidate => RowChoice.Of(candidate, new(cellName(candidate))))
                 .ToImmutableArray();
             return new(
                 RowState.Conflict,
                 record,
                 [],
                 new(
-                    $"Có {words.Length} chi bộ tên như vậy; đồng chí này chuyển đến chi bộ nào?",
-                    $"{words.Length} cells bear this name. To which did he move?"
+                    $"Có {choices.Length} chi bộ tên như vậy; đồng chí này chuyển đến chi bộ nào?",
+                    $"{choices.Length} cells bear this name. To which did he move?"
                 ),
-                [.. words, RowChoice.Keeping]
+                [.. choices, RowChoice.Keeping]
             );
         }
-        var followed = line.Follow(record, cell, probation);
-        ImmutableArray<FieldChange> changes = [.. Between(record, followed), .. Beside(line, personal, known)];
+        var updated = line.Follow(record, cell, probation);
+        ImmutableArray<FieldChange> changes =
+        [
+            .. Between(record, updated),
+            .. ChangesOutsideRecord(line, personal, known),
+        ];
         if (changes.IsEmpty || chosen == RowChoice.Keep)
             return new(RowState.Same, record, []);
         var follows = chosen is not null && chosen != RowChoice.Keep;
-        if (!follows && Doubt(changes, record, followed, openCase) is { } reason)
-            return new(RowState.Conflict, followed, changes, reason, [RowChoice.Keeping, RowChoice.Following]);
-        return new(RowState.Changed, followed, changes);
+        if (!follows && ConflictReason(changes, record, updated, openCase) is { } reason)
+            return new(RowState.Conflict, updated, changes, reason, [RowChoice.Keeping, RowChoice.Following]);
+        return new(RowState.Changed, updated, changes);
     }
 
     /// <summary>What differs between two records of a person.</summary>
@@ -124,9 +128,9 @@ public static class Comparison
         if (was.Born != now.Born)
             yield return new(BirthDate, was.Born?.ToString(), now.Born?.ToString());
         if (was.Sex != now.Sex)
-            yield return new(Sex, Or(was.Sex), now.Sex);
+            yield return new(Sex, NullIfEmpty(was.Sex), now.Sex);
         if (was.Ethnicity != now.Ethnicity)
-            yield return new(Ethnicity, Or(was.Ethnicity), now.Ethnicity);
+            yield return new(Ethnicity, NullIfEmpty(was.Ethnicity), now.Ethnicity);
         if (was.State != now.State)
             yield return new(State, was.State, now.State);
         if (was.Cell != now.Cell)
@@ -151,7 +155,7 @@ public static class Comparison
             yield return new(Mark, null, ListedMember.TransferPending);
     }
 
-    private static IEnumerable<FieldChange> Beside(ListedMember line, bool personal, KnownMember known)
+    private static IEnumerable<FieldChange> ChangesOutsideRecord(ListedMember line, bool personal, KnownMember known)
     {
         if (line.CardNumber is { } card && card != known.CardNumber)
             yield return new(CardNumber, known.CardNumber, card);
@@ -161,32 +165,32 @@ public static class Comparison
             yield return new(Email, known.Email, email);
     }
 
-    private static Text? Doubt(
+    private static Text? ConflictReason(
         ImmutableArray<FieldChange> changes,
         MemberRecord record,
-        MemberRecord followed,
+        MemberRecord updated,
         string? openCase
     )
     {
-        if (openCase is not null && changes.Any(change => Decided.Contains(change.Field)))
+        if (openCase is not null && changes.Any(change => DecidedByCases.Contains(change.Field)))
             return new($"Hồ sơ {openCase} đang mở về việc này.", $"Case {openCase} about this is open.");
         if (
-            record.State != followed.State
+            record.State != updated.State
             && (
                 MemberStates.HasEnded(record.State)
-                || (record.State, followed.State) is (MemberStates.Official, MemberStates.Probationary)
+                || (record.State, updated.State) is (MemberStates.Official, MemberStates.Probationary)
             )
         )
             return new(
-                $"Trong sổ là “{MemberStates.OpenLabelOf(record.State).Vi}”, tệp ghi “{MemberStates.NameOf(followed.State)}”.",
-                $"The register says “{MemberStates.OpenLabelOf(record.State).En}”, the file “{MemberStates.LabelOf(followed.State).En}”."
+                $"Trong sổ là “{MemberStates.OpenLabelOf(record.State).Vi}”, tệp ghi “{MemberStates.NameOf(updated.State)}”.",
+                $"The register says “{MemberStates.OpenLabelOf(record.State).En}”, the file “{MemberStates.LabelOf(updated.State).En}”."
             );
-        if (record.Name != followed.Name)
+        if (record.Name != updated.Name)
             return new("Cùng số nhưng tên khác.", "The same number, another name.");
-        if (record.Born is { } was && followed.Born is { } now && !was.Agrees(now))
+        if (record.Born is { } was && updated.Born is { } now && !was.Agrees(now))
             return new("Cùng số nhưng ngày sinh khác.", "The same number, another date of birth.");
         return null;
     }
 
-    private static string? Or(string text) => text.Length == 0 ? null : text;
+    private static string? NullIfEmpty(string text) => text.Length == 0 ? null : text;
 }

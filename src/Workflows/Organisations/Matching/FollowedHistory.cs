@@ -19,7 +19,7 @@ public static class FollowedHistory
     {
         // before the first known day there is nothing to change
         var start = rows.Min(row => row.ValidFrom) is var first && first > from ? first : from;
-        return Say(rows, start, null, record => Carry(was, now, record), at, cause);
+        return BuildRows(rows, start, null, record => ApplyChanges(was, now, record), at, cause);
     }
 
     /// <summary>Returns rows that restore the values from before an act, for the days that the act changed.</summary>
@@ -44,7 +44,7 @@ public static class FollowedHistory
                     Cause = cause,
                 },
             ]
-            : Say(
+            : BuildRows(
                 before,
                 touched.Min(row => row.ValidFrom),
                 touched.Any(row => row.ValidTo is null) ? null : touched.Max(row => row.ValidTo),
@@ -54,7 +54,7 @@ public static class FollowedHistory
             );
     }
 
-    private static ImmutableArray<MemberRow> Say(
+    private static ImmutableArray<MemberRow> BuildRows(
         IReadOnlyList<MemberRow> rows,
         DateOnly from,
         DateOnly? until,
@@ -71,54 +71,46 @@ public static class FollowedHistory
                 .Distinct()
                 .Order(),
         ];
-        var said = ImmutableArray.CreateBuilder<MemberRow>();
+        var result = ImmutableArray.CreateBuilder<MemberRow>();
         for (var i = 0; i < borders.Length; i++)
         {
             if (MemberHistory.AsOf(rows, borders[i], new Instant(long.MaxValue)) is not { } record)
                 continue;
             var changed = change(record);
             var to = i + 1 < borders.Length ? borders[i + 1].AddDays(-1) : until;
-            if (
-                said.Count > 0
-                && said[^1].Record == changed
-                && said[^1].ValidTo is { } end
-                && end.AddDays(1) == borders[i]
-            )
-                said[^1] = said[^1] with { ValidTo = to };
-            else
-                said.Add(new MemberRow(changed, borders[i], to, at, cause));
+            MemberHistory.Add(result, new MemberRow(changed, borders[i], to, at, cause));
         }
-        return said.ToImmutable();
+        return result.ToImmutable();
     }
 
     /// <summary>Applies the changes between two records to a third record, in the fields where it still has the old value.</summary>
-    private static MemberRecord Carry(MemberRecord was, MemberRecord now, MemberRecord record)
+    private static MemberRecord ApplyChanges(MemberRecord was, MemberRecord now, MemberRecord record)
     {
-        T Then<T>(Func<MemberRecord, T> value) =>
+        T Merge<T>(Func<MemberRecord, T> value) =>
             EqualityComparer<T>.Default.Equals(value(record), value(was)) ? value(now) : value(record);
-        var born = Then(member => member.Born);
-        var joined = Then(member => member.Joined);
+        var born = Merge(member => member.Born);
+        var joined = Merge(member => member.Joined);
         return record with
         {
-            Name = Then(member => member.Name),
+            Name = Merge(member => member.Name),
             BirthDate = born?.First,
             BirthKnown = born?.Part ?? KnownPart.Day,
-            Sex = Then(member => member.Sex),
-            Ethnicity = Then(member => member.Ethnicity),
-            State = Then(member => member.State),
-            Cell = Then(member => member.Cell),
+            Sex = Merge(member => member.Sex),
+            Ethnicity = Merge(member => member.Ethnicity),
+            State = Merge(member => member.State),
+            Cell = Merge(member => member.Cell),
             JoinDate = joined?.First,
             JoinKnown = joined?.Part ?? KnownPart.Day,
-            DecisionDate = Then(member => member.DecisionDate),
-            ProbationEnd = Then(member => member.ProbationEnd),
-            OfficialDate = Then(member => member.OfficialDate),
-            VotingFrom = Then(member => member.VotingFrom),
-            MemberNumber = Then(member => member.MemberNumber),
-            TemporaryElsewhere = Then(member => member.TemporaryElsewhere),
-            TemporaryHere = Then(member => member.TemporaryHere),
-            Exempt = Then(member => member.Exempt),
-            Suspended = Then(member => member.Suspended),
-            TransferPending = Then(member => member.TransferPending),
+            DecisionDate = Merge(member => member.DecisionDate),
+            ProbationEnd = Merge(member => member.ProbationEnd),
+            OfficialDate = Merge(member => member.OfficialDate),
+            VotingFrom = Merge(member => member.VotingFrom),
+            MemberNumber = Merge(member => member.MemberNumber),
+            TemporaryElsewhere = Merge(member => member.TemporaryElsewhere),
+            TemporaryHere = Merge(member => member.TemporaryHere),
+            Exempt = Merge(member => member.Exempt),
+            Suspended = Merge(member => member.Suspended),
+            TransferPending = Merge(member => member.TransferPending),
         };
     }
 }

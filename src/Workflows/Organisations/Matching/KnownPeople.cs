@@ -54,7 +54,7 @@ public sealed class KnownPeople(int expected = 0)
         Plain = 4;
 
     private readonly Dictionary<long, int> heads = new(expected * 3);
-    private readonly List<Hop> links = new(expected * 3);
+    private readonly List<ChainLink> links = new(expected * 3);
     private readonly List<Entry> entries = new(expected);
 
     /// <summary>The number of members that were added from the register.</summary>
@@ -107,7 +107,7 @@ public sealed class KnownPeople(int expected = 0)
             if (key == 0)
                 continue;
             var first = -1;
-            var more = false;
+            var isAmbiguous = false;
             foreach (var at in Chain(kind, key))
             {
                 // two people may share this number: a different personal number means a different person
@@ -115,7 +115,7 @@ public sealed class KnownPeople(int expected = 0)
                     continue;
                 if (first >= 0)
                 {
-                    more = true;
+                    isAmbiguous = true;
                     (several ??= [first]).Add(at);
                 }
                 else
@@ -123,11 +123,11 @@ public sealed class KnownPeople(int expected = 0)
                     first = at;
                 }
             }
-            if (first >= 0 && !more)
-                return Named(line, first, FoundBy.Number);
+            if (first >= 0 && !isAmbiguous)
+                return CertainMatch(line, first, FoundBy.Number);
         }
         if (several is not null)
-            return Unclear(FoundBy.Several, several);
+            return UncertainMatch(FoundBy.Several, several);
         if (keys.Born is not { } born)
             return FoundPerson.Nobody;
 
@@ -151,10 +151,12 @@ public sealed class KnownPeople(int expected = 0)
                 near.Add(at);
         }
         if (exact.Count == 1)
-            return Named(line, exact[0], FoundBy.Name);
+            return CertainMatch(line, exact[0], FoundBy.Name);
         if (exact.Count > 1)
-            return Unclear(FoundBy.Several, exact);
-        return near.Count > 0 ? Unclear(near.Count == 1 ? FoundBy.Guess : FoundBy.Several, near) : FoundPerson.Nobody;
+            return UncertainMatch(FoundBy.Several, exact);
+        return near.Count > 0
+            ? UncertainMatch(near.Count == 1 ? FoundBy.Guess : FoundBy.Several, near)
+            : FoundPerson.Nobody;
     }
 
     /// <summary>Returns the members of these cells who match no line.</summary>
@@ -171,7 +173,7 @@ public sealed class KnownPeople(int expected = 0)
 
     private static bool Differ(long a, long b) => a != 0 && b != 0 && a != b;
 
-    private FoundPerson Named(int line, int at, FoundBy by)
+    private FoundPerson CertainMatch(int line, int at, FoundBy by)
     {
         var entry = entries[at];
         if (entry.Line == 0)
@@ -179,19 +181,19 @@ public sealed class KnownPeople(int expected = 0)
         return new(by, new PersonId(entry.Person), entry.Line, []);
     }
 
-    private FoundPerson Unclear(FoundBy by, List<int> those)
+    private FoundPerson UncertainMatch(FoundBy by, List<int> indexes)
     {
-        foreach (var at in those)
+        foreach (var at in indexes)
             entries[at] = entries[at] with { Guessed = true };
         ImmutableArray<PersonId> people =
         [
-            .. those
+            .. indexes
                 .Select(at => entries[at])
                 .Where(entry => entry.Person != 0)
                 .Select(entry => new PersonId(entry.Person))
                 .Distinct(),
         ];
-        return new(by, people.IsEmpty ? default : people[0], people.IsEmpty ? entries[those[0]].Line : 0, people);
+        return new(by, people.IsEmpty ? default : people[0], people.IsEmpty ? entries[indexes[0]].Line : 0, people);
     }
 
     private void Add(Entry entry, PersonKeys keys)
@@ -221,7 +223,7 @@ public sealed class KnownPeople(int expected = 0)
 
     private static long Salted(int kind, long key) => unchecked(key * 31 + kind);
 
-    private readonly record struct Hop(int Entry, int Next);
+    private readonly record struct ChainLink(int Entry, int Next);
 
     private readonly record struct Entry
     {

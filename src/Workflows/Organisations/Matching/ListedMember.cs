@@ -35,20 +35,20 @@ public sealed record ListedMember(
     /// <summary>Creates the first record of a new person. The person is a probationary member unless the list gives another state.</summary>
     /// <param name="probation">the length of probation in months</param>
     public MemberRecord Begin(PersonId person, OrganisationId cell, int probation) =>
-        Follow(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probation) is var made
-        && made.State == MemberStates.Out
-            ? Standingly(made with { State = MemberStates.Probationary }, probation)
-            : made;
+        Follow(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probation) is var record
+        && record.State == MemberStates.Out
+            ? WithDerivedDates(record with { State = MemberStates.Probationary }, probation)
+            : record;
 
     /// <summary>
     /// Returns the record updated from the list. A less exact date that agrees changes nothing, and neither does a name in capitals.
     /// </summary>
     public MemberRecord Follow(MemberRecord record, OrganisationId cell, int probation)
     {
-        var born = Better(record.Born, BirthDate);
-        var joined = Better(record.Joined, JoinDate);
+        var born = MergeDates(record.Born, BirthDate);
+        var joined = MergeDates(record.Joined, JoinDate);
         var official = OfficialDate is { Part: KnownPart.Day } day ? day.First : record.OfficialDate;
-        var followed = record with
+        var updated = record with
         {
             Name = SameWords.Are(record.Name, Name) ? record.Name : Name,
             BirthDate = born?.First,
@@ -69,23 +69,23 @@ public sealed record ListedMember(
             TransferPending = record.TransferPending || Has(TransferPending),
         };
         if (
-            followed.State == record.State
-            && followed.OfficialDate == record.OfficialDate
-            && followed.JoinDate == record.JoinDate
+            updated.State == record.State
+            && updated.OfficialDate == record.OfficialDate
+            && updated.JoinDate == record.JoinDate
         )
-            return followed;
+            return updated;
         // a signing date that came from a case is more reliable than a date derived from a list
         return
-            followed.State == record.State
-            && record.VotingFrom is { } votes
-            && votes != record.OfficialDate
-            && votes != record.JoinDate?.AddMonths(probation)
-            ? followed
-            : Standingly(followed, probation);
+            updated.State == record.State
+            && record.VotingFrom is { } votingFrom
+            && votingFrom != record.OfficialDate
+            && votingFrom != record.JoinDate?.AddMonths(probation)
+            ? updated
+            : WithDerivedDates(updated, probation);
     }
 
     /// <summary>Derives the end of probation and the first day of voting from the state and the dates.</summary>
-    private static MemberRecord Standingly(MemberRecord record, int probation) =>
+    private static MemberRecord WithDerivedDates(MemberRecord record, int probation) =>
         record.State switch
         {
             // no list has the day on which the recognition was signed
@@ -101,7 +101,7 @@ public sealed record ListedMember(
             _ => record,
         };
 
-    private static KnownDay? Better(KnownDay? known, KnownDay? listed) =>
+    private static KnownDay? MergeDates(KnownDay? known, KnownDay? listed) =>
         (known, listed) switch
         {
             (_, null) => known,

@@ -19,7 +19,7 @@ public sealed record ListedOrganisation(
 )
 {
     /// <summary>The flags that a list can set. Only the office sets the others.</summary>
-    private static readonly string[] Listed = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
+    private static readonly string[] ImportableFlags = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
     /// <summary>Creates a new organisation under a parent. Without a founding date, it exists from the register's first day.</summary>
     public Organisation Begin(OrganisationId id, OrganisationId above, DateOnly first)
@@ -49,15 +49,19 @@ public sealed record ListedOrganisation(
         var flags = known.Flags;
         if (Flags is { IsEmpty: false } named)
         {
-            foreach (var gone in Listed.Where(flag => known.HasFlag(flag, from) && !named.Contains(flag)))
+            foreach (
+                var removedFlag in ImportableFlags.Where(flag => known.HasFlag(flag, from) && !named.Contains(flag))
+            )
                 flags =
                 [
                     .. flags
-                        .Select(row => row.Value == gone && row.Covers(from) ? row with { To = from.AddDays(-1) } : row)
+                        .Select(row =>
+                            row.Value == removedFlag && row.Covers(from) ? row with { To = from.AddDays(-1) } : row
+                        )
                         .Where(row => row.To is not { } to || row.From <= to),
                 ];
-            foreach (var came in named.Where(flag => !known.HasFlag(flag, from)))
-                flags = flags.Add(new(came, from));
+            foreach (var addedFlag in named.Where(flag => !known.HasFlag(flag, from)))
+                flags = flags.Add(new(addedFlag, from));
         }
         return (
             known with
@@ -77,18 +81,18 @@ public sealed record ListedOrganisation(
                 Types =
                     Type is null || known.Types.RowAt(from)?.Value == Type
                         ? known.Types
-                        : Then(known.Types, Type, from),
+                        : WithValueFrom(known.Types, Type, from),
                 Parents =
                     above is null || known.Parents.RowAt(from)?.Value == above
                         ? known.Parents
-                        : Then(known.Parents, above, from),
+                        : WithValueFrom(known.Parents, above, from),
                 Flags = flags,
             }
         ).WithKind(Kind ?? known.Kind, from);
     }
 
     /// <summary>Sets a new value from a day on. The previous value ends the day before.</summary>
-    private static ImmutableArray<Dated<T>> Then<T>(ImmutableArray<Dated<T>> rows, T value, DateOnly from) =>
+    private static ImmutableArray<Dated<T>> WithValueFrom<T>(ImmutableArray<Dated<T>> rows, T value, DateOnly from) =>
         [
             .. rows.Where(row => row.From < from)
                 .Select(row => row.To is { } to && to < from ? row : row with { To = from.AddDays(-1) }),

@@ -30,9 +30,9 @@ public sealed class OrganisationMatching
     private readonly Dictionary<string, int> lineOf = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OrganisationId> byCode = new(StringComparer.Ordinal);
     private readonly ILookup<(OrganisationId, string), OrganisationId> byName;
-    private readonly HashSet<OrganisationId> byTheirCode;
-    private readonly (OrganisationId? Id, bool Known, Text? Fault)[] places;
-    private int next;
+    private readonly HashSet<OrganisationId> matchedByCode;
+    private readonly (OrganisationId? Id, bool Known, Text? Fault)[] matches;
+    private int lastId;
 
     /// <param name="from">the day from which a change holds</param>
     /// <param name="now">the moment at which it is recorded</param>
@@ -43,42 +43,45 @@ public sealed class OrganisationMatching
         Instant now
     )
     {
-        (this.lines, this.directory, this.from, this.now) = (lines, directory, from, now);
+        this.lines = lines;
+        this.directory = directory;
+        this.from = from;
+        this.now = now;
         for (var at = 0; at < lines.Count; at++)
             lineOf.TryAdd(lines[at].Code, at);
-        Organisation[] standing =
+        Organisation[] existing =
         [
             .. directory.All.Where(organisation => organisation.Dissolved is not { } end || end >= from),
         ];
-        foreach (var organisation in standing)
+        foreach (var organisation in existing)
             byCode.TryAdd(organisation.Code, organisation.Id);
-        byName = standing.ToLookup(
+        byName = existing.ToLookup(
             organisation => (directory.ParentAt(organisation.Id, from) ?? default, SameWords.Of(organisation.Name)),
             organisation => organisation.Id
         );
-        byTheirCode =
+        matchedByCode =
         [
             .. lines
                 .Where(line => !line.Provisional && byCode.ContainsKey(line.Code))
                 .Select(line => byCode[line.Code]),
         ];
-        places = new (OrganisationId?, bool, Text?)[lines.Count];
-        next = directory.All.Max(organisation => organisation.Id.Value);
+        matches = new (OrganisationId?, bool, Text?)[lines.Count];
+        lastId = directory.All.Max(organisation => organisation.Id.Value);
     }
 
     /// <summary>One answer for each line, in their order.</summary>
     public ImmutableArray<MatchedOrganisation> All()
     {
         var seen = new Dictionary<OrganisationId, int>();
-        var made = ImmutableArray.CreateBuilder<MatchedOrganisation>(lines.Count);
+        var results = ImmutableArray.CreateBuilder<MatchedOrganisation>(lines.Count);
         for (var at = 0; at < lines.Count; at++)
         {
-            Place(at, 0);
-            var (id, known, fault) = places[at];
+            Resolve(at, 0);
+            var (id, known, fault) = matches[at];
             if (fault is not null || id is not { } found)
-                made.Add(new(RowState.Error, null, [], fault));
+                results.Add(new(RowState.Error, null, [], fault));
             else if (!seen.TryAdd(found, at))
-                made.Add(
+                results.Add(
                     new(
                         RowState.Error,
                         null,
@@ -87,33 +90,33 @@ public sealed class OrganisationMatching
                     )
                 );
             else
-                made.Add(
+                results.Add(
                     known
-                        ? Compare(lines[at], directory.Get(found), Above(at))
+                        ? Compare(lines[at], directory.Get(found), ParentOf(at))
                         : new(
                             RowState.New,
-                            lines[at].Begin(found, Above(at)!.Value, directory.Get(directory.Root).Founded),
+                            lines[at].Begin(found, ParentOf(at)!.Value, directory.Get(directory.Root).Founded),
                             []
                         )
                 );
         }
-        return WithoutCircles(made);
+        return WithoutCycles(results);
     }
 
     /// <summary>Finds the organisation of a line, known or new. Its parent is resolved first.</summary>
-    private void Place(int at, int depth)
+    private void Resolve(int at, int depth)
     {
-        if (places[at].Id is not null || places[at].Fault is not null)
+        if (matches[at].Id is not null || matches[at].Fault is not null)
             return;
         var line = lines[at];
         if (depth > 10)
-            places[at] = (null, false, new($"{line.Name} nằm trong chính nó.", $"{line.Name} lies within itself."));
+            matches[at] = (null, false, new($"{line.Name} nằm trong chính nó.", $"{line.Name} lies within itself."));
         else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found))
-            places[at] = (found, true, null);
+            matches[at] = (found, true, null);
         else if (line.Type == OrganisationTypes.Province)
-            places[at] = Province(line);
+            matches[at] = Province(line);
         else if (line.Parent is { } parent && !lineOf.ContainsKey(parent) && !byCode.ContainsKey(parent))
-            places[at] = (
+            matches[at] = (
                 null,
                 false,
                 new(
@@ -125,10 +128,10 @@ public sealed class OrganisationMatching
         {
             if (line.Parent is { } other && lineOf.TryGetValue(other, out var above) && above != at)
             {
-                Place(above, depth + 1);
-                if (places[above].Fault is not null)
+                Resolve(above, depth + 1);
+                if (matches[above].Fault is not null)
                 {
-                    places[at] = (
+                    matches[at] = (
                         null,
                         false,
                         new(
@@ -141,10 +144,10 @@ public sealed class OrganisationMatching
             }
             OrganisationId[] named =
             [
-                .. byName[(Above(at)!.Value, SameWords.Of(line.Name))]
-                    .Where(organisation => line.Provisional || !byTheirCode.Contains(organisation)),
+                .. byName[(ParentOf(at)!.Value, SameWords.Of(line.Name))]
+                    .Where(organisation => line.Provisional || !matchedByCode.Contains(organisation)),
             ];
-            places[at] =
+            matches[at] =
                 named.Length == 1 ? (named[0], true, null)
                 : named.Length > 1
                     ? (
@@ -155,7 +158,7 @@ public sealed class OrganisationMatching
                             $"{named.Length} organisations of the register bear the name “{line.Name}” there; give the code."
                         )
                     )
-                : (new OrganisationId(++next), false, null);
+                : (new OrganisationId(++lastId), false, null);
         }
     }
 
@@ -176,23 +179,23 @@ public sealed class OrganisationMatching
     }
 
     /// <summary>Returns the parent for a line. A new organisation without one goes under the province. Null for the province itself.</summary>
-    private OrganisationId? Above(int at)
+    private OrganisationId? ParentOf(int at)
     {
         var line = lines[at];
-        if (places[at].Id == directory.Root || line.Type == OrganisationTypes.Province)
+        if (matches[at].Id == directory.Root || line.Type == OrganisationTypes.Province)
             return null;
         if (line.Parent is not { } parent)
-            return places[at] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
-        return lineOf.TryGetValue(parent, out var above) && above != at && places[above].Id is { } placed ? placed
+            return matches[at] is { Known: true, Id: { } known } ? directory.ParentAt(known, from) : directory.Root;
+        return lineOf.TryGetValue(parent, out var above) && above != at && matches[above].Id is { } placed ? placed
             : byCode.TryGetValue(parent, out var id) ? id
             : directory.Root;
     }
 
     private MatchedOrganisation Compare(ListedOrganisation line, Organisation known, OrganisationId? above)
     {
-        var followed = line.Follow(known, above, from, now);
-        ImmutableArray<FieldChange> changes = [.. Between(known, followed)];
-        return changes.IsEmpty ? new(RowState.Same, known, []) : new(RowState.Changed, followed, changes);
+        var updated = line.Follow(known, above, from, now);
+        ImmutableArray<FieldChange> changes = [.. Between(known, updated)];
+        return changes.IsEmpty ? new(RowState.Same, known, []) : new(RowState.Changed, updated, changes);
     }
 
     private IEnumerable<FieldChange> Between(Organisation was, Organisation now)
@@ -217,33 +220,34 @@ public sealed class OrganisationMatching
             yield return new(Area, was.Area, now.Area);
         if (was.Founded != now.Founded)
             yield return new(Founded, was.Founded.Print(), now.Founded.Print());
-        if (Standing(was) is var flags && Standing(now) is var then && flags != then)
+        if (FlagsOf(was) is var flags && FlagsOf(now) is var then && flags != then)
             yield return new(Flags, flags, then);
     }
 
-    private string? Standing(Organisation organisation) =>
+    private string? FlagsOf(Organisation organisation) =>
         string.Join(',', organisation.MarksAt(from).Order(StringComparer.Ordinal)) is { Length: > 0 } flags
             ? flags
             : null;
 
     /// <summary>Refuses each line that would create a cycle in the tree.</summary>
-    private ImmutableArray<MatchedOrganisation> WithoutCircles(ImmutableArray<MatchedOrganisation>.Builder made)
+    private ImmutableArray<MatchedOrganisation> WithoutCycles(ImmutableArray<MatchedOrganisation>.Builder results)
     {
-        var parents = made.Where(organisation => organisation.Organisation is not null)
+        var parents = results
+            .Where(organisation => organisation.Organisation is not null)
             .ToDictionary(
                 organisation => organisation.Organisation!.Id,
                 organisation => organisation.Organisation!.Parents.RowAt(from)?.Value
             );
-        for (var at = 0; at < made.Count; at++)
+        for (var at = 0; at < results.Count; at++)
         {
-            if (made[at] is not { State: RowState.Changed, Organisation: { } moved })
+            if (results[at] is not { State: RowState.Changed, Organisation: { } moved })
                 continue;
             var above = parents[moved.Id];
             for (var steps = 0; above is { } up && steps < 20; steps++)
             {
                 if (up == moved.Id)
                 {
-                    made[at] = new(
+                    results[at] = new(
                         RowState.Error,
                         null,
                         [],
@@ -258,6 +262,6 @@ public sealed class OrganisationMatching
                     : directory.ParentAt(up, from);
             }
         }
-        return made.ToImmutable();
+        return results.ToImmutable();
     }
 }

@@ -14,22 +14,22 @@ public static class SameWords
         if (string.IsNullOrWhiteSpace(text))
             return "";
         var plain = Spelling.Of(text);
-        var made = new System.Text.StringBuilder(plain.Length);
+        var result = new System.Text.StringBuilder(plain.Length);
         foreach (var letter in plain)
         {
             if (char.IsWhiteSpace(letter))
             {
-                if (made.Length > 0 && made[^1] != ' ')
-                    made.Append(' ');
+                if (result.Length > 0 && result[^1] != ' ')
+                    result.Append(' ');
             }
             else
             {
-                made.Append(Spelling.IsApostrophe(letter) ? '\'' : char.ToLowerInvariant(letter));
+                result.Append(Spelling.IsApostrophe(letter) ? '\'' : char.ToLowerInvariant(letter));
             }
         }
-        if (made.Length > 0 && made[^1] == ' ')
-            made.Length--;
-        ToneMarks.MoveToSecondVowel(made);
-        return made.ToString();
+        if (result.Length > 0 && result[^1] == ' ')
+            result.Length--;
+        ToneMarks.MoveToSecondVowel(result);
+        return result.ToString();
     }
 }

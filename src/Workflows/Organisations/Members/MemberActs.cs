@@ -61,7 +61,7 @@ public static class MemberActs
     {
         if (Remarks.TooLongIn(act) is { } tooLong)
             return MemberDecision.No(tooLong);
-        var decision = DecideAlone(act, facts);
+        var decision = DecideByKind(act, facts);
         if (decision.Refusal is not null)
             return decision;
         var before = MemberTimeline.Of(facts.History, facts.Now);
@@ -115,7 +115,7 @@ public static class MemberActs
             $"The register notes a change of this person from {day.Print()} on. Check the day, or correct that change first."
         );
 
-    private static MemberDecision DecideAlone(MemberAct act, MemberFacts facts)
+    private static MemberDecision DecideByKind(MemberAct act, MemberFacts facts)
     {
         if (act is AddMember add)
             return Add(add, facts);
@@ -163,21 +163,21 @@ public static class MemberActs
         if (record.BirthDate is null)
             errors.TryAdd(
                 "birthDate",
-                Ask(
+                new(
                     "Đề nghị nhập ngày sinh; chỉ biết năm thì nhập năm.",
                     "Give the date of birth; the year alone if no more is known."
                 )
             );
         if (record.JoinDate is null)
-            errors.TryAdd("joinDate", Ask("Đề nghị nhập ngày vào Đảng.", "Give the day of admission to the Party."));
+            errors.TryAdd("joinDate", new("Đề nghị nhập ngày vào Đảng.", "Give the day of admission to the Party."));
         if (!record.IsMember)
-            errors.TryAdd("state", Ask("Đề nghị chọn chính thức hoặc dự bị.", "Choose full or probationary."));
+            errors.TryAdd("state", new("Đề nghị chọn chính thức hoặc dự bị.", "Choose full or probationary."));
         if (record.State == MemberStates.Probationary)
         {
             if (record.JoinDate is not null && record.JoinKnown != KnownPart.Day)
                 errors.TryAdd(
                     "joinDate",
-                    Ask(
+                    new(
                         "Đảng viên dự bị cần đủ ngày, tháng, năm vào Đảng.",
                         "Of a probationary member the whole day of admission is needed."
                     )
@@ -185,20 +185,20 @@ public static class MemberActs
             if (string.IsNullOrWhiteSpace(record.AdmissionDecisionNo))
                 errors.TryAdd(
                     "admissionDecisionNo",
-                    Ask("Đề nghị nhập số quyết định kết nạp.", "Give the number of the decision on admission.")
+                    new("Đề nghị nhập số quyết định kết nạp.", "Give the number of the decision on admission.")
                 );
             if (record.DecisionDate is null)
                 errors.TryAdd(
                     "decisionDate",
-                    Ask("Đề nghị nhập ngày quyết định kết nạp.", "Give the day of the decision on admission.")
+                    new("Đề nghị nhập ngày quyết định kết nạp.", "Give the day of the decision on admission.")
                 );
         }
         if (add.From > facts.Today)
             errors.TryAdd("from", NotYet("from", add.From).Sentence);
         if (errors.Count > 0)
             return MemberDecision.No(Invalid(errors));
-        if (facts.Record is { IsMember: true } there)
-            return MemberDecision.No(There(there, facts));
+        if (facts.Record is { IsMember: true } existing)
+            return MemberDecision.No(There(existing, facts));
         var lastChange = MemberTimeline
             .Of(facts.History, facts.Now)
             .Changes(known => known.IsMember)
@@ -241,60 +241,32 @@ public static class MemberActs
             foreach (var field in fields.Where(field => !field.Becomes))
                 errors.TryAdd(
                     field.Id,
-                    Ask(
+                    new(
                         $"{field.Name.Vi} không thay đổi theo thời gian. Nếu ghi sai, đề nghị chọn “Sửa cho đúng”.",
                         $"{field.Name.En} does not change with time. If it was wrong, choose “Correct”."
                     )
                 );
         if (fields.Any(field => field.Id == "state"))
-        {
-            if (!edit.Seen.IsMember || !wanted.IsMember)
-                errors.TryAdd(
-                    "state",
-                    Ask(
-                        "Ở đây chỉ sửa được giữa dự bị và chính thức.",
-                        "Only probationary and full can be exchanged here."
-                    )
-                );
-            else if (wanted.State == MemberStates.Official)
-            {
-                if (string.IsNullOrWhiteSpace(wanted.RecognitionDecisionNo))
-                    errors.TryAdd(
-                        "recognitionDecisionNo",
-                        Ask("Đề nghị nhập số quyết định công nhận.", "Give the number of the decision on recognition.")
-                    );
-                if (wanted.VotingFrom is null)
-                    errors.TryAdd(
-                        "votingFrom",
-                        Ask(
-                            "Đề nghị nhập ngày ký quyết định công nhận.",
-                            "Give the day on which the recognition was signed."
-                        )
-                    );
-                if (wanted.OfficialDate is null)
-                    errors.TryAdd(
-                        "officialDate",
-                        Ask("Đề nghị nhập ngày chính thức.", "Give the day since when the membership is full.")
-                    );
-            }
-        }
+            CheckStateChange(edit.Seen, wanted, errors);
         if (errors.Count > 0)
             return MemberDecision.No(Invalid(errors));
-        var then = edit.From is { } from ? MemberHistory.AsOf(facts.History, from, facts.Now) ?? record : record;
-        if (fields.FirstOrDefault(field => !Equals(field.Read(then), field.Read(edit.Seen))) is { } moved)
+        var recordOnDate = edit.From is { } from
+            ? MemberHistory.AsOf(facts.History, from, facts.Now) ?? record
+            : record;
+        if (fields.FirstOrDefault(field => !Equals(field.Read(recordOnDate), field.Read(edit.Seen))) is { } staleField)
             return MemberDecision.No(
                 new(
                     "changed-meanwhile",
-                    $"{moved.Name.Vi} đã được người khác sửa thành “{moved.Print(then, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
-                    $"{moved.Name.En} was changed to “{moved.Print(then, facts.Directory.NameOf).En}” by somebody else. Look at it again."
+                    $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(recordOnDate, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
+                    $"{staleField.Name.En} was changed to “{staleField.Print(recordOnDate, facts.Directory.NameOf).En}” by somebody else. Look at it again."
                 )
             );
         var added = MemberHistory.Edit(facts.History, edit.Seen, wanted, edit.From, facts.Now, facts.Cause);
-        var leaves = fields.Any(field => field.Id == "cell");
+        var changesCell = fields.Any(field => field.Id == "cell");
         return new(
             null,
             added,
-            leaves ? Ending(record.Id, edit.From ?? facts.Today, facts, edit.Seen.Cell) : [],
+            changesCell ? EndPosts(record.Id, edit.From ?? facts.Today, facts, edit.Seen.Cell) : [],
             Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted, facts.Directory.NameOf))),
             facts.OpenCase is { } number
                 ?
@@ -308,6 +280,36 @@ public static class MemberActs
         );
     }
 
+    private static void CheckStateChange(MemberRecord seen, MemberRecord wanted, Dictionary<string, Text> errors)
+    {
+        if (!seen.IsMember || !wanted.IsMember)
+            errors.TryAdd(
+                "state",
+                new("Ở đây chỉ sửa được giữa dự bị và chính thức.", "Only probationary and full can be exchanged here.")
+            );
+        else if (wanted.State == MemberStates.Official)
+        {
+            if (string.IsNullOrWhiteSpace(wanted.RecognitionDecisionNo))
+                errors.TryAdd(
+                    "recognitionDecisionNo",
+                    new("Đề nghị nhập số quyết định công nhận.", "Give the number of the decision on recognition.")
+                );
+            if (wanted.VotingFrom is null)
+                errors.TryAdd(
+                    "votingFrom",
+                    new(
+                        "Đề nghị nhập ngày ký quyết định công nhận.",
+                        "Give the day on which the recognition was signed."
+                    )
+                );
+            if (wanted.OfficialDate is null)
+                errors.TryAdd(
+                    "officialDate",
+                    new("Đề nghị nhập ngày chính thức.", "Give the day since when the membership is full.")
+                );
+        }
+    }
+
     private static MemberDecision Move(MoveMember move, MemberRecord record, MemberFacts facts)
     {
         var errors = new Dictionary<string, Text>();
@@ -316,19 +318,19 @@ public static class MemberActs
         else if (move.To == record.Cell)
             errors.Add(
                 "to",
-                Ask($"{record.Name} đang sinh hoạt ở chính chi bộ này.", $"{record.Name} belongs to this very cell.")
+                new($"{record.Name} đang sinh hoạt ở chính chi bộ này.", $"{record.Name} belongs to this very cell.")
             );
-        NeedPaper(move.Paper, errors, facts.Today);
+        RequirePaper(move.Paper, errors, facts.Today);
         if (errors.Count > 0)
             return MemberDecision.No(Invalid(errors));
         if (MemberStates.HasEnded(record.State))
-            return MemberDecision.No(NotIn(record));
-        if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } then)
+            return MemberDecision.No(WrongState(record));
+        if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } recordOnDate)
             return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
         var timeline = MemberTimeline.Of(facts.History, facts.Now);
         var moved = timeline.Change(
             move.From,
-            known => known.Cell == then.Cell,
+            known => known.Cell == recordOnDate.Cell,
             known => known with { Cell = move.To, TransferPending = false }
         );
         // a later merger of the former cell no longer applies to the member
@@ -342,15 +344,15 @@ public static class MemberActs
                 known => known.Cell == next.After.Cell,
                 known => known with { Cell = move.To }
             );
-        if (then.Cell == move.To)
+        if (recordOnDate.Cell == move.To)
             return MemberDecision.No(Unchanged);
-        var wanted = then with { Cell = move.To, TransferPending = false };
-        var posts = Ending(record.Id, move.From, facts, then.Cell);
+        var wanted = recordOnDate with { Cell = move.To, TransferPending = false };
+        var posts = EndPosts(record.Id, move.From, facts, recordOnDate.Cell);
         return new(
             null,
             moved.RowsSince(timeline, facts.Now, facts.Cause),
             posts,
-            MemberField.All.Single(field => field.Id == "cell").Change(then, wanted, facts.Directory.NameOf),
+            MemberField.All.Single(field => field.Id == "cell").Change(recordOnDate, wanted, facts.Directory.NameOf),
             Describe(posts, facts.Directory.Roles)
         );
     }
@@ -358,11 +360,11 @@ public static class MemberActs
     private static MemberDecision Recognise(RecogniseMember recognise, MemberRecord record, MemberFacts facts)
     {
         var errors = new Dictionary<string, Text>();
-        NeedPaper(recognise.Paper, errors, facts.Today);
+        RequirePaper(recognise.Paper, errors, facts.Today);
         if (record.JoinDate is { } joined && recognise.From <= joined)
             errors.TryAdd(
                 "from",
-                Ask(
+                new(
                     $"Ngày chính thức phải sau ngày vào Đảng ({record.Joined}).",
                     $"It must be later than the admission ({record.Joined})."
                 )
@@ -381,9 +383,9 @@ public static class MemberActs
     {
         var errors = new Dictionary<string, Text>();
         if (!Exits.Contains(end.State))
-            errors.Add("state", Ask("Đề nghị chọn việc đã xảy ra.", "Choose what has happened."));
+            errors.Add("state", new("Đề nghị chọn việc đã xảy ra.", "Choose what has happened."));
         if (end.State != MemberStates.Deceased)
-            NeedPaper(end.Paper, errors, facts.Today);
+            RequirePaper(end.Paper, errors, facts.Today);
         if (errors.Count > 0)
             return MemberDecision.No(Invalid(errors));
         var number = end.Paper?.Number;
@@ -391,7 +393,7 @@ public static class MemberActs
             end.State == MemberStates.StruckOff && record.State == MemberStates.Probationary
                 ? new StruckOffProbationary(end.From, number!)
                 : new MembershipEnded(end.State, end.From, number);
-        var decision = Apply(effect, record, facts, Ending(record.Id, end.From, facts, null));
+        var decision = Apply(effect, record, facts, EndPosts(record.Id, end.From, facts, null));
         var timeline = MemberTimeline.Of(facts.History, facts.Now);
         return decision.Refusal is null && FaultOfEndDay(timeline, end.From, facts.Directory) is { } fault
             ? MemberDecision.No(Refusal.At("from", "invalid", fault))
@@ -405,23 +407,23 @@ public static class MemberActs
         ImmutableArray<Position> posts
     )
     {
-        if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } then)
+        if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } recordOnDate)
             return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
-        if (effect.MayApply(then) is not null || effect.MayApply(record) is not null)
-            return MemberDecision.No(NotIn(record));
-        var after = effect.Apply(then);
+        if (effect.MayApply(recordOnDate) is not null || effect.MayApply(record) is not null)
+            return MemberDecision.No(WrongState(record));
+        var after = effect.Apply(recordOnDate);
         return new(
             null,
             MemberHistory.Change(facts.History, effect, facts.Now, facts.Cause),
             posts,
-            MemberField.All.Single(field => field.Id == "state").Change(then, after),
+            MemberField.All.Single(field => field.Id == "state").Change(recordOnDate, after),
             Describe(posts, facts.Directory.Roles)
         );
     }
 
     /// <summary>Returns the person's posts, ended on the day before. An administrator's post stays until somebody takes it over.</summary>
     /// <param name="at">only those of this organisation</param>
-    private static ImmutableArray<Position> Ending(
+    private static ImmutableArray<Position> EndPosts(
         PersonId person,
         DateOnly from,
         MemberFacts facts,
@@ -456,35 +458,35 @@ public static class MemberActs
             errors.Add(
                 "name",
                 record.Name.Length == 0
-                    ? Ask("Đề nghị nhập họ và tên.", "Give the full name.")
-                    : Ask("Họ và tên quá dài.", "The name is too long.")
+                    ? new("Đề nghị nhập họ và tên.", "Give the full name.")
+                    : new("Họ và tên quá dài.", "The name is too long.")
             );
         if (record.Born is { } born && (born.First < Earliest || born.First > facts.Today))
             errors.Add(
                 "birthDate",
-                Ask($"Ngày sinh {born} không thể đúng.", $"The date of birth {born} cannot be right.")
+                new($"Ngày sinh {born} không thể đúng.", $"The date of birth {born} cannot be right.")
             );
         if (FaultOfCell(record.Cell, facts.Today, facts.Directory) is { } fault)
             errors.Add("cell", fault);
-        Ordered("joinDate", record.Joined, "ngày sinh", "the date of birth", record.Born);
-        Ordered("decisionDate", Whole(record.DecisionDate), "ngày sinh", "the date of birth", record.Born);
-        Ordered("officialDate", Whole(record.OfficialDate), "ngày vào Đảng", "the admission", record.Joined);
-        Ordered("probationEnd", Whole(record.ProbationEnd), "ngày vào Đảng", "the admission", record.Joined);
-        Ordered("votingFrom", Whole(record.VotingFrom), "ngày vào Đảng", "the admission", record.Joined);
+        CheckOrder("joinDate", record.Joined, "ngày sinh", "the date of birth", record.Born);
+        CheckOrder("decisionDate", ToKnownDay(record.DecisionDate), "ngày sinh", "the date of birth", record.Born);
+        CheckOrder("officialDate", ToKnownDay(record.OfficialDate), "ngày vào Đảng", "the admission", record.Joined);
+        CheckOrder("probationEnd", ToKnownDay(record.ProbationEnd), "ngày vào Đảng", "the admission", record.Joined);
+        CheckOrder("votingFrom", ToKnownDay(record.VotingFrom), "ngày vào Đảng", "the admission", record.Joined);
         if (record.MemberNumber?.Length > 30)
-            errors.TryAdd("memberNumber", Ask("Số lý lịch quá dài.", "The member number is too long."));
+            errors.TryAdd("memberNumber", new("Số lý lịch quá dài.", "The member number is too long."));
         // an existing error in another field is no reason to refuse this correction
         if (!only.IsDefault)
             foreach (var other in errors.Keys.Where(id => only.All(field => field.Id != id)).ToArray())
                 errors.Remove(other);
         return errors;
 
-        void Ordered(string field, KnownDay? day, string than, string thanEn, KnownDay? before)
+        void CheckOrder(string field, KnownDay? day, string earlierVi, string earlierEn, KnownDay? before)
         {
             if (day is { } later && before is { } earlier && later.Last < earlier.First)
                 errors.TryAdd(
                     field,
-                    Ask($"Ngày {later} ở trước {than} ({earlier}).", $"{later} is before {thanEn} ({earlier}).")
+                    new($"Ngày {later} ở trước {earlierVi} ({earlier}).", $"{later} is before {earlierEn} ({earlier}).")
                 );
             else if (day is { } known && field != "probationEnd" && known.First > facts.Today)
                 errors.TryAdd(field, NotYet(field, known.First).Sentence);
@@ -505,7 +507,7 @@ public static class MemberActs
         return FaultOfArrivalDay(effect, after, directory) ?? FaultOfCell(after.Cell, effect.From, directory, today);
     }
 
-    /// <summary>Nobody joins a cell before it was founded, or arrives from elsewhere before his admission.</summary>
+    /// <summary>Nobody joins a cell before it was founded, or arrives from elsewhere before their admission.</summary>
     internal static Text? FaultOfArrivalDay(MemberEffect effect, MemberRecord after, OrganisationDirectory directory)
     {
         if (directory.Find(after.Cell) is { } cell && effect.From < cell.Founded)
@@ -520,37 +522,31 @@ public static class MemberActs
         OrganisationDirectory directory,
         DateOnly? today = null
     ) =>
-        directory.Find(cell) is not { } found ? Ask("Đề nghị chọn chi bộ.", "Choose the cell.")
+        directory.Find(cell) is not { } found ? new("Đề nghị chọn chi bộ.", "Choose the cell.")
         : !OrganisationTypes.IsCell(directory.TypeAt(cell, on))
-            ? Ask($"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.", $"{found.NameEn} is no cell. Choose one.")
-        : found.Dissolved < (today > on ? today : on)
-            ? Ask(
-                $"{found.Name} đã kết thúc hoạt động ngày {found.Dissolved.Print()}.",
-                $"{found.NameEn} ended on {found.Dissolved.Print()}."
-            )
+            ? new($"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.", $"{found.NameEn} is no cell. Choose one.")
+        : found.Dissolved < (today > on ? today : on) ? TreeCheck.EndedOn(found)
         : null;
 
-    private static void NeedPaper(PaperMark? paper, Dictionary<string, Text> errors, DateOnly today)
+    private static void RequirePaper(PaperMark? paper, Dictionary<string, Text> errors, DateOnly today)
     {
         if (string.IsNullOrWhiteSpace(paper?.Number))
-            errors.Add("paperNumber", Ask("Đề nghị nhập số quyết định.", "Give the number of the decision."));
+            errors.Add("paperNumber", new("Đề nghị nhập số quyết định.", "Give the number of the decision."));
         if (paper?.Date is not { } day)
-            errors.Add("paperDate", Ask("Đề nghị nhập ngày quyết định.", "Give the day of the decision."));
+            errors.Add("paperDate", new("Đề nghị nhập ngày quyết định.", "Give the day of the decision."));
         else if (day > today)
             errors.Add("paperDate", NotYet("paperDate", day).Sentence);
     }
 
-    private static KnownDay? Whole(DateOnly? day) => day is { } known ? new KnownDay(known) : null;
-
-    private static Text Ask(string vi, string en) => new(vi, en);
+    private static KnownDay? ToKnownDay(DateOnly? day) => day is { } known ? new KnownDay(known) : null;
 
     private static Text TooEarly(MemberFacts facts) =>
-        Ask(
+        new(
             $"Danh sách chỉ biết người này từ {facts.History.Min(row => row.ValidFrom).Print()}.",
             $"The register knows this person since {facts.History.Min(row => row.ValidFrom).Print()} only."
         );
 
-    private static Refusal Invalid(Dictionary<string, Text> errors) =>
+    internal static Refusal Invalid(Dictionary<string, Text> errors) =>
         Refusal.Invalid(
             errors.ToImmutableSortedDictionary(
                 error => error.Key,
@@ -569,7 +565,7 @@ public static class MemberActs
             )
         );
 
-    private static Refusal NotIn(MemberRecord record) =>
+    private static Refusal WrongState(MemberRecord record) =>
         new(
             "wrong-state",
             $"{record.Name} đang là “{MemberStates.OpenLabelOf(record.State).Vi}” nên không ghi được việc này.",

@@ -32,7 +32,7 @@ public static class MemberAmendments
     internal static MemberDecision Amend(AmendMember amend, MemberFacts facts)
     {
         if (string.IsNullOrWhiteSpace(amend.Reason))
-            return No("reason", Refusal.ReasonMissing.Sentence);
+            return Refuse("reason", Refusal.ReasonMissing.Sentence);
         return amend.Event switch
         {
             MemberEvent.End => AmendEnd(amend.From, facts),
@@ -44,7 +44,7 @@ public static class MemberAmendments
     internal static MemberDecision Remove(RemoveMember remove, MemberRecord record, MemberFacts facts)
     {
         if (string.IsNullOrWhiteSpace(remove.Reason))
-            return No("reason", Refusal.ReasonMissing.Sentence);
+            return Refuse("reason", Refusal.ReasonMissing.Sentence);
         if (RemovalOf(facts.History, facts.Now) is not null)
             return MemberDecision.No(MemberActs.Unchanged);
         if (facts.Directory.AllPostsOf(record.Id).Any(post => post.IsOpenAt(facts.Today)))
@@ -57,7 +57,7 @@ public static class MemberAmendments
             );
         var kept = facts.SameAs;
         if (remove.SameAs is not null && (kept is null || kept.Id == record.Id || kept.State == MemberStates.Out))
-            return No(
+            return Refuse(
                 "sameAs",
                 new(
                     "Đề nghị chọn mục được giữ lại của cùng người này.",
@@ -85,21 +85,21 @@ public static class MemberAmendments
             $"Cùng một người với {kept.Name}, sinh {kept.Born}, {cell}.",
             $"The same person as {kept.Name}, born {kept.Born}, {cell}."
         );
-        Text follows = new(
+        Text warning = new(
             "Hồ sơ và các ghi nhận chuyển sang mục được giữ và không tách lại được. Mục này không còn được tính.",
             "Cases and records go to the entry that stays, and cannot be parted again. This entry counts no more."
         );
-        return new(null, rows, [], detail, [follows]);
+        return new(null, rows, [], detail, [warning]);
     }
 
-    private static MemberDecision AmendEnd(DateOnly? rightDay, MemberFacts facts)
+    private static MemberDecision AmendEnd(DateOnly? correctedDate, MemberFacts facts)
     {
         var before = MemberTimeline.Of(facts.History, facts.Now);
         if (LastEnd(before) is not var (day, member, ended))
             return MemberDecision.No(NothingToAmend);
         if (IsOfCase(facts, day, row => row.Record.State == ended.State))
             return MemberDecision.No(DecidedInCase);
-        if (rightDay == day)
+        if (correctedDate == day)
             return MemberDecision.No(MemberActs.Unchanged);
 
         var after = before.Change(
@@ -109,35 +109,35 @@ public static class MemberAmendments
         );
         var posts = PostsEndedBefore(day, member.Id, at: null, facts);
         var name = MemberStates.OpenLabelOf(ended.State);
-        if (rightDay is not { } right)
-            return Decided(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
-        if (MemberActs.FaultOfEndDay(after, right, facts.Directory) is { } fault)
-            return No("from", fault);
+        if (correctedDate is not { } date)
+            return BuildDecision(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
+        if (MemberActs.FaultOfEndDay(after, date, facts.Directory) is { } fault)
+            return Refuse("from", fault);
         after = after.Change(
-            right,
+            date,
             _ => true,
             record => record with { State = ended.State, ExitDecisionNo = ended.ExitDecisionNo }
         );
-        return Decided(
+        return BuildDecision(
             before,
             after,
-            [.. posts.Select(post => post.EndedBefore(right))],
-            Redated(name, day, right),
+            [.. posts.Select(post => post.EndedBefore(date))],
+            Redated(name, day, date),
             facts
         );
     }
 
-    private static MemberDecision AmendMove(DateOnly? rightDay, MemberFacts facts)
+    private static MemberDecision AmendMove(DateOnly? correctedDate, MemberFacts facts)
     {
         var before = MemberTimeline.Of(facts.History, facts.Now);
         if (LastMove(before) is not var (day, left, arrived))
             return MemberDecision.No(NothingToAmend);
         if (IsOfCase(facts, day, row => row.Cell == arrived.Cell))
             return MemberDecision.No(DecidedInCase);
-        if (rightDay == day)
+        if (correctedDate == day)
             return MemberDecision.No(MemberActs.Unchanged);
         if (MemberActs.IsMerger(day, left, arrived, facts.Directory))
-            return No("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
+            return Refuse("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
 
         var after = before.Change(day, _ => true, record => record with { Cell = left.Cell });
         var postsLeft = PostsEndedBefore(day, left.Id, left.Cell, facts);
@@ -146,8 +146,8 @@ public static class MemberAmendments
             .Where(post => post.Organisation == arrived.Cell && post.Role != Roles.Administrator && post.IsOpenAt(day));
         var cell = facts.Directory.NameOf(arrived.Cell);
         var name = new Text($"Chuyển đến {cell}", $"Move to {cell}");
-        if (rightDay is not { } right)
-            return Decided(
+        if (correctedDate is not { } date)
+            return BuildDecision(
                 before,
                 after,
                 [.. Reopened(postsLeft, after, facts), .. postsThere.Select(post => post.EndedBefore(day))],
@@ -159,28 +159,28 @@ public static class MemberAmendments
             .Select(move => move.Day)
             .DefaultIfEmpty(after.Stretches[0].From)
             .Last();
-        if (right <= cameOn)
-            return No(
+        if (date <= cameOn)
+            return Refuse(
                 "from",
                 new(
                     $"Ngày chuyển phải sau {cameOn.Print()}, ngày vào chi bộ trước.",
                     $"The move must be after {cameOn.Print()}, when he came to the cell before."
                 )
             );
-        if (LastEnd(after) is { Day: var end } && right >= end)
-            return No(
+        if (LastEnd(after) is { Day: var end } && date >= end)
+            return Refuse(
                 "from",
                 new(
                     $"Ngày chuyển phải trước {end.Print()}, ngày ra khỏi danh sách.",
                     $"The move must be before {end.Print()}, when he left the lists."
                 )
             );
-        after = after.Change(right, _ => true, record => record with { Cell = arrived.Cell });
-        return Decided(
+        after = after.Change(date, _ => true, record => record with { Cell = arrived.Cell });
+        return BuildDecision(
             before,
             after,
-            [.. postsLeft.Select(post => post.EndedBefore(right))],
-            Redated(name, day, right),
+            [.. postsLeft.Select(post => post.EndedBefore(date))],
+            Redated(name, day, date),
             facts
         );
     }
@@ -191,7 +191,7 @@ public static class MemberAmendments
             return MemberDecision.No(NothingToAmend);
         var before = MemberTimeline.Of(facts.History, facts.Now);
         var after = MemberTimeline.Of([.. facts.History.TakeWhile(row => row.Cause != removal.Cause)], facts.Now);
-        return Decided(
+        return BuildDecision(
             before,
             after,
             [],
@@ -200,7 +200,7 @@ public static class MemberAmendments
         );
     }
 
-    private static MemberDecision Decided(
+    private static MemberDecision BuildDecision(
         MemberTimeline before,
         MemberTimeline after,
         ImmutableArray<Position> posts,
@@ -210,7 +210,7 @@ public static class MemberAmendments
     {
         after = after.FollowingMergers(facts.Directory);
         if (after.FaultSince(before, facts.Directory) is { } fault)
-            return No("from", fault);
+            return Refuse("from", fault);
         var rows = after.RowsSince(before, facts.Now, facts.Cause);
         if (rows.IsEmpty)
             return MemberDecision.No(MemberActs.Unchanged);
@@ -242,8 +242,8 @@ public static class MemberAmendments
     }
 
     /// <summary>Checks whether a case wrote the first of the latest consecutive rows that give this value for the day.</summary>
-    private static bool IsOfCase(MemberFacts facts, DateOnly day, Func<MemberRow, bool> saysSo) =>
-        facts.History.Where(row => row.Covers(day)).Reverse().TakeWhile(saysSo).LastOrDefault() is { } first
+    private static bool IsOfCase(MemberFacts facts, DateOnly day, Func<MemberRow, bool> hasValue) =>
+        facts.History.Where(row => row.Covers(day)).Reverse().TakeWhile(hasValue).LastOrDefault() is { } first
         && IsOfCase(first);
 
     private static bool IsOfCase(MemberRow row) => row.Cause.Contains('/', StringComparison.Ordinal);
@@ -278,9 +278,9 @@ public static class MemberAmendments
             $"“{name.En}” of {day.Print()} was noted by mistake and is undone."
         );
 
-    private static Text Redated(Text name, DateOnly day, DateOnly right) =>
-        Changes.Say(name, new($"{day.Print()}"), new($"{right.Print()}"));
+    private static Text Redated(Text name, DateOnly day, DateOnly date) =>
+        Changes.Say(name, new($"{day.Print()}"), new($"{date.Print()}"));
 
-    private static MemberDecision No(string field, Text sentence) =>
+    private static MemberDecision Refuse(string field, Text sentence) =>
         MemberDecision.No(Refusal.At(field, "invalid", sentence));
 }

@@ -189,7 +189,10 @@ public sealed record MemberField(
 internal static class Changes
 {
     public static Text Say(Text name, Text before, Text after) =>
-        new($"{name.Vi}: {Or(before.Vi)} → {Or(after.Vi)}", $"{name.En}: {Or(before.En)} → {Or(after.En)}");
+        new(
+            $"{name.Vi}: {DashIfEmpty(before.Vi)} → {DashIfEmpty(after.Vi)}",
+            $"{name.En}: {DashIfEmpty(before.En)} → {DashIfEmpty(after.En)}"
+        );
 
     public static Text Join(IEnumerable<Text> lines)
     {
@@ -197,5 +200,5 @@ internal static class Changes
         return new(string.Join("; ", all.Select(line => line.Vi)), string.Join("; ", all.Select(line => line.En)));
     }
 
-    private static string Or(string value) => value.Length > 0 ? value : "–";
+    private static string DashIfEmpty(string value) => value.Length > 0 ? value : "–";
 }

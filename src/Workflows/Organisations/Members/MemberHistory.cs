@@ -68,12 +68,12 @@ public static class MemberHistory
     )
     {
         var from = effect.From;
-        var known = rows.Where(r => r.RecordedAt <= recordedAt).ToArray();
+        var known = rows.Where(row => row.RecordedAt <= recordedAt).ToArray();
         // Before the first known day there is nothing to change: a person first heard of today may have applied earlier.
         var start =
             RowAsOf(known, from, recordedAt) is null
             && known.Length > 0
-            && known.Min(r => r.ValidFrom) is var first
+            && known.Min(row => row.ValidFrom) is var first
             && first > from
                 ? first
                 : from;
@@ -123,7 +123,7 @@ public static class MemberHistory
         {
             var changed = fields
                 .Where(field => Equals(field.Read(record), field.Read(seen)))
-                .Aggregate(record, (so, field) => field.Take(so, wanted));
+                .Aggregate(record, (result, field) => field.Take(result, wanted));
             if (changed != record)
                 Add(added, new MemberRow(changed, begins, ends, recordedAt, cause));
         }
@@ -182,7 +182,7 @@ public static class MemberHistory
     )
     {
         var borders = known
-            .SelectMany(r => r.ValidTo is { } to ? new[] { r.ValidFrom, to.AddDays(1) } : [r.ValidFrom])
+            .SelectMany(row => row.ValidTo is { } to ? new[] { row.ValidFrom, to.AddDays(1) } : [row.ValidFrom])
             .Concat(last is { } end ? [end.AddDays(1)] : [])
             .Where(day => day > start)
             .Append(start)

@@ -3,7 +3,7 @@ namespace Procedures.Organisations;
 /// <summary>Reopens a post that was ended by mistake, for as long as its holder could hold it.</summary>
 internal static class MemberPosts
 {
-    /// <summary>The post without its end. If its holder has left since, it ends the day before he left.</summary>
+    /// <summary>The post without its end. If its holder has left since, it ends the day before they left.</summary>
     /// <param name="holder">the holder's history after the mistake is undone</param>
     public static Position Reopened(Position ended, MemberTimeline holder)
     {
@@ -12,14 +12,14 @@ internal static class MemberPosts
             return open;
 
         var nextDay = lastDay.AddDays(1);
-        var isInHisCell = holder.On(lastDay)?.Cell == ended.Organisation;
-        var leaves = holder
+        var isInOwnCell = holder.On(lastDay)?.Cell == ended.Organisation;
+        var leavingDate = holder
             .SplitAt([nextDay])
             .Stretches.Where(stretch => stretch.From >= nextDay && HasLeft(stretch.Record))
             .Min(stretch => (DateOnly?)stretch.From);
-        return leaves is { } day ? open.EndedBefore(day) : open;
+        return leavingDate is { } day ? open.EndedBefore(day) : open;
 
         bool HasLeft(MemberRecord record) =>
-            MemberStates.HasLeft(record.State) || isInHisCell && record.Cell != ended.Organisation;
+            MemberStates.HasLeft(record.State) || isInOwnCell && record.Cell != ended.Organisation;
     }
 }

@@ -10,7 +10,7 @@ namespace Procedures.Organisations;
 /// <param name="Sex">male or female.</param>
 /// <param name="Ethnicity">An id of <see cref="Ethnicities"/>, or the spelling an import brought.</param>
 /// <param name="State">One of <see cref="MemberStates"/>.</param>
-/// <param name="Cell">The one cell that counts the person; for an applicant, the cell that considers him.</param>
+/// <param name="Cell">The one cell that counts the person; for an applicant, the cell that considers the application.</param>
 /// <param name="MemberNumber">Số lý lịch, from the province's block.</param>
 /// <param name="TemporaryElsewhere">Counted here, active in another cell for a time; not in the base of votes here.</param>
 /// <param name="TemporaryHere">Active here for a time, counted elsewhere; never votes here.</param>

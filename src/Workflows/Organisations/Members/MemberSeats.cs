@@ -15,20 +15,20 @@ internal static class MemberSeats
         foreach (var seat in directory.AllSeats.Where(held => held.Person == person))
         {
             var endsWithCell = EndsWithCell(seat, before, directory);
-            var leftBefore = DayOfLeaving(seat, before, endsWithCell);
-            var leaves = DayOfLeaving(seat, after, endsWithCell);
-            if (leaves == leftBefore)
+            var oldLeavingDate = DayOfLeaving(seat, before, endsWithCell);
+            var newLeavingDate = DayOfLeaving(seat, after, endsWithCell);
+            if (newLeavingDate == oldLeavingDate)
                 continue;
-            var hadEndedByLeaving = leftBefore is { } left && seat.To == left.AddDays(-1);
+            var hadEndedByLeaving = oldLeavingDate is { } left && seat.To == left.AddDays(-1);
             var restored = hadEndedByLeaving && !HasSuccessor(seat, directory) ? seat with { To = null } : seat;
-            var wanted = leaves is { } day && restored.IsOpenAt(day) ? restored.EndedBefore(day) : restored;
+            var wanted = newLeavingDate is { } day && restored.IsOpenAt(day) ? restored.EndedBefore(day) : restored;
             if (wanted != seat)
                 changed.Add(wanted);
         }
         return changed.ToImmutable();
     }
 
-    /// <summary>A seat in a cell ends when its holder leaves that cell, unless he has held it as a member of another cell.</summary>
+    /// <summary>A seat in a cell ends when its holder leaves that cell, unless they have held it as a member of another cell.</summary>
     private static bool EndsWithCell(BodyMember seat, MemberTimeline timeline, OrganisationDirectory directory)
     {
         var isOfCell = OrganisationTypes.IsCell(directory.TypeAt(seat.Organisation, seat.From));

@@ -13,7 +13,7 @@ public static class MemberStates
     /// <summary>Known to the register, on no list: a former applicant taken off the list of sympathisers.</summary>
     public const string Out = "out";
 
-    /// <summary>Counted by a Party organisation outside the province; he may come back.</summary>
+    /// <summary>Counted by a Party organisation outside the province; the member may come back.</summary>
     public const string Elsewhere = "elsewhere";
     public const string StruckOffProbationary = "struck-off-probationary";
     public const string AdmissionCancelled = "admission-cancelled";
@@ -76,6 +76,6 @@ public static class MemberStates
     public static bool HasEnded(string state) =>
         state is StruckOffProbationary or AdmissionCancelled or StruckOff or Left or Expelled or Deceased;
 
-    /// <summary>He has left the Party or the province, and so holds no post, seat or work here.</summary>
+    /// <summary>The person has left the Party or the province, and so holds no post, seat or work here.</summary>
     public static bool HasLeft(string state) => HasEnded(state) || state == Elsewhere;
 }

@@ -98,8 +98,8 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
         foreach (var stretch in SplitAt(before.Stretches.Select(known => known.From)).Stretches)
         {
             var record = stretch.Record;
-            var wasSo = before.On(stretch.From) is { IsMember: true } then && then.Cell == record.Cell;
-            if (record.IsMember && !wasSo && FaultOfCell(stretch, directory) is { } fault)
+            var wasInCell = before.On(stretch.From) is { IsMember: true } earlier && earlier.Cell == record.Cell;
+            if (record.IsMember && !wasInCell && FaultOfCell(stretch, directory) is { } fault)
                 return fault;
             var wasMember = before.On(stretch.From) is { IsMember: true };
             if (record.IsMember && !wasMember && stretch.From < record.JoinDate)

@@ -46,7 +46,7 @@ public static class MemberUndo
             var before = MemberTimeline.Of([.. history.Take(written.Min())], now);
             var after = MemberTimeline.Of([.. history.Take(written.Max() + 1)], now);
             if (Reverted(timeline, before, after) is not { } reverted)
-                return ([], StandsOnIt(history[^1].Record.Name));
+                return ([], BlockedByLaterChange(history[^1].Record.Name));
             timeline = reverted;
         }
         return timeline.FaultSince(current, directory) is { } fault
@@ -66,11 +66,11 @@ public static class MemberUndo
             var earlier = before.On(stretch.From)
                 ?? (after.On(stretch.From) is null ? written : written with { State = MemberStates.Out });
             var record = stretch.Record;
-            foreach (var field in Fields.Where(field => !Same(field, earlier, written)))
+            foreach (var field in Fields.Where(field => !HasSameValue(field, earlier, written)))
             {
-                if (Same(field, stretch.Record, written))
+                if (HasSameValue(field, stretch.Record, written))
                     record = field.Take(record, earlier);
-                else if (field.Id is "state" or "cell" && !Same(field, stretch.Record, earlier))
+                else if (field.Id is "state" or "cell" && !HasSameValue(field, stretch.Record, earlier))
                     return null;
             }
             reverted.Add(stretch with { Record = record });
@@ -78,10 +78,10 @@ public static class MemberUndo
         return new(reverted.ToImmutable());
     }
 
-    private static bool Same(MemberField field, MemberRecord first, MemberRecord second) =>
+    private static bool HasSameValue(MemberField field, MemberRecord first, MemberRecord second) =>
         Equals(field.Read(first), field.Read(second));
 
-    private static Text StandsOnIt(string name) =>
+    private static Text BlockedByLaterChange(string name) =>
         new(
             $"Sau việc này, sổ đảng viên đã ghi thay đổi khác về {name}. Đề nghị hủy thay đổi đó trước.",
             $"The register has noted a later change of {name} that stands on this one. Undo that first."

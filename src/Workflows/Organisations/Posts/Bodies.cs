@@ -42,7 +42,7 @@ public sealed class Bodies
     /// <summary>Their ids.</summary>
     public ImmutableArray<string> All { get; }
 
-    /// <summary>The bodies that a drawing may name, together with a place.</summary>
+    /// <summary>The bodies that a workflow may name, together with a place.</summary>
     public ImmutableArray<string> Drawn { get; }
 
     public BodyKind? Find(string body) => known.GetValueOrDefault(body);

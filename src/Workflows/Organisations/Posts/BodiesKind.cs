@@ -83,17 +83,18 @@ internal sealed class BodiesKind : OwnKind
                 ],
         ];
 
-    public override JsonObject Fill(string key, JsonElement now, OwnLook look) =>
-        PostBook.Read<BodyKind>(now) is var body
-            ? new()
-            {
-                [Vi] = body.Vi,
-                [En] = body.En,
-                [At] = new JsonArray([.. body.At.Select(type => (JsonNode)type)]),
-                [Committee] = body.Committee,
-                [Retired] = body.Retired,
-            }
-            : [];
+    public override JsonObject Fill(string key, JsonElement now, OwnLook look)
+    {
+        var body = PostBook.Read<BodyKind>(now);
+        return new()
+        {
+            [Vi] = body.Vi,
+            [En] = body.En,
+            [At] = new JsonArray([.. body.At.Select(type => (JsonNode)type)]),
+            [Committee] = body.Committee,
+            [Retired] = body.Retired,
+        };
+    }
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
@@ -101,7 +102,7 @@ internal sealed class BodiesKind : OwnKind
         if (now is null)
             key = KeyOf(typed);
         var name = form.Word(Vi)!;
-        // an office adds a body so that it can vote, so drawings may name it
+        // an office adds a body so that it can vote, so workflows may name it
         var body = (
             now is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
         ) with
@@ -134,9 +135,9 @@ internal sealed class BodiesKind : OwnKind
                 ? new("Nội dung này của một tập thể khác.", "This is of another body.")
                 : PostBook.FaultOf(body);
         }
-        catch (FormatException unread)
+        catch (FormatException exception)
         {
-            return new("Nội dung này không phải là một tập thể.", $"This is no body: {unread.Message}");
+            return new("Nội dung này không phải là một tập thể.", $"This is no body: {exception.Message}");
         }
     }
 

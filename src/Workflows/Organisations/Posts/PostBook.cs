@@ -34,9 +34,9 @@ public sealed class PostBook
         {
             file = JsonSerializer.Deserialize<PostFile>(json, RuleJson.Strict);
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            throw new FormatException($"The posts cannot be read: {wrong.Message}", wrong);
+            throw new FormatException($"The posts cannot be read: {exception.Message}", exception);
         }
         if (file is not { FormatVersion: 1 })
             throw new FormatException("The posts have a format version other than 1.");
@@ -54,7 +54,10 @@ public sealed class PostBook
     public PostBook With(IReadOnlyCollection<PostKind> posts, IReadOnlyCollection<BodyKind> bodies) =>
         posts.Count + bodies.Count == 0
             ? this
-            : new(Laid(Roles.Kinds, posts, kind => kind.Id), Laid(Bodies.Kinds, bodies, kind => kind.Id));
+            : new(
+                WithOverrides(Roles.Kinds, posts, kind => kind.Id),
+                WithOverrides(Bodies.Kinds, bodies, kind => kind.Id)
+            );
 
     /// <summary>
     /// Returns the book with the office's overrides. Posts and bodies are not dated: the last entry applies. If the office withdraws one of
@@ -93,9 +96,9 @@ public sealed class PostBook
         {
             return content.Deserialize<T>(Json) ?? throw new FormatException("it says nothing");
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            throw new FormatException(wrong.Message, wrong);
+            throw new FormatException(exception.Message, exception);
         }
     }
 
@@ -133,13 +136,17 @@ public sealed class PostBook
             ? new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.")
         : null;
 
-    private static ImmutableArray<T> Laid<T>(ImmutableArray<T> below, IReadOnlyCollection<T> own, Func<T, string> id)
+    private static ImmutableArray<T> WithOverrides<T>(
+        ImmutableArray<T> shipped,
+        IReadOnlyCollection<T> overrides,
+        Func<T, string> id
+    )
     {
-        var ofOffice = own.ToDictionary(id);
+        var overridesById = overrides.ToDictionary(id);
         return
         [
-            .. below.Select(item => ofOffice.GetValueOrDefault(id(item), item)),
-            .. own.Where(item => below.All(known => id(known) != id(item))),
+            .. shipped.Select(item => overridesById.GetValueOrDefault(id(item), item)),
+            .. overrides.Where(item => shipped.All(known => id(known) != id(item))),
         ];
     }
 

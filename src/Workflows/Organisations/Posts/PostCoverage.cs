@@ -24,10 +24,10 @@ public sealed record PostCoverage(int Units, int Without)
         if (places.Length == 0)
             return null;
         return new(
-            places.Sum(each => each.Cells),
+            places.Sum(entry => entry.Cells),
             places
-                .Where(each => directory.Holders(role, each.Key, on).All(holder => holder.How == Holder.OnBehalf))
-                .Sum(each => each.Cells)
+                .Where(entry => directory.Holders(role, entry.Key, on).All(holder => holder.How == Holder.OnBehalf))
+                .Sum(entry => entry.Cells)
         );
     }
 

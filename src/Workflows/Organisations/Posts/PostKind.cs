@@ -47,7 +47,7 @@ public sealed record PostKind(
 public enum PostRight
 {
     /// <summary>
-    /// Is responsible for the work of the organisation and those directly below it. Is notified of late work there each morning, and may
+    /// Is responsible for the work of the organisation and those directly below it. Is notified of overdue tasks there each morning, and may
     /// send reminders.
     /// </summary>
     [JsonStringEnumMemberName("lead")]

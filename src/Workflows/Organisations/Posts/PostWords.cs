@@ -48,7 +48,7 @@ public static class PostWords
 
     private static string Of(PostKind post, Roles roles, Language language)
     {
-        string?[] said =
+        string?[] sentences =
         [
             post.Name.In(language),
             post.Retired ? language.Say("Thôi dùng, không giao mới", "Not given any more") : null,
@@ -62,6 +62,6 @@ public static class PostWords
             post.At.IsEmpty ? null : Reads.In(language),
             .. post.May.Select(right => Of(right).In(language)),
         ];
-        return string.Join(" ", said.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));
+        return string.Join(" ", sentences.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));
     }
 }

@@ -114,9 +114,9 @@ internal sealed class PostsKind : OwnKind
         {
             [Vi] = post.Vi,
             [En] = post.En,
-            [At] = Words(post.At),
+            [At] = ToJsonArray(post.At),
             [Does] = post.DoesVi,
-            [May] = Words(post.May.Select(WordOf)),
+            [May] = ToJsonArray(post.May.Select(WordOf)),
             [Retired] = post.Retired,
             [StandIns] = new JsonArray([
                 .. post.StandIns.Select(role => new JsonObject
@@ -172,17 +172,13 @@ internal sealed class PostsKind : OwnKind
                 return new("Nội dung này của một chức danh khác.", "This is of another post.");
             // the rights of a shipped post cannot be changed, and an office's post gets only rights that the form offers
             var rights = Roles.Shipped.Find(key)?.May ?? PostWords.ToGive;
-            return Roles.Shipped.IsKnown(key)
-                ? post.May.Except(rights).Any() || rights.Except(post.May).Any()
-                    ? NotToGive
-                    : look.Known.FaultOf(post)
-                : post.May.Except(rights).Any() || post.At.IsEmpty
-                    ? NotToGive
-                    : look.Known.FaultOf(post);
+            var hasExtraRights = post.May.Except(rights).Any();
+            var isIncomplete = Roles.Shipped.IsKnown(key) ? rights.Except(post.May).Any() : post.At.IsEmpty;
+            return hasExtraRights || isIncomplete ? RightsNotAllowed : look.Known.FaultOf(post);
         }
-        catch (FormatException unread)
+        catch (FormatException exception)
         {
-            return new("Nội dung này không phải là một chức danh.", $"This is no post: {unread.Message}");
+            return new("Nội dung này không phải là một chức danh.", $"This is no post: {exception.Message}");
         }
     }
 
@@ -204,7 +200,7 @@ internal sealed class PostsKind : OwnKind
                 .Select(paper => new UsedAt(paper.Node, paper.Paper.Name)),
         ];
 
-    private static readonly Text NotToGive = new(
+    private static readonly Text RightsNotAllowed = new(
         "Chức danh này có quyền mà không giao ở đây được.",
         "This post has rights that are not given here."
     );
@@ -214,5 +210,5 @@ internal sealed class PostsKind : OwnKind
 
     private static string WordOf(PostRight right) => JsonSerializer.SerializeToElement(right).GetString()!;
 
-    private static JsonArray Words(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
+    private static JsonArray ToJsonArray(IEnumerable<string> words) => new([.. words.Select(word => (JsonNode)word)]);
 }

@@ -97,14 +97,14 @@ public sealed class Roles
 
     public string NameOf(string role, bool english = false) => english ? LabelOf(role).En : LabelOf(role).Vi;
 
-    /// <summary>The role of somebody who does the work of a post that he no longer holds: "for:clerk".</summary>
+    /// <summary>The role of somebody who does the work of a post that they no longer hold: "for:clerk".</summary>
     internal static string StandInFor(string post) => StandInPrefix + post;
 
     /// <summary>Returns the post whose work a role does: "clerk" for both "clerk" and "for:clerk".</summary>
     internal static string PostOf(string role) =>
         role.StartsWith(StandInPrefix, StringComparison.Ordinal) ? role[StandInPrefix.Length..] : role;
 
-    /// <summary>Returns the title of a work item's holder: the name of the post, or "Member" if a field of the case names the person.</summary>
+    /// <summary>Returns the title of a task's holder: the name of the post, or "Member" if a field of the case names the person.</summary>
     public Text LabelOfHolder(string role)
     {
         if (labels.TryGetValue(PostOf(role), out var label))

@@ -25,7 +25,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
 
     public override Text Name => new("Tiêu chí chấm điểm", "Criteria for points");
 
-    protected override ImmutableArray<Field> Fields(CriteriaRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(CriteriaRule? current, RuleFormContext context) =>
         [
             new("criteria", FieldType.Repeat, new("Tiêu chí", "Criteria"))
             {
@@ -40,11 +40,11 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                     new("by", FieldType.Choice, new("Cách chấm", "How points are given"))
                     {
                         Required = true,
-                        Options = Ways(now),
+                        Options = ScoringMethods(current),
                     },
-                    .. Worth(now),
+                    .. Worth(current),
                     Continued.Field(
-                        (now?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
+                        (current?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
                         "Là tiêu chí nào trước đây",
                         "Which criterion it was"
                     ),
@@ -52,16 +52,16 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             },
         ];
 
-    private static ImmutableArray<FieldOption> Ways(CriteriaRule? now)
+    private static ImmutableArray<FieldOption> ScoringMethods(CriteriaRule? current)
     {
         var typed = Options((Points, new("cho điểm", "points")), (Met, new("đạt hoặc không đạt", "all or none")));
-        return now is not null && now.Criteria.Any(criterion => criterion.By == CriterionKind.Computed)
+        return current is not null && current.Criteria.Any(criterion => criterion.By == CriterionKind.Computed)
             ? [.. typed, new(Computed, new("hệ thống tự tính", "computed"))]
             : typed;
     }
 
-    private static ImmutableArray<Field> Worth(CriteriaRule? now) =>
-        now is null || now.Criteria.All(criterion => criterion.Worth.IsEmpty)
+    private static ImmutableArray<Field> Worth(CriteriaRule? current) =>
+        current is null || current.Criteria.All(criterion => criterion.Worth.IsEmpty)
             ? []
             :
             [
@@ -74,16 +74,16 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                 },
             ];
 
-    protected override JsonObject Fill(CriteriaRule now) =>
+    protected override JsonObject Fill(CriteriaRule current) =>
         new()
         {
             ["criteria"] = new JsonArray([
-                .. now.Criteria.Select(criterion => new JsonObject
+                .. current.Criteria.Select(criterion => new JsonObject
                 {
                     ["vi"] = criterion.Vi,
                     ["group"] = criterion.Group is null
                         ? null
-                        : now.InOrder.First(group => group.Id == criterion.Group).Vi,
+                        : current.InOrder.First(group => group.Id == criterion.Group).Vi,
                     ["max"] = criterion.Max,
                     ["step"] = criterion.Step == 0 ? null : criterion.Step,
                     ["by"] = criterion.By switch
@@ -98,23 +98,33 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             ]),
         };
 
-    protected override CriteriaRule Read(Typed typed, CriteriaRule? now)
+    protected override CriteriaRule Read(Typed typed, CriteriaRule? current)
     {
         var rows = typed.Rows("criteria");
         var ids = Continued.Ids(rows);
-        var groups = Groups(rows, now);
+        var groups = Groups(rows, current);
         return new(
             [
                 .. rows.Select(
                     (row, at) =>
-                        One(row, ids[at], now?.Criteria.FirstOrDefault(criterion => criterion.Id == ids[at]), groups)
+                        ReadCriterion(
+                            row,
+                            ids[at],
+                            current?.Criteria.FirstOrDefault(criterion => criterion.Id == ids[at]),
+                            groups
+                        )
                 ),
             ],
             [.. groups]
         );
     }
 
-    private static Criterion One(Typed row, string id, Criterion? before, IReadOnlyCollection<CriteriaGroup> groups)
+    private static Criterion ReadCriterion(
+        Typed row,
+        string id,
+        Criterion? before,
+        IReadOnlyCollection<CriteriaGroup> groups
+    )
     {
         if (row.Number("max") <= 0)
             throw row.Wrong("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
@@ -141,7 +151,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             group,
             by,
             by == CriterionKind.Computed ? before!.Of : null,
-            by == CriterionKind.Computed ? Worths(row, before!) : [],
+            by == CriterionKind.Computed ? ReadScale(row, before!) : [],
             before?.When
         );
     }
@@ -149,9 +159,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     /// <summary>
     /// Builds the groups from the typed names. If a group's name is gone and its criteria have a new name, the group was renamed.
     /// </summary>
-    private static List<CriteriaGroup> Groups(ImmutableArray<Typed> rows, CriteriaRule? now)
+    private static List<CriteriaGroup> Groups(ImmutableArray<Typed> rows, CriteriaRule? current)
     {
-        CriteriaGroup[] before = [.. now?.InOrder ?? []];
+        CriteriaGroup[] before = [.. current?.InOrder ?? []];
         var names = rows.Select(row => row.Word("group")).OfType<string>().Distinct().ToArray();
         var groups = new List<CriteriaGroup>();
         foreach (var name in names)
@@ -159,10 +169,10 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             var same = before.FirstOrDefault(group => group.Vi == name)
                 ?? before.FirstOrDefault(group =>
                     !names.Contains(group.Vi)
-                    && groups.All(taken => taken.Id != group.Id)
+                    && groups.All(added => added.Id != group.Id)
                     && rows.Any(row =>
                         row.Word("group") == name
-                        && now!.Criteria.Any(criterion =>
+                        && current!.Criteria.Any(criterion =>
                             criterion.Id == row.Word(Continued.Was) && criterion.Group == group.Id
                         )
                     )
@@ -189,7 +199,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     private static string AnswerOf(Value value) =>
         value.ToJson()?.ToString() is { } id ? Answers.FirstOrDefault(answer => answer.Id == id).Vi ?? id : "";
 
-    private static ImmutableArray<Worth> Worths(Typed row, Criterion before)
+    private static ImmutableArray<Worth> ReadScale(Typed row, Criterion before)
     {
         if (row.Word("worth") is not { } typed)
             return [];
@@ -203,7 +213,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                 {
                     if (
                         pair.Split(':', StringSplitOptions.TrimEntries) is not [{ Length: > 0 } of, var share]
-                        || !Number(share, out var percent)
+                        || !TryParseNumber(share, out var percent)
                         || percent is < 0 or > 100
                     )
                         throw row.Wrong(
@@ -212,7 +222,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                             $"“{pair}” cannot be read. Write it as 0,5: 60."
                         );
                     return new Worth(
-                        Number(of, out var from) ? Value.Of(from)
+                        TryParseNumber(of, out var from) ? Value.Of(from)
                             : Answers.FirstOrDefault(answer => answer.Vi == of).Id is { } id
                                 ? id is "true" or "false" ? Value.Of(id == "true")
                                     : Value.Of(id)
@@ -223,7 +233,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         ];
     }
 
-    private static bool Number(string text, out decimal number) =>
+    private static bool TryParseNumber(string text, out decimal number) =>
         decimal.TryParse(
             text.Replace(',', '.').TrimEnd('%', ' '),
             NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,

@@ -11,7 +11,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
 {
     public override Text Name => new("Điều kiện chặn mức", "What bars grades");
 
-    protected override ImmutableArray<Field> Fields(GatesRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(GatesRule? current, RuleFormContext context) =>
         [
             new("gates", FieldType.Repeat, new("Điều kiện", "Gates"))
             {
@@ -30,12 +30,15 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     new("blocks", FieldType.MultiChoice, new("Không được xếp", "Bars"))
                     {
                         Required = true,
-                        Options = Grades(now, context),
+                        Options = Grades(current, context),
                     },
                     new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Which condition it looks at"))
                     {
                         Required = true,
-                        Options = [.. Known(now, context).Select(gate => new FieldOption(gate.Id, gate.Words))],
+                        Options =
+                        [
+                            .. KnownGates(current, context).Select(gate => new FieldOption(gate.Id, gate.Words)),
+                        ],
                     },
                     new("limit", FieldType.Number, new("Mức cần đạt", "The number that it asks for"))
                     {
@@ -45,7 +48,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                         ),
                     },
                     Continued.Field(
-                        (now?.Gates ?? []).Select(gate => (gate.Id, gate.Words)),
+                        (current?.Gates ?? []).Select(gate => (gate.Id, gate.Words)),
                         "Là điều kiện nào trước đây",
                         "Which gate it was"
                     ),
@@ -54,10 +57,10 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         ];
 
     /// <summary>Returns the gates whose conditions can be chosen: the rule's own, or those of all rules if the rule is new.</summary>
-    private static IEnumerable<Gate> Known(GatesRule? now, RuleFormContext context) =>
-        (now?.Gates ?? [])
+    private static IEnumerable<Gate> KnownGates(GatesRule? current, RuleFormContext context) =>
+        (current?.Gates ?? [])
             .Concat(
-                now is not null
+                current is not null
                     ? []
                     : context
                         .Rules.All.Select(value => value.Content)
@@ -66,9 +69,9 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             )
             .DistinctBy(gate => gate.Id);
 
-    private static ImmutableArray<FieldOption> Grades(GatesRule? now, RuleFormContext context)
+    private static ImmutableArray<FieldOption> Grades(GatesRule? current, RuleFormContext context)
     {
-        var blocked = (now?.Gates ?? []).SelectMany(gate => gate.Blocks).Distinct().ToArray();
+        var blocked = (current?.Gates ?? []).SelectMany(gate => gate.Blocks).Distinct().ToArray();
         // the grades or bands that include all blocked grades
         var scale = context
             .Rules.All.Where(value => value.CoversDay(context.Today))
@@ -81,16 +84,16 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                 }
             )
             .Where(options => options.Length > 0 && blocked.All(id => options.Any(option => option.Id == id)));
-        return now is null
+        return current is null
             ? [.. scale.SelectMany(options => options).DistinctBy(option => option.Id)]
             : [.. scale.FirstOrDefault() ?? [.. blocked.Select(id => new FieldOption(id, new(id)))]];
     }
 
-    protected override JsonObject Fill(GatesRule now) =>
+    protected override JsonObject Fill(GatesRule current) =>
         new()
         {
             ["gates"] = new JsonArray([
-                .. now.Gates.Select(gate => new JsonObject
+                .. current.Gates.Select(gate => new JsonObject
                 {
                     ["vi"] = gate.Vi,
                     ["blocks"] = new JsonArray([.. gate.Blocks.Select(id => JsonValue.Create(id))]),
@@ -101,7 +104,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             ]),
         };
 
-    protected override GatesRule Read(Typed typed, GatesRule? now)
+    protected override GatesRule Read(Typed typed, GatesRule? current)
     {
         var rows = typed.Rows("gates");
         var ids = Continued.Ids(rows);
@@ -109,14 +112,14 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             .. rows.Select(
                 (row, at) =>
                 {
-                    var before = now?.Gates.FirstOrDefault(gate => gate.Id == ids[at]);
+                    var before = current?.Gates.FirstOrDefault(gate => gate.Id == ids[at]);
                     var vi = row.Word("vi")!;
-                    var looked = now?.Gates.FirstOrDefault(gate => gate.Id == row.Word("unless"))
+                    var sourceGate = current?.Gates.FirstOrDefault(gate => gate.Id == row.Word("unless"))
                         ?? throw row.Wrong("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
                     return new Gate(
                         ids[at],
                         row.Words("blocks"),
-                        Limited(looked.Unless, row),
+                        WithLimit(sourceGate.Unless, row),
                         vi,
                         Continued.English(vi, before?.Vi, before?.En)
                     );
@@ -125,7 +128,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         ]);
     }
 
-    private static Condition Limited(Condition unless, Typed row)
+    private static Condition WithLimit(Condition unless, Typed row)
     {
         var json = unless.ToJson();
         var numbers = Numbers(json);

@@ -3,7 +3,7 @@ using Procedures.Steps;
 namespace Procedures.Rules.Forms;
 
 /// <summary>
-/// Links a row of a form to the earlier row that it continues, if any. Drawings and cases refer to a row by an id that users never type.
+/// Links a row of a form to the earlier row that it continues, if any. Workflows and cases refer to a row by an id that users never type.
 /// </summary>
 internal static class Continued
 {
@@ -50,13 +50,13 @@ internal static class Continued
 /// <summary>The form for the grades of a ballot.</summary>
 internal sealed class GradesForm : RuleForm<GradesRule>
 {
-    private static readonly ImmutableArray<Accumulates> Ways =
+    private static readonly ImmutableArray<Accumulates> Modes =
     [
         Accumulates.Always,
         Accumulates.Deciding,
         Accumulates.Never,
     ];
-    private static readonly ImmutableArray<FieldOption> WayOptions = Options(
+    private static readonly ImmutableArray<FieldOption> ModeOptions = Options(
         ("always", new("cộng dồn được ở mọi cấp", "votes are added up everywhere")),
         ("deciding", new("chỉ cộng dồn ở cấp quyết định", "only where it is decided")),
         ("never", new("không; phiếu cộng vào mức kế tiếp", "never; its votes count for the next"))
@@ -64,7 +64,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
 
     public override Text Name => new("Các mức để bỏ phiếu", "Grades of a ballot");
 
-    protected override ImmutableArray<Field> Fields(GradesRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(GradesRule? current, RuleFormContext context) =>
         [
             new(
                 "grades",
@@ -78,7 +78,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                 [
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
                     Continued.Field(
-                        (now?.Grades ?? []).Select(grade => (grade.Id, grade.Name)),
+                        (current?.Grades ?? []).Select(grade => (grade.Id, grade.Name)),
                         "Là mức nào trước đây",
                         "Which grade it was"
                     ),
@@ -86,7 +86,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                     new("accumulates", FieldType.Choice, new("Cộng dồn phiếu", "Adding up votes"))
                     {
                         Required = true,
-                        Options = WayOptions,
+                        Options = ModeOptions,
                     },
                     new(
                         "toPropose",
@@ -100,22 +100,22 @@ internal sealed class GradesForm : RuleForm<GradesRule>
             },
         ];
 
-    protected override JsonObject Fill(GradesRule now) =>
+    protected override JsonObject Fill(GradesRule current) =>
         new()
         {
             ["grades"] = new JsonArray([
-                .. now.Grades.Select(grade => new JsonObject
+                .. current.Grades.Select(grade => new JsonObject
                 {
                     ["vi"] = grade.Vi,
                     [Continued.Was] = grade.Id,
                     ["short"] = grade.ShortVi,
-                    ["accumulates"] = WayOptions[Ways.IndexOf(grade.Accumulates)].Id,
+                    ["accumulates"] = ModeOptions[Modes.IndexOf(grade.Accumulates)].Id,
                     ["toPropose"] = grade.ToPropose,
                 }),
             ]),
         };
 
-    protected override GradesRule Read(Typed typed, GradesRule? now)
+    protected override GradesRule Read(Typed typed, GradesRule? current)
     {
         var rows = typed.Rows("grades");
         var ids = Continued.Ids(rows);
@@ -124,22 +124,22 @@ internal sealed class GradesForm : RuleForm<GradesRule>
             .. rows.Select(
                 (row, at) =>
                 {
-                    var before = now?.Find(ids[at]);
+                    var before = current?.Find(ids[at]);
                     var vi = row.Word("vi")!;
-                    var brief = row.Word("short");
+                    var shortName = row.Word("short");
                     return new Grade(
                         ids[at],
                         vi,
                         Continued.English(vi, before?.Vi, before?.En),
-                        Ways[WayOptions.Index().First(way => way.Item.Id == row.Word("accumulates")).Index],
+                        Modes[ModeOptions.Index().First(mode => mode.Item.Id == row.Word("accumulates")).Index],
                         row.Word("toPropose"),
-                        brief,
-                        brief is null ? null : Continued.English(brief, before?.ShortVi, before?.ShortEn)
+                        shortName,
+                        shortName is null ? null : Continued.English(shortName, before?.ShortVi, before?.ShortEn)
                     );
                 }
             ),
         ];
-        return now is null ? new(grades) : now with { Grades = grades };
+        return current is null ? new(grades) : current with { Grades = grades };
     }
 }
 
@@ -148,7 +148,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
 {
     public override Text Name => new("Các mức theo điểm", "Grades by points");
 
-    protected override ImmutableArray<Field> Fields(BandsRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(BandsRule? current, RuleFormContext context) =>
         [
             new("bands", FieldType.Repeat, new("Các mức theo điểm", "Grades by points"))
             {
@@ -159,7 +159,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
                     new("from", FieldType.Number, new("Từ điểm", "From points")) { Required = true, Min = 0 },
                     Continued.Field(
-                        (now?.Bands ?? []).Select(band => (band.Id, band.Name)),
+                        (current?.Bands ?? []).Select(band => (band.Id, band.Name)),
                         "Là mức nào trước đây",
                         "Which grade it was"
                     ),
@@ -167,11 +167,11 @@ internal sealed class BandsForm : RuleForm<BandsRule>
             },
         ];
 
-    protected override JsonObject Fill(BandsRule now) =>
+    protected override JsonObject Fill(BandsRule current) =>
         new()
         {
             ["bands"] = new JsonArray([
-                .. now.Bands.Select(band => new JsonObject
+                .. current.Bands.Select(band => new JsonObject
                 {
                     ["vi"] = band.Vi,
                     ["from"] = band.From,
@@ -180,7 +180,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
             ]),
         };
 
-    protected override BandsRule Read(Typed typed, BandsRule? now)
+    protected override BandsRule Read(Typed typed, BandsRule? current)
     {
         var rows = typed.Rows("bands");
         for (var i = 0; i < rows.Length; i++)
@@ -195,9 +195,11 @@ internal sealed class BandsForm : RuleForm<BandsRule>
         return new([
             .. rows.Select(
                 (row, at) =>
-                    now?.Bands.FirstOrDefault(band => band.Id == ids[at]) is var before && row.Word("vi") is { } vi
-                        ? new Band(ids[at], vi, Continued.English(vi, before?.Vi, before?.En), row.Number("from"))
-                        : null!
+                {
+                    var before = current?.Bands.FirstOrDefault(band => band.Id == ids[at]);
+                    var vi = row.Word("vi")!;
+                    return new Band(ids[at], vi, Continued.English(vi, before?.Vi, before?.En), row.Number("from"));
+                }
             ),
         ]);
     }

@@ -14,7 +14,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
 
     public override Text Name => new("Các mốc nhắc thời hạn", "Reminders around a deadline");
 
-    protected override ImmutableArray<Field> Fields(LadderRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(LadderRule? current, RuleFormContext context) =>
         [
             new("rungs", FieldType.Repeat, new("Mốc nhắc", "Reminders"))
             {
@@ -48,7 +48,11 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                         Required = true,
                         Options = DurationForm.Units,
                     },
-                    new("to", FieldType.MultiChoice, new("Nhắc", "To")) { Required = true, Options = To(now, context) },
+                    new("to", FieldType.MultiChoice, new("Nhắc", "To"))
+                    {
+                        Required = true,
+                        Options = To(current, context),
+                    },
                     new(
                         "every",
                         FieldType.Number,
@@ -75,7 +79,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
             },
         ];
 
-    private static ImmutableArray<FieldOption> To(LadderRule? now, RuleFormContext context) =>
+    private static ImmutableArray<FieldOption> To(LadderRule? current, RuleFormContext context) =>
         [
             .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(
                 who,
@@ -83,16 +87,18 @@ internal sealed class LadderForm : RuleForm<LadderRule>
             )),
             .. RuleWords.Posts(
                 context,
-                now?.Ladder.Rungs.SelectMany(rung => rung.To).Where(who => who.Contains('@', StringComparison.Ordinal))
+                current
+                    ?.Ladder.Rungs.SelectMany(rung => rung.To)
+                    .Where(who => who.Contains('@', StringComparison.Ordinal))
                     ?? []
             ),
         ];
 
-    protected override JsonObject Fill(LadderRule now) =>
+    protected override JsonObject Fill(LadderRule current) =>
         new()
         {
             ["rungs"] = new JsonArray([
-                .. now.Ladder.Rungs.Select(rung => new JsonObject
+                .. current.Ladder.Rungs.Select(rung => new JsonObject
                 {
                     ["when"] = rung.OnDay is not null
                         ? Month
@@ -111,10 +117,10 @@ internal sealed class LadderForm : RuleForm<LadderRule>
             ]),
         };
 
-    protected override LadderRule Read(Typed typed, LadderRule? now) =>
-        new(new(now?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => Rung(row, now))]));
+    protected override LadderRule Read(Typed typed, LadderRule? current) =>
+        new(new(current?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => Rung(row, current))]));
 
-    private static LadderRung Rung(Typed row, LadderRule? now)
+    private static LadderRung Rung(Typed row, LadderRule? current)
     {
         var when = row.Word("when");
         var amount = row.Whole("amount");
@@ -124,7 +130,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
         {
             Before => -amount,
             After => amount,
-            Month => now?.Ladder.Rungs.FirstOrDefault(rung => rung.OnDay == amount)?.Offset ?? 1,
+            Month => current?.Ladder.Rungs.FirstOrDefault(rung => rung.OnDay == amount)?.Offset ?? 1,
             _ => 0,
         };
         return new(

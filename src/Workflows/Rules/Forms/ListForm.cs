@@ -7,8 +7,8 @@ internal sealed class ListForm : RuleForm<ListRule>
 {
     public override Text Name => new("Danh sách", "A list");
 
-    protected override ImmutableArray<Field> Fields(ListRule? now, RuleFormContext context) =>
-        now is not null && RuleWords.FamilyOf(now.Items) is { IsEmpty: false } family
+    protected override ImmutableArray<Field> Fields(ListRule? current, RuleFormContext context) =>
+        current is not null && RuleWords.FamilyOf(current.Items) is { IsEmpty: false } family
             ? [new("chosen", FieldType.MultiChoice, new("Gồm", "It has")) { Required = true, Options = family }]
             :
             [
@@ -20,19 +20,19 @@ internal sealed class ListForm : RuleForm<ListRule>
                 },
             ];
 
-    protected override JsonObject Fill(ListRule now) =>
-        RuleWords.FamilyOf(now.Items).IsEmpty
-            ? new() { ["items"] = new JsonArray([.. now.Items.Select(item => new JsonObject { ["item"] = item })]) }
-            : new() { ["chosen"] = new JsonArray([.. now.Items.Select(item => JsonValue.Create(item))]) };
+    protected override JsonObject Fill(ListRule current) =>
+        RuleWords.FamilyOf(current.Items).IsEmpty
+            ? new() { ["items"] = new JsonArray([.. current.Items.Select(item => new JsonObject { ["item"] = item })]) }
+            : new() { ["chosen"] = new JsonArray([.. current.Items.Select(item => JsonValue.Create(item))]) };
 
-    protected override ListRule Read(Typed typed, ListRule? now)
+    protected override ListRule Read(Typed typed, ListRule? current)
     {
         // kept items keep their order, because the order matters in some lists
         var chosen = typed.Words("chosen");
         if (!chosen.IsEmpty)
             return new([
-                .. (now?.Items ?? []).Where(chosen.Contains),
-                .. chosen.Where(item => now?.Items.Contains(item) != true),
+                .. (current?.Items ?? []).Where(chosen.Contains),
+                .. chosen.Where(item => current?.Items.Contains(item) != true),
             ]);
         var rows = typed.Rows("items");
         for (var i = 0; i < rows.Length; i++)

@@ -30,7 +30,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
     public static DeadlineUnit UnitOf(string? name) =>
         ByOption[Math.Max(0, Units.Index().FirstOrDefault(unit => unit.Item.Id == name).Index)];
 
-    protected override ImmutableArray<Field> Fields(DurationRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(DurationRule? current, RuleFormContext context) =>
         [
             Whole("amount", new("Số lượng", "How many"), 0),
             new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = Units },
@@ -40,19 +40,19 @@ internal sealed class DurationForm : RuleForm<DurationRule>
             },
         ];
 
-    protected override JsonObject Fill(DurationRule now) =>
+    protected override JsonObject Fill(DurationRule current) =>
         new()
         {
-            ["amount"] = Math.Abs(now.Duration.Amount),
-            ["unit"] = NameOf(now.Duration.Unit),
-            ["before"] = now.Duration.Amount < 0,
+            ["amount"] = Math.Abs(current.Duration.Amount),
+            ["unit"] = NameOf(current.Duration.Unit),
+            ["before"] = current.Duration.Amount < 0,
         };
 
-    protected override DurationRule Read(Typed typed, DurationRule? now) =>
+    protected override DurationRule Read(Typed typed, DurationRule? current) =>
         new(
             new(typed.Yes("before") ? -typed.Whole("amount") : typed.Whole("amount"), UnitOf(typed.Word("unit"))),
-            now?.CountedFrom,
-            now?.ChosenBy
+            current?.CountedFrom,
+            current?.ChosenBy
         );
 }
 
@@ -61,21 +61,21 @@ internal sealed class CountForm : RuleForm<CountRule>
 {
     public override Text Name => new("Một số", "A number");
 
-    protected override ImmutableArray<Field> Fields(CountRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(CountRule? current, RuleFormContext context) =>
         [
             new("count", FieldType.Number, new("Số", "Number"))
             {
                 Required = true,
                 Whole = true,
-                Min = now?.Min ?? 0,
-                Max = now?.Max,
+                Min = current?.Min ?? 0,
+                Max = current?.Max,
             },
         ];
 
-    protected override JsonObject Fill(CountRule now) => new() { ["count"] = now.Count };
+    protected override JsonObject Fill(CountRule current) => new() { ["count"] = current.Count };
 
-    protected override CountRule Read(Typed typed, CountRule? now) =>
-        new(typed.Whole("count")) { Min = now?.Min, Max = now?.Max };
+    protected override CountRule Read(Typed typed, CountRule? current) =>
+        new(typed.Whole("count")) { Min = current?.Min, Max = current?.Max };
 }
 
 /// <summary>Có hoặc không.</summary>
@@ -83,12 +83,12 @@ internal sealed class FlagForm : RuleForm<FlagRule>
 {
     public override Text Name => new("Có hoặc không", "Yes or no");
 
-    protected override ImmutableArray<Field> Fields(FlagRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(FlagRule? current, RuleFormContext context) =>
         [new("on", FieldType.YesNo, new("Áp dụng", "It applies")) { Required = true }];
 
-    protected override JsonObject Fill(FlagRule now) => new() { ["on"] = now.On };
+    protected override JsonObject Fill(FlagRule current) => new() { ["on"] = current.On };
 
-    protected override FlagRule Read(Typed typed, FlagRule? now) => new(typed.Yes("on"));
+    protected override FlagRule Read(Typed typed, FlagRule? current) => new(typed.Yes("on"));
 }
 
 /// <summary>From which date of a case something runs.</summary>
@@ -96,7 +96,7 @@ internal sealed class DateForm : RuleForm<DateRule>
 {
     public override Text Name => new("Tính từ ngày nào", "From which date");
 
-    protected override ImmutableArray<Field> Fields(DateRule? now, RuleFormContext context)
+    protected override ImmutableArray<Field> Fields(DateRule? current, RuleFormContext context)
     {
         var known = RuleWords.Dates;
         return
@@ -105,16 +105,16 @@ internal sealed class DateForm : RuleForm<DateRule>
             {
                 Required = true,
                 Options =
-                    now is null || known.Any(option => option.Id == now.Date)
+                    current is null || known.Any(option => option.Id == current.Date)
                         ? known
-                        : [.. known, new(now.Date, new(now.Date))],
+                        : [.. known, new(current.Date, new(current.Date))],
             },
         ];
     }
 
-    protected override JsonObject Fill(DateRule now) => new() { ["date"] = now.Date };
+    protected override JsonObject Fill(DateRule current) => new() { ["date"] = current.Date };
 
-    protected override DateRule Read(Typed typed, DateRule? now) => new(typed.Word("date")!);
+    protected override DateRule Read(Typed typed, DateRule? current) => new(typed.Word("date")!);
 }
 
 /// <summary>How a statutory deadline is extended.</summary>
@@ -122,7 +122,7 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
 {
     public override Text Name => new("Gia hạn", "An extension");
 
-    protected override ImmutableArray<Field> Fields(ExtensionRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(ExtensionRule? current, RuleFormContext context) =>
         [
             Whole("amount", new("Gia hạn nhiều nhất", "Extended by at most")),
             new("unit", FieldType.Choice, new("Tính bằng", "Counted in"))
@@ -134,20 +134,20 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
             new("by", FieldType.Choice, new("Người gia hạn", "Who extends it"))
             {
                 Required = true,
-                Options = RuleWords.Posts(context, now?.By),
+                Options = RuleWords.Posts(context, current?.By),
             },
         ];
 
-    protected override JsonObject Fill(ExtensionRule now) =>
+    protected override JsonObject Fill(ExtensionRule current) =>
         new()
         {
-            ["amount"] = now.AtMost.Amount,
-            ["unit"] = DurationForm.NameOf(now.AtMost.Unit),
-            ["times"] = now.Times,
-            ["by"] = now.By,
+            ["amount"] = current.AtMost.Amount,
+            ["unit"] = DurationForm.NameOf(current.AtMost.Unit),
+            ["times"] = current.Times,
+            ["by"] = current.By,
         };
 
-    protected override ExtensionRule Read(Typed typed, ExtensionRule? now) =>
+    protected override ExtensionRule Read(Typed typed, ExtensionRule? current) =>
         new(
             new(typed.Whole("amount"), DurationForm.UnitOf(typed.Word("unit"))),
             typed.Whole("times"),

@@ -96,25 +96,25 @@ internal static class RecordFigureForm
         };
         return new(name, english, measure)
         {
-            Field = Named(row, "field", ofType[measuredType]),
-            Over = Named(row, "over", ofType[RecordField.Number]),
-            By = Named(row, "by", ofType[RecordField.Choice]),
+            Field = FieldIdOf(row, "field", ofType[measuredType]),
+            Over = FieldIdOf(row, "over", ofType[RecordField.Number]),
+            By = FieldIdOf(row, "by", ofType[RecordField.Choice]),
             Post = row.Word("post"),
             Rule = row.Word("rule"),
             ProvinceRule = row.Word("provinceRule"),
             Aim = row.Word("aim"),
-            Where = Named(row, "where", kind.Fields),
+            Where = FieldIdOf(row, "where", kind.Fields),
             Is = row.Word("is"),
         };
     }
 
-    private static string? Named(Typed row, string input, IEnumerable<RecordField> fitting)
+    private static string? FieldIdOf(Typed row, string input, IEnumerable<RecordField> candidates)
     {
         if (row.Word(input) is not { } words)
             return null;
-        if (fitting.FirstOrDefault(field => field.Vi.Equals(words, StringComparison.OrdinalIgnoreCase)) is { } found)
+        if (candidates.FirstOrDefault(field => field.Vi.Equals(words, StringComparison.OrdinalIgnoreCase)) is { } found)
             return found.Id;
-        var names = string.Join(", ", fitting.Select(field => $"“{field.Vi}”"));
+        var names = string.Join(", ", candidates.Select(field => $"“{field.Vi}”"));
         throw names.Length == 0
             ? row.Wrong(input, "Sổ chưa có cột nào có kiểu phù hợp.", "No field has a fitting type.")
             : row.Wrong(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");

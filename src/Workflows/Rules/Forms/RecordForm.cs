@@ -18,18 +18,18 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             ? OfficeRecords.RuleOf(Slug.Of(name, RecordKinds.All.Select(kind => kind.Id)))
             : null;
 
-    protected override ImmutableArray<Field> Fields(RecordRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(RecordRule? current, RuleFormContext context) =>
         [
             new(KindName, FieldType.Text, new("Tên sổ", "Name")) { Required = true },
             // a later change would leave the existing records without a subject
-            .. now is null ? [About] : Array.Empty<Field>(),
+            .. current is null ? [About] : Array.Empty<Field>(),
             new("fields", FieldType.Repeat, new("Các cột", "Fields"))
             {
                 Help = new(
                     "Sổ nào cũng có sẵn tên, ngày bắt đầu và ngày cuối.",
                     "Every record has a subject, a first and a last day."
                 ),
-                Fields = Columns(now, context),
+                Fields = Columns(current, context),
             },
             new("readers", FieldType.MultiChoice, new("Chỉ các chức danh này được xem", "Only these posts read it"))
             {
@@ -66,7 +66,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     private static ImmutableArray<FieldOption> Posts(RuleFormContext context) =>
         Options(context.Roles.Kinds.Where(post => !post.At.IsEmpty).Select(post => (post.Id, post.Name)));
 
-    private static ImmutableArray<Field> Columns(RecordRule? now, RuleFormContext context) =>
+    private static ImmutableArray<Field> Columns(RecordRule? current, RuleFormContext context) =>
         [
             new("vi", FieldType.Text, new("Tên cột", "Name")) { Required = true },
             new("type", FieldType.Choice, new("Kiểu", "Type"))
@@ -86,26 +86,26 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                 FieldType.YesNo,
                 new("Dòng mới chỉ nối tiếp dòng cũ khi trùng cột này", "A record follows only one with the same value")
             ),
-            .. now is null or { Fields.IsEmpty: true }
+            .. current is null or { Fields.IsEmpty: true }
                 ? Array.Empty<Field>()
                 :
                 [
                     Continued.Field(
-                        now.Fields.Select(field => (field.Id, field.Name)),
+                        current.Fields.Select(field => (field.Id, field.Name)),
                         "Là cột nào trước đây",
                         "Which field it was"
                     ),
                 ],
         ];
 
-    protected override JsonObject Fill(RecordRule now) =>
+    protected override JsonObject Fill(RecordRule current) =>
         new()
         {
-            [KindName] = now.Vi,
-            ["fields"] = new JsonArray([.. now.Fields.Select(RowOf)]),
-            ["readers"] = new JsonArray([.. now.Readers.Select(post => JsonValue.Create(post))]),
-            ["endedBy"] = now.EndedBy ?? LastDayOnly,
-            ["figures"] = new JsonArray([.. now.Figures.Select(figure => RecordFigureForm.Fill(figure, now))]),
+            [KindName] = current.Vi,
+            ["fields"] = new JsonArray([.. current.Fields.Select(RowOf)]),
+            ["readers"] = new JsonArray([.. current.Readers.Select(post => JsonValue.Create(post))]),
+            ["endedBy"] = current.EndedBy ?? LastDayOnly,
+            ["figures"] = new JsonArray([.. current.Figures.Select(figure => RecordFigureForm.Fill(figure, current))]),
         };
 
     private static JsonObject RowOf(RecordField field) =>
@@ -118,16 +118,16 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             [Continued.Was] = field.Id,
         };
 
-    protected override RecordRule Read(Typed typed, RecordRule? now)
+    protected override RecordRule Read(Typed typed, RecordRule? current)
     {
         var name = typed.Word(KindName)!;
         var rows = typed.Rows("fields");
         var ids = Continued.Ids(rows, "vi", RecordField.Reserved);
-        var kind = new RecordRule(name, Continued.English(name, now?.Vi, now?.En))
+        var kind = new RecordRule(name, Continued.English(name, current?.Vi, current?.En))
         {
-            OfOrganisations = now?.OfOrganisations ?? typed.Word("about") == RecordField.Organisation,
+            OfOrganisations = current?.OfOrganisations ?? typed.Word("about") == RecordField.Organisation,
             EndedBy = typed.Word("endedBy") is not LastDayOnly and var ending ? ending : null,
-            Fields = [.. rows.Zip(ids, (row, id) => FieldOf(row, id, now?.Field(id)))],
+            Fields = [.. rows.Zip(ids, (row, id) => FieldOf(row, id, current?.Field(id)))],
             Readers = typed.Words("readers"),
         };
         if (kind is { EndedBy: RecordKinds.Sanction, IsRestricted: false })
@@ -136,7 +136,10 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                 "Sổ này phụ thuộc vào kỷ luật, nên cần chọn các chức danh được xem.",
                 "These records depend on sanctions, so choose who may read them."
             );
-        return kind with { Figures = [.. typed.Rows("figures").Select(row => RecordFigureForm.Read(row, kind, now))] };
+        return kind with
+        {
+            Figures = [.. typed.Rows("figures").Select(row => RecordFigureForm.Read(row, kind, current))],
+        };
     }
 
     private static RecordField FieldOf(Typed row, string id, RecordField? before)

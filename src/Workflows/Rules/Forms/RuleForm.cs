@@ -10,13 +10,13 @@ internal abstract class RuleForm
     /// <summary>The name of this kind of content, shown when a new rule is created.</summary>
     public abstract Text Name { get; }
 
-    /// <param name="now">what the rule holds; null: it is new</param>
-    public abstract ImmutableArray<Field> Fields(RuleContent? now, RuleFormContext context);
+    /// <param name="current">what the rule holds; null: it is new</param>
+    public abstract ImmutableArray<Field> Fields(RuleContent? current, RuleFormContext context);
 
-    public abstract JsonObject Fill(RuleContent now);
+    public abstract JsonObject Fill(RuleContent current);
 
     /// <exception cref="WrongRule">The input is inconsistent.</exception>
-    public abstract RuleContent Read(Typed typed, RuleContent? now);
+    public abstract RuleContent Read(Typed typed, RuleContent? current);
 
     /// <summary>Builds a condition that holds when another field has one of the given choices.</summary>
     internal static Condition With(string field, params string[] chosen) =>
@@ -38,16 +38,16 @@ internal abstract class RuleForm
 internal abstract class RuleForm<T> : RuleForm
     where T : RuleContent
 {
-    public sealed override ImmutableArray<Field> Fields(RuleContent? now, RuleFormContext context) =>
-        Fields((T?)now, context);
+    public sealed override ImmutableArray<Field> Fields(RuleContent? current, RuleFormContext context) =>
+        Fields((T?)current, context);
 
-    public sealed override JsonObject Fill(RuleContent now) => Fill((T)now);
+    public sealed override JsonObject Fill(RuleContent current) => Fill((T)current);
 
-    public sealed override RuleContent Read(Typed typed, RuleContent? now) => Read(typed, (T?)now);
+    public sealed override RuleContent Read(Typed typed, RuleContent? current) => Read(typed, (T?)current);
 
-    protected abstract ImmutableArray<Field> Fields(T? now, RuleFormContext context);
-    protected abstract JsonObject Fill(T now);
-    protected abstract T Read(Typed typed, T? now);
+    protected abstract ImmutableArray<Field> Fields(T? current, RuleFormContext context);
+    protected abstract JsonObject Fill(T current);
+    protected abstract T Read(Typed typed, T? current);
 }
 
 /// <summary>What the choices of a form come from.</summary>

@@ -114,7 +114,7 @@ internal static class RuleWords
     /// Returns the post@place options for a rule: those that shipped and own rules use, the usual and the office's posts, and the current
     /// values.
     /// </summary>
-    public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> now) =>
+    public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> current) =>
         [
             .. context
                 .Rules.All.SelectMany(value =>
@@ -132,7 +132,7 @@ internal static class RuleWords
                         .Select(post => $"{post.Id}@{Places.Grassroots}")
                 )
                 .Where(who => who.Contains('@', StringComparison.Ordinal))
-                .Concat(now.OfType<string>())
+                .Concat(current.OfType<string>())
                 .Distinct()
                 .Order(StringComparer.Ordinal)
                 .Select(who => new FieldOption(who, Who(who, context.Roles))),

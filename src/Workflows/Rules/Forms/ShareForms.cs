@@ -11,7 +11,7 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 
     public override Text Name => new("Tỷ lệ cần đạt", "A share that must be reached");
 
-    protected override ImmutableArray<Field> Fields(ThresholdRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(ThresholdRule? current, RuleFormContext context) =>
         [
             new("comparator", FieldType.Choice, new("So với tỷ lệ", "Against the share"))
             {
@@ -26,11 +26,11 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
             new("base", FieldType.Choice, new("Tính trên", "Taken of"))
             {
                 Required = true,
-                Options = Bases(now, context),
+                Options = Bases(current, context),
             },
         ];
 
-    private static ImmutableArray<FieldOption> Bases(ThresholdRule? now, RuleFormContext context)
+    private static ImmutableArray<FieldOption> Bases(ThresholdRule? current, RuleFormContext context)
     {
         ImmutableArray<FieldOption> known =
         [
@@ -44,21 +44,21 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
                 .Where(rule => rule.Id.StartsWith("vote.base.", StringComparison.Ordinal))
                 .Select(rule => rule with { Short = null }),
         ];
-        return now is null || known.Any(option => option.Id == now.Base)
+        return current is null || known.Any(option => option.Id == current.Base)
             ? known
-            : [.. known, new(now.Base, new(now.Base))];
+            : [.. known, new(current.Base, new(current.Base))];
     }
 
-    protected override JsonObject Fill(ThresholdRule now) =>
+    protected override JsonObject Fill(ThresholdRule current) =>
         new()
         {
-            ["comparator"] = now.Threshold.Strict ? MoreThan : AtLeast,
-            ["part"] = now.Threshold.Part,
-            ["whole"] = now.Threshold.Whole,
-            ["base"] = now.Base,
+            ["comparator"] = current.Threshold.Strict ? MoreThan : AtLeast,
+            ["part"] = current.Threshold.Part,
+            ["whole"] = current.Threshold.Whole,
+            ["base"] = current.Base,
         };
 
-    protected override ThresholdRule Read(Typed typed, ThresholdRule? now)
+    protected override ThresholdRule Read(Typed typed, ThresholdRule? current)
     {
         var part = typed.Whole("part");
         var whole = typed.Whole("whole");
@@ -84,7 +84,7 @@ internal sealed class CapForm : RuleForm<CapRule>
 {
     public override Text Name => new("Mức tối đa theo tỷ lệ", "A limit by share");
 
-    protected override ImmutableArray<Field> Fields(CapRule? now, RuleFormContext context) =>
+    protected override ImmutableArray<Field> Fields(CapRule? current, RuleFormContext context) =>
         [
             Whole("part", new("Nhiều nhất: số phần", "At most: parts")),
             Whole("whole", new("Trên tổng số phần", "Of so many parts")),
@@ -111,17 +111,17 @@ internal sealed class CapForm : RuleForm<CapRule>
             },
         ];
 
-    protected override JsonObject Fill(CapRule now) =>
+    protected override JsonObject Fill(CapRule current) =>
         new()
         {
-            ["part"] = now.Part,
-            ["whole"] = now.Whole,
-            ["atLeast"] = now.AtLeast == 0 ? null : now.AtLeast,
-            ["others"] = now.Of == CapRule.Others,
-            ["joinBelow"] = now.JoinBelow == 0 ? null : now.JoinBelow,
+            ["part"] = current.Part,
+            ["whole"] = current.Whole,
+            ["atLeast"] = current.AtLeast == 0 ? null : current.AtLeast,
+            ["others"] = current.Of == CapRule.Others,
+            ["joinBelow"] = current.JoinBelow == 0 ? null : current.JoinBelow,
         };
 
-    protected override CapRule Read(Typed typed, CapRule? now) =>
+    protected override CapRule Read(Typed typed, CapRule? current) =>
         new(
             typed.Whole("part"),
             typed.Whole("whole"),

@@ -5,7 +5,7 @@ namespace Procedures.Rules.Forms;
 /// <summary>Makes an id from a typed name: "Khá, tốt" becomes "kha-tot".</summary>
 internal static class Slug
 {
-    private const int Longest = 40;
+    private const int MaxLength = 40;
 
     /// <param name="taken">ids that it must not be</param>
     public static string Of(string name, IEnumerable<string> taken)
@@ -22,15 +22,15 @@ internal static class Slug
                 id.Append(letter);
             else if (id.Length > 0 && id[^1] != '-')
                 id.Append('-');
-        var own = id.ToString(0, Math.Min(id.Length, Longest)).Trim('-');
-        if (own.Length == 0)
-            own = "new";
+        var slug = id.ToString(0, Math.Min(id.Length, MaxLength)).Trim('-');
+        if (slug.Length == 0)
+            slug = "new";
         var others = taken.ToHashSet();
-        return others.Contains(own)
+        return others.Contains(slug)
             ? Enumerable
                 .Range(2, others.Count + 1)
-                .Select(number => $"{own}-{number.ToString(CultureInfo.InvariantCulture)}")
+                .Select(number => $"{slug}-{number.ToString(CultureInfo.InvariantCulture)}")
                 .First(candidate => !others.Contains(candidate))
-            : own;
+            : slug;
     }
 }

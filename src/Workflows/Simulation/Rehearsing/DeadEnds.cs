@@ -5,25 +5,25 @@ using Procedures.Steps;
 namespace Procedures.Simulation;
 
 /// <summary>
-/// Tells a proven dead end from a mere stop. A proof rests only on the drawing and on what people have entered. It never rests on the
+/// Tells a proven dead end from a mere stop. A proof rests only on the workflow and on what people have entered. It never rests on the
 /// register, the day, or the rehearsal's failure to invent a fitting value.
 /// </summary>
 internal sealed class DeadEnds(Walk walk)
 {
-    private Definition Drawing => walk.Case.Definition;
+    private Definition Definition => walk.Case.Definition;
 
     /// <summary>Another branch or an event could still move the case.</summary>
-    private bool HasOtherWay =>
+    private bool HasOtherPath =>
         walk.State.Tokens.Count > 1
-        || Drawing.Interrupts.Any(interrupt => interrupt is { GoTo: not null, Command: not "withdraw" });
+        || Definition.Interrupts.Any(interrupt => interrupt is { GoTo: not null, Command: not "withdraw" });
 
     public RehearsalFinding OfParked(Token token)
     {
-        var node = Drawing[token.Node];
+        var node = Definition[token.Node];
         var fault = walk.Case.Events.OfType<TokenFaulted>().Last(faulted => faulted.Token == token.Id);
-        var lacking = Drawing.Expand(fault.Lacking?.SelectMany(term => term.References) ?? []);
+        var lacking = Definition.Expand(fault.Lacking?.SelectMany(term => term.References) ?? []);
         var own = node as HumanStep;
-        var fields = lacking.Select(path => Drawing.FieldAt(path, own)).ToArray();
+        var fields = lacking.Select(path => Definition.FieldAt(path, own)).ToArray();
         if (!fields.All(IsTyped) || fields.FirstOrDefault(IsEmpty) is not var (step, field))
             return Stop(node, new(fault.Reason, fault.English));
 
@@ -42,9 +42,9 @@ internal sealed class DeadEnds(Walk walk)
     public RehearsalFinding OfRefused(HumanStep step, Text refusal)
     {
         var endsByTime =
-            !Drawing.Map.From(step.Id, HumanStep.Overdue).IsEmpty
+            !Definition.Map.From(step.Id, HumanStep.Overdue).IsEmpty
             || step.Outcomes.Any(outcome => outcome.ByItself is not null);
-        if (HasOtherWay || endsByTime)
+        if (HasOtherPath || endsByTime)
             return Stop(step, refusal);
         if (
             step.Outcomes.All(FormReader.Demands)
@@ -57,27 +57,27 @@ internal sealed class DeadEnds(Walk walk)
             );
             return DeadEnd(step, why, []);
         }
-        var bars = step.Outcomes.Select(outcome => BarOf(step, outcome)).ToArray();
-        if (bars.Contains(null))
+        var blockers = step.Outcomes.Select(outcome => BlockerOf(step, outcome)).ToArray();
+        if (blockers.Contains(null))
             return Stop(step, refusal);
         Text noOutcome = new(
             "Với nội dung đã nhập ở các bước trước, không chọn được kết quả nào. Đề nghị xem lại điều kiện của các kết quả.",
             "With what was entered before, no outcome can be chosen. Check the conditions of its outcomes."
         );
-        return DeadEnd(step, noOutcome, Drawing.Expand(bars.SelectMany(bar => bar!.References)));
+        return DeadEnd(step, noOutcome, Definition.Expand(blockers.SelectMany(blocker => blocker!.References)));
     }
 
     /// <summary>Finds a loop whose branches only read fields that the case can no longer return to.</summary>
     public RehearsalFinding? OfLoop()
     {
-        if (HasOtherWay)
+        if (HasOtherPath)
             return null;
-        var taken = walk.Case.Events.OfType<RouteTaken>().ToLookup(route => route.Node, route => route.Port);
-        var ahead = NodesAhead(taken);
-        var branches = ahead.Where(taken.Contains).Select(id => Drawing[id]).ToArray();
-        if (branches.Length == 0 || ahead.Any(id => Drawing[id].Ports.IsEmpty))
+        var portsTaken = walk.Case.Events.OfType<RouteTaken>().ToLookup(route => route.Node, route => route.Port);
+        var ahead = NodesAhead(portsTaken);
+        var branches = ahead.Where(portsTaken.Contains).Select(id => Definition[id]).ToArray();
+        if (branches.Length == 0 || ahead.Any(id => Definition[id].Ports.IsEmpty))
             return null;
-        var causes = Drawing.Expand(branches.SelectMany(branch => Drawing.ReadBy(branch)));
+        var causes = Definition.Expand(branches.SelectMany(branch => Definition.ReadBy(branch)));
         var readsRules = branches
             .SelectMany(branch => branch.Uses.OfType<LookUse>())
             .SelectMany(use => use.References)
@@ -93,7 +93,7 @@ internal sealed class DeadEnds(Walk walk)
 
     public RehearsalFinding OfGrowth()
     {
-        var node = Drawing[walk.State.Tokens.Values.CountBy(token => token.Node).MaxBy(count => count.Value).Key];
+        var node = Definition[walk.State.Tokens.Values.CountBy(token => token.Node).MaxBy(count => count.Value).Key];
         Text why = new(
             "Bước này cứ mở thêm mãi. Đề nghị xem lại các nhánh song song.",
             "It opens more and more often. Check the parallel branches."
@@ -120,7 +120,7 @@ internal sealed class DeadEnds(Walk walk)
     }
 
     /// <summary>Where the case can go if every branch answers as it has before.</summary>
-    private HashSet<string> NodesAhead(ILookup<string, string> taken)
+    private HashSet<string> NodesAhead(ILookup<string, string> portsTaken)
     {
         var ahead = new HashSet<string>();
         var open = new Queue<string>(walk.State.Tokens.Values.Select(token => token.Node));
@@ -128,10 +128,10 @@ internal sealed class DeadEnds(Walk walk)
         {
             if (!ahead.Add(id))
                 continue;
-            var ports = taken.Contains(id) ? taken[id] : Drawing[id].Ports;
-            var next = ports.SelectMany(port => Drawing.Map.From(id, port)).Select(line => line.To);
-            if (Drawing[id] is HumanStep step)
-                next = next.Concat(Drawing.Map.OnwardOrBack(id).Where(walk.State.Visits.ContainsKey))
+            var ports = portsTaken.Contains(id) ? portsTaken[id] : Definition[id].Ports;
+            var next = ports.SelectMany(port => Definition.Map.From(id, port)).Select(line => line.To);
+            if (Definition[id] is HumanStep step)
+                next = next.Concat(Definition.Map.OnwardOrBack(id).Where(walk.State.Visits.ContainsKey))
                     .Append(step.Reroute ?? id);
             next.ToList().ForEach(open.Enqueue);
         }
@@ -139,7 +139,7 @@ internal sealed class DeadEnds(Walk walk)
     }
 
     /// <summary>A condition that forbids the outcome, whatever is typed at its step.</summary>
-    private Condition? BarOf(HumanStep step, Outcome outcome)
+    private Condition? BlockerOf(HumanStep step, Outcome outcome)
     {
         if (outcome.Computed)
             return null;
@@ -149,12 +149,12 @@ internal sealed class DeadEnds(Walk walk)
             .Append(outcome.When)
             .OfType<Condition>()
             .Where(condition => !condition.References.Any(path => path.IsRule))
-            .Where(condition => Drawing.Expand(condition.References).All(path => IsSettled(path, [step.Id])))
+            .Where(condition => Definition.Expand(condition.References).All(path => IsSettled(path, [step.Id])))
             .FirstOrDefault(condition => !walk.Province.See(walk.Case, run => condition.Holds(run.Values())));
     }
 
     private bool IsSettled(Reference path, HashSet<string> stepsAhead) =>
-        Drawing.FieldAt(path) is { } found && IsTyped(found) && !stepsAhead.Contains(found.Step.Id);
+        Definition.FieldAt(path) is { } found && IsTyped(found) && !stepsAhead.Contains(found.Step.Id);
 
     private bool IsEmpty((HumanStep Step, Field Field)? found) =>
         found is var (step, field)

@@ -5,31 +5,31 @@ using Procedures.Running;
 namespace Procedures.Simulation;
 
 /// <summary>
-/// Takes a case along the usual path, then returns to each step and takes its other turns. It follows each turn to an end, or to a
+/// Takes a case along the usual path, then returns to each step and takes its other turns (the other things that people can do). It follows each turn to an end, or to a
 /// position where it has been before. It does not try every combination of turns.
 /// </summary>
-internal sealed class Explorer(Definition drawing, CancellationToken cancel)
+internal sealed class Explorer(Definition definition, CancellationToken cancel)
 {
     /// <summary>The limit is a count and not a time, so that a draft gets the same answer on every machine.</summary>
-    private const int MostMoves = 2_000;
+    private const int MaxMoves = 2_000;
 
     /// <summary>A refused turn is tried again on other paths, which may bring the facts that it needs.</summary>
-    private const int MostAttempts = 3;
+    private const int MaxAttempts = 3;
 
     /// <summary>A step may have to wait for a planned day, or for a period of notice.</summary>
-    private static readonly int[] DaysOfPatience = [10, 45, 400];
+    private static readonly int[] DaysToWait = [10, 45, 400];
 
-    private readonly Turns turns = new(drawing);
+    private readonly Turns turns = new(definition);
     private readonly Queue<(Walk From, Turn Turn)> forks = [];
     private readonly Dictionary<string, int> attempts = [];
-    private readonly HashSet<string> taken = [];
+    private readonly HashSet<string> playedTurns = [];
     private readonly HashSet<string> forms = [];
     private readonly HashSet<string> positions = [];
     private readonly List<(Walk At, RehearsalFinding Finding)> stops = [];
 
     public int Moves { get; private set; }
 
-    public bool IsCutShort => Moves >= MostMoves;
+    public bool IsCutShort => Moves >= MaxMoves;
 
     public IReadOnlyList<(Walk At, RehearsalFinding Finding)> Stops => stops;
 
@@ -44,7 +44,7 @@ internal sealed class Explorer(Definition drawing, CancellationToken cancel)
     {
         while (!IsCutShort && forks.TryDequeue(out var fork))
         {
-            if (!taken.Contains(fork.Turn.Name) && Take(fork.From, fork.Turn) is { Failure: null } turned)
+            if (!playedTurns.Contains(fork.Turn.Name) && Take(fork.From, fork.Turn) is { Failure: null } turned)
                 return turned;
         }
         return null;
@@ -57,12 +57,12 @@ internal sealed class Explorer(Definition drawing, CancellationToken cancel)
             return null;
         if (walk.State.Faults.FirstOrDefault() is { } parked)
             return StopAt(walk, new DeadEnds(walk).OfParked(parked));
-        if (walk.State.Tokens.Values.CountBy(token => token.Node).Any(node => node.Value > MostTokensAt(node.Key)))
+        if (walk.State.Tokens.Values.CountBy(token => token.Node).Any(node => node.Value > MaxTokensAt(node.Key)))
             return StopAt(walk, new DeadEnds(walk).OfGrowth());
         if (!positions.Add(walk.Position))
             return StopAt(walk, new DeadEnds(walk).OfLoop());
         if (walk.State.Suspension is { } suspension)
-            return Done(Do(walk, new() { Do = "resume", By = Turns.Person(suspension.By) }));
+            return NullIfFailed(Play(walk, new() { Do = "resume", By = Turns.Person(suspension.By) }));
 
         PlanInterrupts(walk);
         // the path of a missed deadline comes first, because it ends with the step that was late
@@ -70,11 +70,11 @@ internal sealed class Explorer(Definition drawing, CancellationToken cancel)
         if (work.Length == 0)
             return PassWait(walk);
         return work.Select(item => Complete(walk, item)).FirstOrDefault(next => next is not null)
-            ?? Insist(walk, work[0]);
+            ?? TryAlternatives(walk, work[0]);
     }
 
-    /// <summary>Only a fork inside a loop brings more.</summary>
-    private int MostTokensAt(string node) => 2 * drawing.Map.Incoming(node) + 2;
+    /// <summary>Only a fork inside a loop can put more tokens than this at a node.</summary>
+    private int MaxTokensAt(string node) => 2 * definition.Map.Incoming(node) + 2;
 
     private Walk? Complete(Walk walk, WorkItem item)
     {
@@ -83,36 +83,39 @@ internal sealed class Explorer(Definition drawing, CancellationToken cancel)
             Plan(walk, turns.Counts(walk, item).Concat(turns.Answers(walk, item)));
         var usual = Turns.Usual(item);
         // a check may demand a field that the form calls optional
-        return Done(Do(walk, usual)) ?? Done(Do(walk, usual with { RequiredOnly = false }));
+        return NullIfFailed(Play(walk, usual)) ?? NullIfFailed(Play(walk, usual with { RequiredOnly = false }));
     }
 
-    /// <summary>The usual way is refused. Tries it later, and then any other outcome or answer.</summary>
-    private Walk? Insist(Walk walk, WorkItem item)
+    /// <summary>The usual input is refused. Tries it later, and then any other outcome or answer.</summary>
+    private Walk? TryAlternatives(Walk walk, WorkItem item)
     {
         var usual = Turns.Usual(item);
-        var later = DaysOfPatience
-            .Select(days => Do(walk, walk.WaitUntil(walk.Province.Today.AddDays(days))))
+        var later = DaysToWait
+            .Select(days => Play(walk, walk.WaitUntil(walk.Province.Today.AddDays(days))))
             .TakeWhile(waited => waited.Failure is null)
-            .Select(waited => Do(waited, usual));
+            .Select(waited => Play(waited, usual));
         var others = turns.Outcomes(walk, item).Concat(turns.Answers(walk, item)).Select(turn => Take(walk, turn));
         var passed = later.Concat(others).FirstOrDefault(next => next.Failure is null);
 
-        var step = drawing.Step(item.Step);
-        var refused = Do(walk, usual);
-        var judge = new DeadEnds(refused);
-        StopAt(refused, passed is null ? judge.OfRefused(step, refused.Failure!) : judge.Stop(step, refused.Failure!));
+        var step = definition.Step(item.Step);
+        var refused = Play(walk, usual);
+        var deadEnds = new DeadEnds(refused);
+        StopAt(
+            refused,
+            passed is null ? deadEnds.OfRefused(step, refused.Failure!) : deadEnds.Stop(step, refused.Failure!)
+        );
         return passed;
     }
 
     private Walk? PassWait(Walk walk)
     {
         var wait = walk.State.Deadlines.Values.Where(deadline => deadline.IsWait).MinBy(deadline => deadline.Due);
-        return wait is null ? null : Done(Do(walk, walk.WaitUntil(wait.Due)));
+        return wait is null ? null : NullIfFailed(Play(walk, walk.WaitUntil(wait.Due)));
     }
 
     private void PlanInterrupts(Walk walk)
     {
-        var untried = drawing.Interrupts.Where(interrupt =>
+        var untried = definition.Interrupts.Where(interrupt =>
             interrupt is { GoTo: not null, Command: not "move" } && IsWanted(interrupt.Id)
         );
         try
@@ -134,17 +137,17 @@ internal sealed class Explorer(Definition drawing, CancellationToken cancel)
         }
     }
 
-    private bool IsWanted(string turn) => !taken.Contains(turn) && attempts.GetValueOrDefault(turn) < MostAttempts;
+    private bool IsWanted(string turn) => !playedTurns.Contains(turn) && attempts.GetValueOrDefault(turn) < MaxAttempts;
 
     private Walk Take(Walk walk, Turn turn)
     {
-        var next = Do(walk, turn.Step);
+        var next = Play(walk, turn.Step);
         if (next.Failure is null)
-            taken.Add(turn.Name);
+            playedTurns.Add(turn.Name);
         return turn.Steers ? next with { Answers = turn.Name } : next;
     }
 
-    private Walk Do(Walk walk, ScenarioStep step)
+    private Walk Play(Walk walk, ScenarioStep step)
     {
         cancel.ThrowIfCancellationRequested();
         Moves++;
@@ -158,5 +161,5 @@ internal sealed class Explorer(Definition drawing, CancellationToken cancel)
         return null;
     }
 
-    private static Walk? Done(Walk walk) => walk.Failure is null ? walk : null;
+    private static Walk? NullIfFailed(Walk walk) => walk.Failure is null ? walk : null;
 }

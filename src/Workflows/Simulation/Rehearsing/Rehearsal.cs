@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Simulation;
 
 /// <summary>
-/// Runs a drawing in one place through every outcome that it can reach, filling in only the required fields. The drawing must have
+/// Runs a workflow in one place through every outcome that it can reach, filling in only the required fields. The workflow must have
 /// passed the checks. See docs/developers/decisions/rehearsal.md.
 /// </summary>
 public sealed class Rehearsal
@@ -22,17 +22,17 @@ public sealed class Rehearsal
         var explorer = new Explorer(drawing, cancel);
         foreach (var walk in explorer.From(start))
         foreach (var @event in walk.NewEvents)
-            Note(walk, @event);
+            Record(walk, @event);
         findings.AddRange(
             explorer
-                .Stops.Where(stop => IsWorthTelling(stop.At, stop.Finding))
+                .Stops.Where(stop => IsWorthReporting(stop.At, stop.Finding))
                 .Select(stop => judge(stop.At, stop.Finding))
         );
         Moves = explorer.Moves;
         IsCutShort = explorer.IsCutShort;
     }
 
-    /// <summary>The gravest finding of each step, with the shortest scenario.</summary>
+    /// <summary>The most serious finding of each step, with the shortest scenario.</summary>
     public ImmutableArray<RehearsalFinding> Findings =>
         [
             .. findings
@@ -47,13 +47,13 @@ public sealed class Rehearsal
     /// <summary>How many forms, waits and events were tried.</summary>
     public int Moves { get; }
 
-    /// <summary>The drawing has more paths than one rehearsal tries.</summary>
+    /// <summary>The workflow has more paths than one rehearsal tries.</summary>
     public bool IsCutShort { get; }
 
     /// <summary>The outcomes and branches that a case has taken, as "step:port".</summary>
     public IReadOnlySet<string> Reached => reached;
 
-    /// <summary>Every outcome and branch of a drawing, as "step:port".</summary>
+    /// <summary>Every outcome and branch of a workflow, as "step:port".</summary>
     public static IEnumerable<string> OutcomesOf(Definition drawing) =>
         from node in drawing.Nodes.Values
         where node is HumanStep or FlowDecision or FlowSwitch
@@ -75,7 +75,7 @@ public sealed class Rehearsal
     }
 
     /// <summary>Rehearses a new case. Returns null if nobody can open one in this place about this subject.</summary>
-    /// <param name="definitions">all procedures, with the drawing in place of its version in force</param>
+    /// <param name="definitions">all procedures, with the workflow in place of its version in force</param>
     /// <exception cref="MissingPeopleException">The place lacks a person whom the rehearsal needs.</exception>
     public static Rehearsal? Of(
         Definition drawing,
@@ -108,12 +108,12 @@ public sealed class Rehearsal
     }
 
     /// <summary>If another path has taken the step's first outcome, a refused form only shows that the invented answers do not fit together.</summary>
-    private bool IsWorthTelling(Walk at, RehearsalFinding finding) =>
+    private bool IsWorthReporting(Walk at, RehearsalFinding finding) =>
         finding.Kind == FindingKind.DeadEnd
         || at.Failure is null
         || !reached.Contains($"{finding.Node}:{drawing[finding.Node].Ports[0]}");
 
-    private void Note(Walk walk, CaseEvent @event)
+    private void Record(Walk walk, CaseEvent @event)
     {
         switch (@event)
         {

@@ -4,7 +4,7 @@ namespace Procedures.Simulation;
 
 public enum FindingKind
 {
-    /// <summary>The engine accepted everything that was entered, and the drawing leaves the case no way to continue.</summary>
+    /// <summary>The engine accepted everything that was entered, and the workflow leaves the case no way to continue.</summary>
     DeadEnd,
 
     /// <summary>The case stopped, but other values, another subject or a change in the register might let it continue.</summary>

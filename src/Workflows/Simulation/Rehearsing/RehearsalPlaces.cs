@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>Chooses where a drawing is rehearsed, and whom its case is about.</summary>
+/// <summary>Chooses where a workflow is rehearsed, and whom its case is about.</summary>
 public static class RehearsalPlaces
 {
     private const int MostCells = 3;

@@ -3,17 +3,17 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>Invents answers that turn the conditions of a drawing: each option, and values on both sides of each limit.</summary>
-internal sealed class SteeringAnswers(Definition drawing)
+/// <summary>Invents answers that change the result of the conditions of a workflow: each option, and values on both sides of each limit.</summary>
+internal sealed class SteeringAnswers(Definition definition)
 {
-    private const int MostForOneCondition = 12;
+    private const int MaxPerCondition = 12;
 
     /// <summary>A larger number is not taken as a count of days or months.</summary>
     private const int LongestSpan = 1_000;
 
     private readonly (HumanStep? At, Condition Condition)[] conditions =
     [
-        .. drawing.Nodes.Values.SelectMany(node =>
+        .. definition.Nodes.Values.SelectMany(node =>
             ConditionsOf(node).Select(condition => (node as HumanStep, condition))
         ),
     ];
@@ -21,7 +21,7 @@ internal sealed class SteeringAnswers(Definition drawing)
     /// <summary>Each answer sets the fields of this step that one condition reads.</summary>
     public IEnumerable<JsonElement> At(HumanStep step, DateOnly today) =>
         conditions
-            .SelectMany(drawn => AnswersTo(drawn.Condition, drawn.At, step, today))
+            .SelectMany(entry => AnswersTo(entry.Condition, entry.At, step, today))
             .Select(answer => JsonSerializer.SerializeToElement(answer))
             .DistinctBy(answer => answer.GetRawText());
 
@@ -35,8 +35,8 @@ internal sealed class SteeringAnswers(Definition drawing)
         var candidates =
             from comparison in condition.Comparisons([])
             where comparison.Rows.IsEmpty
-            from path in drawing.Expand(comparison.Of.References)
-            let found = drawing.FieldAt(path, at)
+            from path in definition.Expand(comparison.Of.References)
+            let found = definition.FieldAt(path, at)
             where found?.Step.Id == step.Id && !found.Value.Field.ReadOnly
             from value in ValuesOf(found!.Value.Field, comparison.Of, today)
             group value by found!.Value.Field.Id;
@@ -49,7 +49,7 @@ internal sealed class SteeringAnswers(Definition drawing)
         {
             var values = field.DistinctBy(value => value.Print());
             var extended = answers.SelectMany(answer => values.Select(value => answer.Add(field.Key, value.ToJson())));
-            answers.AddRange([.. extended.Take(MostForOneCondition)]);
+            answers.AddRange([.. extended.Take(MaxPerCondition)]);
         }
         return answers.Skip(1);
     }

@@ -13,9 +13,9 @@ internal sealed record Turn(string Name, ScenarioStep Step)
 }
 
 /// <summary>Lists what people can do in a rehearsed case.</summary>
-internal sealed class Turns(Definition drawing)
+internal sealed class Turns(Definition definition)
 {
-    private readonly SteeringAnswers answers = new(drawing);
+    private readonly SteeringAnswers answers = new(definition);
 
     /// <summary>Completes the work with its first outcome.</summary>
     public static ScenarioStep Usual(WorkItem item) =>
@@ -31,7 +31,7 @@ internal sealed class Turns(Definition drawing)
 
     /// <summary>The outcomes that somebody chooses. A return is tried to each step that the case has passed.</summary>
     public IEnumerable<Turn> Outcomes(Walk walk, WorkItem item) =>
-        from outcome in drawing.Step(item.Step).Outcomes
+        from outcome in definition.Step(item.Step).Outcomes
         where !outcome.Computed
         from target in outcome.ReturnsTo.Where(walk.State.Visits.ContainsKey).DefaultIfEmpty()
         select new Turn(
@@ -46,7 +46,7 @@ internal sealed class Turns(Definition drawing)
     /// <summary>Other answers, each also with every outcome that has a condition.</summary>
     public IEnumerable<Turn> Answers(Walk walk, WorkItem item)
     {
-        var step = drawing.Step(item.Step);
+        var step = definition.Step(item.Step);
         var conditional = step.Outcomes.Where(outcome => outcome is { When: not null, Computed: false });
         return from answer in answers.At(step, walk.Province.Today)
             from outcome in conditional.Select(outcome => outcome.Id).Prepend(null)
@@ -66,7 +66,7 @@ internal sealed class Turns(Definition drawing)
     /// <summary>The counts that lead to the outcomes which the step computes.</summary>
     public IEnumerable<Turn> Counts(Walk walk, WorkItem item)
     {
-        var step = drawing.Step(item.Step);
+        var step = definition.Step(item.Step);
         if (!step.Outcomes.Any(outcome => outcome.Computed))
             return [];
         var actor = item.Assignees.Select(SimulatedProvince.ActorOf).FirstOrDefault(Actor.Clock);
@@ -91,7 +91,7 @@ internal sealed class Turns(Definition drawing)
     /// <summary>Lets the deadline pass, if a path begins there.</summary>
     public IEnumerable<Turn> Lateness(Walk walk, WorkItem item)
     {
-        var hasPath = !drawing.Map.From(item.Step, HumanStep.Overdue).IsEmpty;
+        var hasPath = !definition.Map.From(item.Step, HumanStep.Overdue).IsEmpty;
         if (hasPath && walk.Case.DeadlineOf(item.Step) is { } deadline && deadline.Due >= walk.Province.Today)
             yield return new($"{item.Step} late", walk.WaitUntil(deadline.Due.AddDays(1)));
     }

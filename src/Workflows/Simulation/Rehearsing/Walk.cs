@@ -6,12 +6,12 @@ namespace Procedures.Simulation;
 internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
 {
     /// <summary>A step that is done in parts may repeat a part. More rounds than this bring nothing new.</summary>
-    private const int MostParts = 6;
+    private const int MaxParts = 6;
 
     /// <summary>The unusual answers given so far. A later branch may depend on them.</summary>
     public string Answers { get; init; } = "";
 
-    /// <summary>What the last step has brought about.</summary>
+    /// <summary>The events that the last step caused.</summary>
     public IEnumerable<CaseEvent> NewEvents => Case.Entries.Skip(EntriesBefore).SelectMany(entry => entry.Events);
 
     public SimulatedCase Case => Run.Case!;
@@ -27,7 +27,7 @@ internal sealed record Walk(ScenarioRun Run, ImmutableList<ScenarioStep> Steps)
         get
         {
             var tokens = State.Tokens.Values.Select(token =>
-                $"{token.Node}/{Math.Min(State.PartsOf(token.Node).Length, MostParts)}"
+                $"{token.Node}/{Math.Min(State.PartsOf(token.Node).Length, MaxParts)}"
             );
             var done = State
                 .Visits.Where(visit => !visit.Value.Lapsed)
