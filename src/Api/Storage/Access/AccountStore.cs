@@ -132,11 +132,7 @@ public sealed class AccountStore(IDatabase database)
     public async Task<IReadOnlyDictionary<PersonId, Account>> OfAsync(IReadOnlyCollection<PersonId> persons)
     {
         var found = new Dictionary<PersonId, Account>();
-        if (persons.Count > 0)
-            await database.ReadAsync(
-                default,
-                [.. ByPersons.Of(persons, row => found.TryAdd(row.Person(2), Read(row)))]
-            );
+        await database.ReadAllAsync(ByPersons.Of(persons, row => found.TryAdd(row.Person(2), Read(row))));
         return found;
     }
 
@@ -156,12 +152,8 @@ public sealed class AccountStore(IDatabase database)
     }
 
     /// <summary>Returns all accounts, the enabled ones first.</summary>
-    public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default)
-    {
-        var all = new List<Account>();
-        await database.ReadAsync(cancel, ReadingAll(all.Add));
-        return all;
-    }
+    public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default) =>
+        await database.ListAsync(All.With(), Read, cancel);
 
     public Task<List<Account>> UnconfirmedAsync() => database.ListAsync(AllUnconfirmed.With(), Read);
 
@@ -176,11 +168,7 @@ public sealed class AccountStore(IDatabase database)
     )
     {
         var names = new Dictionary<PersonId, string>();
-        if (persons.Count > 0)
-            await database.ReadAsync(
-                cancel,
-                [.. ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0)))]
-            );
+        await database.ReadAllAsync(ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0))), cancel);
         return names;
     }
 

@@ -14,15 +14,8 @@ internal sealed class StoredKeys(IDatabase database) : IXmlRepository
 
     public IReadOnlyCollection<XElement> GetAllElements()
     {
-        var keys = new List<XElement>();
-        database
-            .ReadAsync(
-                CancellationToken.None,
-                new Query(Read.With(), row => keys.Add(XElement.Parse(row.DecryptedText(0))))
-            )
-            .GetAwaiter()
-            .GetResult();
-        return keys;
+        var keys = database.ListAsync(Read.With(), row => XElement.Parse(row.DecryptedText(0)));
+        return keys.GetAwaiter().GetResult();
     }
 
     public void StoreElement(XElement element, string friendlyName) =>

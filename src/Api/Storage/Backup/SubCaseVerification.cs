@@ -64,12 +64,7 @@ internal static class SubCaseVerification
     {
         if (@case is not { IsClosed: true, Parent: { } parent })
             return false;
-        var rows = await database.ListAsync(
-            ReadPlace.With(parent.Case, parent.Step, parent.Row),
-            row => row.Int(0),
-            cancel
-        );
-        return rows.Count > 0;
+        return await database.AnyAsync(ReadPlace.With(parent.Case, parent.Step, parent.Row), cancel);
     }
 
     /// <summary>Lists the sums that do not match their rows.</summary>

@@ -272,15 +272,10 @@ public sealed class Verification(
         var all = entry.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
         await VerifyRecordsAsync(id, entry, [.. all.OfType<RecordEffect>()], count, cancel);
         var effects = all.OfType<MemberEffect>().Count();
-        var found = 0;
         if (effects == 0)
             return;
-        await database.ReadAsync(
-            cancel,
-            new Query(CountMemberRows.With(Concealed.Cause(MemberRow.CauseOf(id, entry.Number))), row =>
-                found = row.Int(0)
-            )
-        );
+        var cause = Concealed.Cause(MemberRow.CauseOf(id, entry.Number));
+        var found = await database.SingleAsync(CountMemberRows.With(cause), row => row.Int(0), cancel);
         count.MemberRows += found;
         if (found < effects)
             count.Add(
@@ -303,17 +298,11 @@ public sealed class Verification(
             )
         )
         {
-            var found = 0;
             var cause = MemberRow.CauseOf(id, entry.Number);
-            await database.ReadAsync(
-                cancel,
-                new Query(
-                    ofSubject.Key.Organisation is { } at
-                        ? CountRecordsAt.With(at, cause)
-                        : CountRecordsOf.With(ofSubject.Key.Person, cause, Concealed.Alias(ofSubject.Key.Person)),
-                    row => found = row.Int(0)
-                )
-            );
+            var query = ofSubject.Key.Organisation is { } at
+                ? CountRecordsAt.With(at, cause)
+                : CountRecordsOf.With(ofSubject.Key.Person, cause, Concealed.Alias(ofSubject.Key.Person));
+            var found = await database.SingleAsync(query, row => row.Int(0), cancel);
             if (found != ofSubject.Count())
                 count.Add(
                     id,

@@ -469,14 +469,11 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
-        Query[] queries =
-        [
-            .. from range in RangesOf(organisations)
+        var queries =
+            from range in RangesOf(organisations)
             let call = ReadCountsBetween.With(campaign.Id, campaign.Step, range.First, range.Last)
-            select new Query(call, row => Add(row, tallies, today, opens)),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+            select new Query(call, row => Add(row, tallies, today, opens));
+        await database.ReadAllAsync(queries, cancel);
         return tallies;
     }
 
@@ -611,15 +608,12 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         var found = new HashSet<(CaseId, string)>();
-        Query[] queries =
-        [
-            .. from campaign in running
+        var queries =
+            from campaign in running
             select new Query(ReadAnyOpen.With(campaign.Id, campaign.Step), _ =>
                 found.Add((campaign.Id, campaign.Step))
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+            );
+        await database.ReadAllAsync(queries, cancel);
         return found;
     }
 
@@ -663,14 +657,10 @@ public sealed class CampaignStore(IDatabase database)
     {
         var found = new HashSet<CaseId>();
         CaseId[] ids = [.. launching];
-        Query[] queries =
-        [
-            .. paths.SelectMany(path =>
-                ReadWithRowsInUnit.Of(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = paths.SelectMany(path =>
+            ReadWithRowsInUnit.Of(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))
+        );
+        await database.ReadAllAsync(queries, cancel);
         return found;
     }
 

@@ -205,17 +205,13 @@ public sealed class SubCaseStore(IDatabase database)
     )
     {
         var counts = new List<((CaseId, string) Of, (string, int) One)>();
-        Query[] queries =
-        [
-            .. SubCaseStatements.WithinMany.Of(
-                launching,
-                row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))),
-                path,
-                UnitPaths.EndOf(path)
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = SubCaseStatements.WithinMany.Of(
+            launching,
+            row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))),
+            path,
+            UnitPaths.EndOf(path)
+        );
+        await database.ReadAllAsync(queries, cancel);
         return counts.ToLookup(count => count.Of, count => count.One);
     }
 

@@ -102,9 +102,7 @@ public sealed class ClosingStore(IDatabase database)
     public async Task<HashSet<CaseId>> InScopeAsync(IEnumerable<CaseId> subCases)
     {
         var inScope = new HashSet<CaseId>();
-        Query[] queries = [.. ReadInScope.Of(subCases, row => inScope.Add(row.Case(0)))];
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+        await database.ReadAllAsync(ReadInScope.Of(subCases, row => inScope.Add(row.Case(0))));
         return inScope;
     }
 

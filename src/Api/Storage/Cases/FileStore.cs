@@ -151,12 +151,8 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     /// </summary>
     public async Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case, CancellationToken cancel = default)
     {
-        var names = new Dictionary<string, string>();
-        await database.ReadAsync(
-            cancel,
-            new Query(OfCase.With(@case), row => names[row.Text(0)] = row.DecryptedText(1))
-        );
-        return names;
+        var names = await database.ListAsync(OfCase.With(@case), row => (row.Text(0), row.DecryptedText(1)), cancel);
+        return names.ToDictionary();
     }
 
     /// <summary>Writes the content, part by part. Ask <see cref="FindAsync"/> first.</summary>

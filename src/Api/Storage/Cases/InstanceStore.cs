@@ -97,9 +97,8 @@ public sealed class InstanceStore(IDatabase database)
     )
     {
         var found = new Dictionary<CaseId, int>();
-        Query[] queries = [.. cases.Select(id => new Query(ReadVersion.With(id), row => found[id] = row.Int(0)))];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = cases.Select(id => new Query(ReadVersion.With(id), row => found[id] = row.Int(0)));
+        await database.ReadAllAsync(queries, cancel);
         return found;
     }
 }

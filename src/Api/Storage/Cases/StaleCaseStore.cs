@@ -81,7 +81,7 @@ public sealed class StaleCaseStore(IDatabase database)
     {
         var found = new List<CaseId>();
         object[] values = [.. staleness.Values, path, UnitPaths.EndOf(path), most];
-        await ReadAsync(ReadStaleSubCases.Of(parents, row => found.Add(row.Case(0)), values));
+        await database.ReadAllAsync(ReadStaleSubCases.Of(parents, row => found.Add(row.Case(0)), values));
         return found;
     }
 
@@ -95,7 +95,7 @@ public sealed class StaleCaseStore(IDatabase database)
     public async Task<Dictionary<CaseId, int>> OpenSubCasesAsync(IEnumerable<CaseId> parents)
     {
         var counts = new Dictionary<CaseId, int>();
-        await ReadAsync(CountOpenSubCases.Of(parents, row => counts[row.Case(0)] = (int)row.Long(1)));
+        await database.ReadAllAsync(CountOpenSubCases.Of(parents, row => counts[row.Case(0)] = (int)row.Long(1)));
         return counts;
     }
 
@@ -103,10 +103,7 @@ public sealed class StaleCaseStore(IDatabase database)
     public async Task<HashSet<CaseId>> LaunchingAsync(IEnumerable<CaseId> cases)
     {
         var launching = new HashSet<CaseId>();
-        await ReadAsync(ReadLaunching.Of(cases, row => launching.Add(row.Case(0))));
+        await database.ReadAllAsync(ReadLaunching.Of(cases, row => launching.Add(row.Case(0))));
         return launching;
     }
-
-    private Task ReadAsync(IEnumerable<Query> queries) =>
-        queries.ToArray() is { Length: > 0 } some ? database.ReadAsync(default, some) : Task.CompletedTask;
 }

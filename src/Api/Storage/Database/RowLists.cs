@@ -43,4 +43,11 @@ internal static class RowLists
 
     public static async Task<bool> AnyAsync(this IDatabase database, Call call, CancellationToken cancel = default) =>
         (await database.ListAsync(call, _ => true, cancel)).Count > 0;
+
+    /// <summary>Runs the queries together. If there are none, it does not call the database.</summary>
+    public static Task ReadAllAsync(
+        this IDatabase database,
+        IEnumerable<Query> queries,
+        CancellationToken cancel = default
+    ) => queries.ToArray() is { Length: > 0 } all ? database.ReadAsync(cancel, all) : Task.CompletedTask;
 }

@@ -176,13 +176,9 @@ internal sealed class SqliteStore : IStore
             )
         );
         // sqlite_stat1 exists only after the first "analyze"
-        await ReadAsync(
-            cancel,
-            new Query(new Statement("select 1 from sqlite_master where name = 'sqlite_stat1'").With(), _ =>
-                grown.Add("sqlite_stat1")
-            )
-        );
-        if (grown.Remove("sqlite_stat1"))
+        if (
+            await this.AnyAsync(new Statement("select 1 from sqlite_master where name = 'sqlite_stat1'").With(), cancel)
+        )
             await ReadAsync(
                 cancel,
                 new Query(

@@ -127,12 +127,8 @@ public sealed class DefinitionVersionStore(
     )
     {
         var found = new Dictionary<string, string>();
-        Query[] queries =
-        [
-            .. versionIds.Distinct().Select(id => new Query(ReadJson.With(id), row => found[id] = row.Text(0))),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = versionIds.Distinct().Select(id => new Query(ReadJson.With(id), row => found[id] = row.Text(0)));
+        await database.ReadAllAsync(queries, cancel);
         return found;
     }
 

@@ -19,6 +19,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     public IReadOnlyList<string> Files => files;
 
+    internal Instant Now => now;
+
     /// <summary>What the engine had to ask for, in its order.</summary>
     public IReadOnlyList<FactKey> Asked => requestedKeys;
 
@@ -181,7 +183,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         return rows;
     }
 
-    internal Task ReadAsync(Query query) => read([query]);
+    internal Task ReadAsync(params Query[] queries) => read(queries);
 
     /// <summary>Returns everybody who has been on an organisation's lists since a day.</summary>
     public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since)

@@ -139,8 +139,7 @@ public sealed class FigureCaseStore(
                         AddCirculation(row, circulations)
                     )
                 );
-        if (queries.Count > 0)
-            await database.ReadAsync(cancel, [.. queries]);
+        await database.ReadAllAsync(queries, cancel);
         if (found.ContainsKey(Figure.Informed))
             found[Figure.Informed] = [.. circulations.Values];
         if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses)
@@ -294,12 +293,10 @@ public sealed class FigureCaseStore(
     public async Task<Dictionary<CaseId, FigureCaseName>> NamesAsync(IEnumerable<CaseId> ids, CancellationToken cancel)
     {
         var names = new Dictionary<CaseId, FigureCaseName>();
-        Query[] queries =
-        [
-            .. ReadNames.Of(ids, row => names[row.Case(0)] = new(row.Text(1), row.DecryptedText(2), row.TextOrNull(3))),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = ReadNames.Of(ids, row =>
+            names[row.Case(0)] = new(row.Text(1), row.DecryptedText(2), row.TextOrNull(3))
+        );
+        await database.ReadAllAsync(queries, cancel);
         return names;
     }
 }

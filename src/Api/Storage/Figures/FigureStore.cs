@@ -151,8 +151,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
             queries.AddRange(CountHeld(regular, pastMonths));
         if (pastQuarters.Length > 0)
             queries.AddRange(CountHeld(thematic, pastQuarters));
-        if (queries.Count > 0)
-            await database.ReadAsync(cancel, [.. queries]);
+        await database.ReadAllAsync(queries, cancel);
         var meetingKinds = (pastMonths.Length > 0 ? 1 : 0) + (pastQuarters.Length > 0 ? 1 : 0);
         if (meetingKinds == 0)
             return new(FigureNumber.Unknown);
@@ -175,16 +174,13 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     )
     {
         var owed = new Dictionary<(string, string), OwedMeeting>();
-        Query[] queries =
-        [
-            .. from procedure in referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
+        var queries =
+            from procedure in referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
             from month in months
             select new Query(ReadMonth.With(procedure, month.Id, path, UnitPaths.EndOf(path), today), row =>
                 Add(new(row.Text(0), month, row.TextOrNull(1)) { IsOverdue = IsLateAtMeeting(row) })
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+            );
+        await database.ReadAllAsync(queries);
         return owed.Values;
 
         // A cell that is late only with the papers after its meeting has met.

@@ -84,14 +84,10 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         var cases = new Dictionary<CaseId, PersonId>();
         var admissions = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Admissions);
         PersonId[] admitted = [.. people];
-        Query[] caseQueries =
-        [
-            .. admissions.SelectMany(procedure =>
-                ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure)
-            ),
-        ];
-        if (caseQueries.Length > 0)
-            await database.ReadAsync(cancel, caseQueries);
+        var caseQueries = admissions.SelectMany(procedure =>
+            ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure)
+        );
+        await database.ReadAllAsync(caseQueries, cancel);
         var formData = new Dictionary<PersonId, AdmittedPerson>();
         Query[] entryQueries = [.. ReadFirst.Of(cases.Keys, row =>
             {
@@ -106,8 +102,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
                             Value.At(done.Data, "religion").Print()
                         );
             })];
-        if (entryQueries.Length > 0)
-            await database.ReadAsync(cancel, entryQueries);
+        await database.ReadAllAsync(entryQueries, cancel);
         return formData.ToFrozenDictionary();
     }
 }

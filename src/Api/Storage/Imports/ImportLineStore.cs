@@ -67,12 +67,7 @@ public static class ImportLineStore
         var mark = place.LastIndexOf('!');
         if (mark < 0 || !int.TryParse(place[(mark + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var at))
             return null;
-        ImportLine? found = null;
-        await database.ReadAsync(
-            default,
-            new Query(AtPlace.With(import, place[..mark], at), row => found ??= Read(row))
-        );
-        return found;
+        return (await database.ListAsync(AtPlace.With(import, place[..mark], at), Read)).FirstOrDefault();
     }
 
     /// <summary>The posts of all files that were confirmed, in their order.</summary>

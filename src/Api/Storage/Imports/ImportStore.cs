@@ -101,12 +101,8 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
             alone: true
         );
 
-    public async Task<Import?> FindAsync(int number, CancellationToken cancel = default)
-    {
-        Import? found = null;
-        await database.ReadAsync(cancel, Reading(number, import => found = import));
-        return found;
-    }
+    public async Task<Import?> FindAsync(int number, CancellationToken cancel = default) =>
+        await database.OneAsync(One.With(number), Read, cancel);
 
     /// <summary>The posts of all files that were confirmed, in their order.</summary>
     public Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(CancellationToken cancel = default) =>

@@ -82,9 +82,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         var now = clock.Now;
         var cause = RegisterRows.CauseOf(act);
         var importCause = RegisterRows.CauseOf(import.ConfirmedAct!.Value);
-        var confirmed = default(Instant);
-        await transaction.ReadAsync(
-            new Query(ImportStatements.ActAt.With(import.ConfirmedAct), row => confirmed = row.Instant(0))
+        var confirmed = await transaction.OneAsync(ImportStatements.ActAt.With(import.ConfirmedAct), row =>
+            row.Instant(0)
         );
         await transaction.WriteAsync([
             ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, importCause),

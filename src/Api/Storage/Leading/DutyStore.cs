@@ -60,9 +60,8 @@ public sealed class DutyStore(IDatabase database)
     public async Task<List<Lapse>> LapsesAsync(string path, IEnumerable<(string Procedure, Period Period)> duties)
     {
         var lapses = new List<Lapse>();
-        Query[] queries =
-        [
-            .. from duty in duties
+        var queries =
+            from duty in duties
             let call = ReadLapses.With(duty.Procedure, duty.Period.Id, path, UnitPaths.EndOf(path))
             select new Query(call, row =>
                 lapses.Add(
@@ -71,10 +70,8 @@ public sealed class DutyStore(IDatabase database)
                         IsClosedInBulk = row.Text(2) == ClosingReasons.Lapsed,
                     }
                 )
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+            );
+        await database.ReadAllAsync(queries);
         return lapses;
     }
 

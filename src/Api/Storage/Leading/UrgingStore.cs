@@ -72,14 +72,10 @@ public sealed class UrgingStore(IDatabase database)
     public async Task<ILookup<(CaseId, int), Urging>> OfAsync(IEnumerable<LateItem> items)
     {
         var found = new List<((CaseId, int) Key, Urging Urging)>();
-        Query[] queries =
-        [
-            .. ReadOfCases.Of(items.Select(item => item.Case.Id), row =>
-                found.Add(((row.Case(8), row.Int(9)), Read(row)))
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+        var queries = ReadOfCases.Of(items.Select(item => item.Case.Id), row =>
+            found.Add(((row.Case(8), row.Int(9)), Read(row)))
+        );
+        await database.ReadAllAsync(queries);
         return found.ToLookup(pair => pair.Key, pair => pair.Urging);
     }
 

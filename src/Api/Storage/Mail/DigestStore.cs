@@ -143,9 +143,7 @@ public sealed class DigestStore(IDatabase database)
     )
     {
         var summaries = new Dictionary<CaseId, CaseSummary>();
-        Query[] queries = [.. ReadSummaries.Of(cases, Add)];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(ReadSummaries.Of(cases, Add), cancel);
         return summaries;
 
         void Add(Row row) =>

@@ -114,12 +114,8 @@ public sealed class MorningStore(
     );
 
     /// <summary>People with an account, and with an address or a phone.</summary>
-    public async Task<Dictionary<PersonId, string>> ReadersAsync(CancellationToken cancel = default)
-    {
-        var readers = new Dictionary<PersonId, string>();
-        await database.ReadAsync(cancel, new Query(ReadReaders.With(), row => readers.Add(row.Person(0), row.Text(1))));
-        return readers;
-    }
+    public async Task<Dictionary<PersonId, string>> ReadersAsync(CancellationToken cancel = default) =>
+        (await database.ListAsync(ReadReaders.With(), row => (row.Person(0), row.Text(1)), cancel)).ToDictionary();
 
     /// <summary>Returns each person's work that no email has mentioned yet, with its organisation and due date.</summary>
     public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UnmailedAsync(
@@ -224,9 +220,8 @@ public sealed class MorningStore(
         var open = new HashSet<(PersonId, CaseId, int)>();
         var named = tasks.ToHashSet();
         var cases = named.Select(task => task.Case);
-        Query[] queries = [.. ReadAssigned.Of(cases, row => open.Add((row.Person(0), row.Case(1), row.Int(2))))];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = ReadAssigned.Of(cases, row => open.Add((row.Person(0), row.Case(1), row.Int(2))));
+        await database.ReadAllAsync(queries, cancel);
         open.IntersectWith(named);
         return open;
     }

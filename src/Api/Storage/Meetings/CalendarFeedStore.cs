@@ -72,12 +72,8 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
     public async Task<Dictionary<CaseId, EntryStamp>> LatestEntriesAsync(IEnumerable<CaseId> cases)
     {
         var latest = new Dictionary<CaseId, EntryStamp>();
-        Query[] queries =
-        [
-            .. ReadLatestEntries.Of(cases, row => latest[row.Case(0)] = new(row.Int(1), row.Instant(2))),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+        var queries = ReadLatestEntries.Of(cases, row => latest[row.Case(0)] = new(row.Int(1), row.Instant(2)));
+        await database.ReadAllAsync(queries);
         return latest;
     }
 

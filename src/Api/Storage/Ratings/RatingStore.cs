@@ -162,12 +162,15 @@ public sealed class RatingStore(IDatabase database)
     )
     {
         var ratings = new List<(string Path, StoredRating Rating)>();
-        Query[] queries =
-        [
-            .. ReadPlaces.Of(paths, row => ratings.Add((row.Text(8), Rating(row))), year, @object, grade, underReview),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = ReadPlaces.Of(
+            paths,
+            row => ratings.Add((row.Text(8), Rating(row))),
+            year,
+            @object,
+            grade,
+            underReview
+        );
+        await database.ReadAllAsync(queries, cancel);
         return ratings.OrderBy(rating => rating.Rating.Id).ToLookup(rating => rating.Path, rating => rating.Rating);
     }
 
@@ -238,8 +241,7 @@ public sealed class RatingStore(IDatabase database)
                 if (Value.At(data.RootElement, "kind").Print() == "five-years")
                     awards[row.Person(0)] = Math.Max(row.Int(1), awards.GetValueOrDefault(row.Person(0)));
             })];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(queries, cancel);
         var rated = years
             .OrderBy(year => year.Year.Year)
             .ThenBy(year => year.Id)

@@ -205,21 +205,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "record",
                 ],
                 [Int, Int, Day, Day, Long, Str, Str, Day, Str],
-                seed.Members()
-                    .Select(row =>
-                        new object?[]
-                        {
-                            row.Person,
-                            row.Cell,
-                            row.ValidFrom,
-                            row.ValidTo,
-                            row.RecordedAt,
-                            Concealed.Stored(Concealed.Cause(row.Cause), database.Cipher),
-                            Concealed.StateFor(database.Cipher, row.Record.State),
-                            row.Record.VotingFrom,
-                            MemberJson.Stored(row.Record).For(database.Cipher),
-                        }
-                    )
+                seed.Members().Select(row => Array.ConvertAll(RegisterRows.MemberCall(row).Values, Stored))
             ),
         ];
 
@@ -246,31 +232,24 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                 "records",
                 ["kind", "person", "unit_path", "valid_from", "valid_to", "recorded_at", "cause", "data"],
                 [Str, Int, Str, Day, Day, Long, Str, Str],
-                seed.MemberRecords.Select(memberRecord =>
+                seed.MemberRecords.Select(row =>
                     new object?[]
                     {
-                        memberRecord.Record.Kind,
-                        Concealed.Stored(
-                            Concealed.PersonOf(memberRecord.Record.Kind, memberRecord.Member.Id),
-                            database.Cipher
-                        ),
-                        paths[memberRecord.Member.Cell],
-                        memberRecord.Record.From,
-                        memberRecord.Record.To,
-                        Instant.StartOf(memberRecord.Record.From),
+                        row.Record.Kind,
+                        Stored(Concealed.PersonOf(row.Record.Kind, row.Member.Id)),
+                        paths[row.Member.Cell],
+                        row.Record.From,
+                        row.Record.To,
+                        Instant.StartOf(row.Record.From),
                         "seed",
                         // without white space, as cases write it: the keeper is searched for as text
-                        Concealed.Stored(
-                            Concealed.DataOf(
-                                memberRecord.Record.Kind,
-                                JsonSerializer.Serialize(memberRecord.Record.Data)
-                            ),
-                            database.Cipher
-                        ),
+                        Stored(Concealed.DataOf(row.Record.Kind, JsonSerializer.Serialize(row.Record.Data))),
                     }
                 )
             ),
         ];
+
+    private object? Stored(object? value) => Concealed.Stored(value, database.Cipher);
 
     private static ImportTable AccountTable(RegisterSeed seed) =>
         new(

@@ -46,8 +46,7 @@ public sealed class ListedMemberStore(IDatabase database)
             .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)),
             .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1)),
         ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(queries, cancel);
         if (history.Count > 0)
             FinishPerson();
         return

@@ -424,9 +424,7 @@ public sealed class MemberStore(
         foreach (var person in people)
             if (NamesThen.Find((person, then)) is { } cached)
                 names[person] = cached;
-        Query[] queries = [.. ReadNamesThen.Of(people.Except(names.Keys), Add, then)];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(ReadNamesThen.Of(people.Except(names.Keys), Add, then), cancel);
         return names;
 
         void Add(Row row)

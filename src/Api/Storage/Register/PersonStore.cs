@@ -21,24 +21,16 @@ public sealed class PersonStore(IDatabase database)
     {
         var rows = new List<MemberRow>();
         var found = new HashSet<PersonId>();
-        Query[] ofCells =
-        [
-            .. cells.Select(cell => new Query(OfCell.With(cell), row => rows.Add(MemberJson.Read(row)))),
-        ];
-        if (ofCells.Length > 0)
-            await database.ReadAsync(cancel, ofCells);
+        var ofCells = cells.Select(cell => new Query(OfCell.With(cell), row => rows.Add(MemberJson.Read(row))));
+        await database.ReadAllAsync(ofCells, cancel);
         found.UnionWith(rows.Select(row => row.Person));
-        Query[] single =
-        [
-            .. persons
-                .Where(person => !found.Contains(person))
-                .Distinct()
-                .Select(person => new Query(StepStatements.ReadHistory.With(person), row =>
-                    rows.Add(MemberJson.Read(row))
-                )),
-        ];
-        if (single.Length > 0)
-            await database.ReadAsync(cancel, single);
+        var single = persons
+            .Where(person => !found.Contains(person))
+            .Distinct()
+            .Select(person => new Query(StepStatements.ReadHistory.With(person), row =>
+                rows.Add(MemberJson.Read(row))
+            ));
+        await database.ReadAllAsync(single, cancel);
         return [.. rows];
     }
 

@@ -112,10 +112,7 @@ internal sealed class CaseBlocks(
             var facts = point is { } knownPoint
                 ? prefetcher.Give(knownPoint, AskerOf(before), current.Facts(), unwritten)
                 : loader.Knowing(current.Facts());
-            if (
-                await TryDecideAsync(transaction, before, definition, facts, command, now, current, loader)
-                is not { } decision
-            )
+            if (await TryDecideAsync(before, definition, facts, command, current, loader) is not { } decision)
                 break;
             if (point is { } currentPoint)
                 await prefetcher.LearnAsync(
@@ -140,18 +137,7 @@ internal sealed class CaseBlocks(
             {
                 var snapshot = current;
                 Task<StepRows> BuildRowsAsync() =>
-                    entryRows.OfAsync(
-                        before,
-                        accepted,
-                        command,
-                        definition,
-                        snapshot,
-                        loader,
-                        now,
-                        unitPath,
-                        head,
-                        null
-                    );
+                    entryRows.OfAsync(before, accepted, command, definition, snapshot, loader, unitPath, head, null);
                 // register rows must read the register's history right now; all other rows are built in parallel with the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {
@@ -199,28 +185,17 @@ internal sealed class CaseBlocks(
 
     /// <returns>null if the command needs a fact that this block has changed but not written yet</returns>
     private static async Task<Decision?> TryDecideAsync(
-        ITransaction transaction,
         CaseState @case,
         Definition definition,
         Facts facts,
         Command command,
-        Instant now,
         ReferenceData current,
         FactLoader loader
     )
     {
         try
         {
-            return await Deciding.DecideAsync(
-                @case,
-                definition,
-                facts,
-                command,
-                now,
-                current,
-                loader,
-                transaction.ReadAsync
-            );
+            return await Deciding.DecideAsync(@case, definition, facts, command, current, loader);
         }
         catch (AskedTooEarly)
         {

@@ -23,13 +23,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     public async Task<Decision> TryAsync(CaseState @case, Command command, CancellationToken cancel = default)
     {
         var current = await referenceData.RefreshAsync(cancel);
-        return await TryAsync(
-            @case,
-            command,
-            current,
-            Deciding.DefinitionFor(command, @case, current.Definitions),
-            cancel
-        );
+        var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
+        return await TryAsync(@case, command, current, definition, cancel);
     }
 
     /// <summary>Returns what the command would do on a given version.</summary>
@@ -43,18 +38,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var facts = PageFacts.AddTo(current.Facts());
-        var now = clock.Now;
-        Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
-        return await Deciding.DecideAsync(
-            @case,
-            definition,
-            facts,
-            command,
-            now,
-            current,
-            new FactLoader(ReadAsync, now) { Case = @case.Id },
-            ReadAsync
-        );
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now) { Case = @case.Id };
+        return await Deciding.DecideAsync(@case, definition, facts, command, current, loader);
     }
 
     /// <summary>What a task offers now.</summary>
@@ -69,16 +54,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        return (
-            (Offered)
-                await EvaluateAsync(
-                    current,
-                    @case.Id,
-                    by,
-                    facts => OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed),
-                    cancel
-                )
-        ).Offer;
+        OfferResult Evaluate(Facts facts) => OfferWork.Look(@case, definition, facts, workItem, by, clock.Now, typed);
+        return ((Offered)await EvaluateAsync(current, @case.Id, by, Evaluate, cancel)).Offer;
     }
 
     /// <summary>Completes a partly filled form with examples.</summary>
@@ -281,16 +258,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
             var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, Known = knownFacts };
             decisions.Add(
-                await Deciding.DecideAsync(
-                    @case,
-                    definition,
-                    loader.Knowing(current.Facts()),
-                    command,
-                    now,
-                    current,
-                    loader,
-                    ReadAsync
-                )
+                await Deciding.DecideAsync(@case, definition, loader.Knowing(current.Facts()), command, current, loader)
             );
         }
         return decisions;
@@ -305,14 +273,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
-        return (OfferedInterrupt)
-            await EvaluateAsync(
-                current,
-                @case.Id,
-                command.By,
-                facts => OfferWork.LookAtInterrupt(@case, definition, facts, command, clock.Now),
-                cancel
-            );
+        OfferResult Evaluate(Facts facts) => OfferWork.LookAtInterrupt(@case, definition, facts, command, clock.Now);
+        return (OfferedInterrupt)await EvaluateAsync(current, @case.Id, command.By, Evaluate, cancel);
     }
 
     /// <summary>Returns the row of the competence table that applies to a paper of that day, or null if none fits.</summary>
@@ -326,16 +288,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var definition = VersionOf(@case, current);
-        return (
-            (OfferedCompetence)
-                await EvaluateAsync(
-                    current,
-                    @case.Id,
-                    Actor.Clock,
-                    facts => OfferWork.LookAtCompetence(@case, definition, facts, on, clock.Now),
-                    cancel
-                )
-        ).Row;
+        OfferResult Evaluate(Facts facts) => OfferWork.LookAtCompetence(@case, definition, facts, on, clock.Now);
+        return ((OfferedCompetence)await EvaluateAsync(current, @case.Id, Actor.Clock, Evaluate, cancel)).Row;
     }
 
     /// <summary>Reads at once the facts that a page's calls of <see cref="CompetenceOfPaperAsync"/> will need.</summary>
@@ -360,18 +314,11 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        return current.Definitions.Latest(procedure) is { } definition
-            ? (
-                (Offered)
-                    await EvaluateAsync(
-                        current,
-                        default,
-                        by,
-                        facts => OfferWork.LookAtStart(definition, facts, organisation, subject, by, clock.Now),
-                        cancel
-                    )
-            ).Offer
-            : null;
+        if (current.Definitions.Latest(procedure) is not { } definition)
+            return null;
+        OfferResult Evaluate(Facts facts) =>
+            OfferWork.LookAtStart(definition, facts, organisation, subject, by, clock.Now);
+        return ((Offered)await EvaluateAsync(current, default, by, Evaluate, cancel)).Offer;
     }
 
     private static Definition VersionOf(CaseState @case, ReferenceData current) =>

@@ -35,13 +35,12 @@ internal static class Deciding
         Definition definition,
         Facts facts,
         Command command,
-        Instant now,
         ReferenceData current,
-        FactLoader loader,
-        Func<Query[], Task> read
+        FactLoader loader
     )
     {
-        var redacted = await CaseStore.WithoutAsync(@case, command, current, now, read);
+        var now = loader.Now;
+        var redacted = await CaseStore.WithoutAsync(@case, command, current, now, loader.ReadAsync);
         var state = redacted ?? @case;
         // the case's dossier lists every paper that it knows, so other papers are removed from the workflow for this caller
         if (!command.FitsIn(state))

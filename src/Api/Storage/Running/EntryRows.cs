@@ -21,7 +21,6 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         Definition definition,
         ReferenceData current,
         FactLoader loader,
-        Instant now,
         string unitPath,
         byte[] head,
         Idempotency? idempotency,
@@ -30,6 +29,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         byte[]? occasionKey = null
     )
     {
+        var now = loader.Now;
         var after = accepted.State;
         var eventDate = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
         var entry = new CaseEntry(

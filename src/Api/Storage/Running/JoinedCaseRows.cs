@@ -104,22 +104,12 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         if (before is null || current.Definitions.Find(before.DefinitionVersion) is not { } definition)
             return null;
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id, Unwritten = unwritten };
-        var decision = await Deciding.DecideAsync(
-            before,
-            definition,
-            current.Facts(),
-            command,
-            now,
-            current,
-            loader,
-            transaction.ReadAsync
-        );
+        var decision = await Deciding.DecideAsync(before, definition, current.Facts(), command, current, loader);
         return (
             decision,
             definition,
             decision is Accepted accepted
-                ? () =>
-                    entryRows.OfAsync(before, accepted, command, definition, current, loader, now, unitPath, head, null)
+                ? () => entryRows.OfAsync(before, accepted, command, definition, current, loader, unitPath, head, null)
                 : null
         );
     }

@@ -103,7 +103,6 @@ internal sealed class OpeningPlanner(
             definition,
             current,
             loader,
-            now,
             "",
             EventChain.Start,
             idempotency,

@@ -88,16 +88,7 @@ internal sealed class StepPlanner(
     )
     {
         var (transaction, stored, definition, current, loader, now) = step;
-        var decision = await Deciding.DecideAsync(
-            step.Before,
-            definition,
-            current.Facts(),
-            command,
-            now,
-            current,
-            loader,
-            transaction.ReadAsync
-        );
+        var decision = await Deciding.DecideAsync(step.Before, definition, current.Facts(), command, current, loader);
         if (decision is Refused refused)
         {
             if (await HasChangedAsync(transaction, step.Before))
@@ -131,7 +122,6 @@ internal sealed class StepPlanner(
             definition,
             current,
             loader,
-            now,
             stored.UnitPath,
             stored.Head,
             idempotency

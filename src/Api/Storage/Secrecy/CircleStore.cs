@@ -121,15 +121,10 @@ public sealed class CircleStore(IDatabase database)
         CancellationToken cancel = default
     )
     {
-        var below = false;
-        if (paths.Count > 0)
-            await database.ReadAsync(
-                cancel,
-                new Query(ReadPath.With(id), row =>
-                    below = paths.Any(path => row.Text(0).StartsWith(path, StringComparison.Ordinal))
-                )
-            );
-        return below;
+        if (paths.Count == 0)
+            return false;
+        var casePath = await database.OneAsync(ReadPath.With(id), row => row.Text(0), cancel);
+        return casePath is not null && paths.Any(path => casePath.StartsWith(path, StringComparison.Ordinal));
     }
 
     /// <summary>Lists who opened the case, the latest hour first.</summary>

@@ -117,14 +117,10 @@ public sealed class SigningStore(IDatabase database)
     public async Task<Dictionary<WorkItemKey, SubmittedItem>> ItemsAsync(IEnumerable<CaseId> cases)
     {
         var items = new List<SubmittedItem>();
-        Query[] queries =
-        [
-            .. ReadItems.Of(cases, row =>
-                items.Add(new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Text(4)))
-            ),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+        var queries = ReadItems.Of(cases, row =>
+            items.Add(new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Text(4)))
+        );
+        await database.ReadAllAsync(queries);
         return items.ToDictionary(item => item.Work);
     }
 

@@ -38,8 +38,7 @@ public sealed class ContactStore(IDatabase database)
     {
         var found = new Dictionary<PersonId, Contact>();
         var queries = Reading(people, found);
-        if (queries.Length > 0)
-            await database.ReadAsync(default, queries);
+        await database.ReadAllAsync(queries);
         return found;
     }
 

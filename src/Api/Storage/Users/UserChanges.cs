@@ -143,13 +143,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     /// <summary>The names to sign in with that begin like this one.</summary>
     public async Task<HashSet<string>> UserNamesLikeAsync(string wanted)
     {
-        var userNames = new HashSet<string>();
-        await transaction.ReadAsync(
-            new Query(ReadUserNames.With(wanted.Replace("_", "%", StringComparison.Ordinal) + "%"), row =>
-                userNames.Add(row.Text(0))
-            )
-        );
-        return userNames;
+        var pattern = wanted.Replace("_", "%", StringComparison.Ordinal) + "%";
+        return [.. await transaction.ListAsync(ReadUserNames.With(pattern), row => row.Text(0))];
     }
 
     /// <summary>Counts the tasks that a person has claimed from a queue, as far as the asking person may know.</summary>
@@ -214,9 +209,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     /// <summary>Creates the province if the register is empty.</summary>
     public async Task FoundProvinceAsync()
     {
-        var empty = true;
-        await transaction.ReadAsync(new Query(AnyOrganisation.With(), _ => empty = false));
-        if (!empty)
+        if (await transaction.OneAsync(AnyOrganisation.With(), _ => true))
             return;
         var province = Directory.Get(Directory.Root);
         calls.Add(

@@ -82,8 +82,7 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
             .Distinct()
             .Select(item => new Query(ReadAt.With(item.Case, item.Item, person), row => saved[item] = row.Instant(0)))
             .ToArray();
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(queries, cancel);
         return saved;
     }
 

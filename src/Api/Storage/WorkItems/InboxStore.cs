@@ -244,9 +244,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var names = new Dictionary<CaseId, string>();
-        Query[] queries = [.. CampaignNames.Of(launching, row => names.TryAdd(row.Case(0), row.Text(1)))];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(CampaignNames.Of(launching, row => names.TryAdd(row.Case(0), row.Text(1))), cancel);
         return names;
     }
 
@@ -277,9 +275,8 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     {
         // a person without work has no row
         var loads = people.Distinct().ToDictionary(person => person, _ => (0, 0));
-        Query[] queries = [.. load.Of(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today)];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        var queries = load.Of(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today);
+        await database.ReadAllAsync(queries, cancel);
         return loads;
     }
 
@@ -320,8 +317,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
                 );
             })
             .ToArray();
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(queries, cancel);
         return found.ToLookup(pair => pair.Key, pair => pair.One);
     }
 

@@ -48,9 +48,7 @@ internal sealed class ListedLimits
     {
         var cases = listed.Where(MayHaveMoreLimits).Select(work => work.Case);
         var timers = new List<Timer>();
-        Query[] queries = [.. ReadTimers.Of(cases, row => timers.Add(TimerOf(row)))];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
+        await database.ReadAllAsync(ReadTimers.Of(cases, row => timers.Add(TimerOf(row))), cancel);
         return new(referenceData, timers);
 
         bool MayHaveMoreLimits(ListedWork work) =>
