@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Imports;
 internal static class ControlSums
 {
     /// <summary>At most this many organisations are named. The rest are only counted.</summary>
-    private const int Named = 5;
+    private const int MaxNamed = 5;
 
     /// <summary>
     /// Compares after a list of organisations was read or written, or a list of members was written. Null if there is nothing to compare.
@@ -48,37 +48,34 @@ internal static class ControlSums
         );
         if (stated.Count == 0 || counted.Count == 0)
             return null;
-        var wrong = stated.Where(entry => counted.GetValueOrDefault(entry.Id) != entry.Members).ToArray();
-        if (wrong.Length == 0)
+        var mismatches = stated.Where(entry => counted.GetValueOrDefault(entry.Id) != entry.Members).ToArray();
+        if (mismatches.Length == 0)
         {
             // A committee's count includes the counts of its cells.
             var ids = stated.Select(entry => entry.Id).ToHashSet();
-            var all = stated
+            var total = stated
                 .Where(entry => !directory.AncestorsAt(entry.Id, today).Any(ids.Contains))
                 .Sum(entry => entry.Members);
             return new(
-                $"Số đảng viên trong tệp tổ chức khớp với danh sách: {all}.",
-                $"The numbers of members in the list of organisations agree with the register: {all}."
+                $"Số đảng viên trong tệp tổ chức khớp với danh sách: {total}.",
+                $"The numbers of members in the list of organisations agree with the register: {total}."
             );
         }
-        var more = wrong.Length - Named;
-        return new(
-            string.Join(
-                "; ",
-                wrong
-                    .Take(Named)
-                    .Select(unit =>
-                        $"{directory.NameOf(unit.Id)}: tệp ghi {unit.Members}, danh sách có {counted.GetValueOrDefault(unit.Id)}"
-                    )
-            ) + (more > 0 ? $"; và {more} tổ chức khác." : "."),
-            string.Join(
-                "; ",
-                wrong
-                    .Take(Named)
-                    .Select(unit =>
-                        $"{directory.LabelOf(unit.Id).En}: {unit.Members} in the file, {counted.GetValueOrDefault(unit.Id)} in the register"
-                    )
-            ) + (more > 0 ? $"; and {more} more." : ".")
+        var more = mismatches.Length - MaxNamed;
+        var examples = mismatches
+            .Take(MaxNamed)
+            .Select(unit =>
+                (Name: directory.LabelOf(unit.Id), unit.Members, Counted: counted.GetValueOrDefault(unit.Id))
+            )
+            .ToArray();
+        var vi = string.Join(
+            "; ",
+            examples.Select(unit => $"{unit.Name.Vi}: tệp ghi {unit.Members}, danh sách có {unit.Counted}")
         );
+        var en = string.Join(
+            "; ",
+            examples.Select(unit => $"{unit.Name.En}: {unit.Members} in the file, {unit.Counted} in the register")
+        );
+        return more > 0 ? new($"{vi}; và {more} tổ chức khác.", $"{en}; and {more} more.") : new($"{vi}.", $"{en}.");
     }
 }

@@ -10,7 +10,7 @@ public sealed record DamagedNameView(int Person, string Name, string Suggested);
 
 /// <summary>
 /// Lists stored names with a capital after a combining mark: "Đinh Pơ̆T".
-/// Nothing corrects them by itself, because only the member's own papers say how a name is written.
+/// They are not corrected automatically, because only the member's own papers say how a name is written.
 /// </summary>
 public sealed partial class DamagedNames(MarkedNameStore names, MemberQueries members)
 {

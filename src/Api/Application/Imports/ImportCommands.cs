@@ -11,7 +11,6 @@ using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
@@ -51,7 +50,11 @@ public sealed class ImportCommands(
         "Tệp đang được đọc. Đề nghị chờ xong rồi xem trước.",
         "The file is still being read. Look at the preview when it is done."
     );
-    private static readonly Refusal Gone = new("import-over", "Đợt nhập này đã kết thúc.", "This import is over.");
+    private static readonly Refusal AlreadyEnded = new(
+        "import-over",
+        "Đợt nhập này đã kết thúc.",
+        "This import is over."
+    );
     private static readonly Refusal NothingToWrite = new(
         "nothing-to-write",
         "Không có dòng nào để ghi vào sổ.",
@@ -119,27 +122,27 @@ public sealed class ImportCommands(
         if (import.State == ImportStates.Reading)
             return StillReading;
         if (import.State is not (ImportStates.Read or ImportStates.Refused))
-            return Gone;
-        var given = answers
+            return AlreadyEnded;
+        var newAnswers = answers
             .Where(pair =>
                 pair.Value.Length is > 0 and < 100
                 && pair.Key.Length < 300
                 && import.Answers.GetValueOrDefault(pair.Key) != pair.Value
             )
             .ToArray();
-        if (given.Length == 0)
+        if (newAnswers.Length == 0)
             return null;
         if (version is { } seen && seen != import.Version)
             return OutOfDate;
-        var ofFile = given.Any(pair =>
+        var isAboutFile = newAnswers.Any(pair =>
             pair.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
         );
-        if (!await imports.AnswerAsync(import, import.Answers.SetItems(given), again: ofFile))
+        if (!await imports.AnswerAsync(import, import.Answers.SetItems(newAnswers), again: isAboutFile))
             return OutOfDate;
-        if (ofFile)
+        if (isAboutFile)
             service.Wake();
         else if (import.Kind == ListKind.Members)
-            await ChooseAsync(import, given);
+            await ApplyChoicesAsync(import, newAnswers);
         return null;
     }
 
@@ -152,50 +155,50 @@ public sealed class ImportCommands(
         if (import.State == ImportStates.Reading)
             return (null, StillReading);
         await numbers.LoadAsync();
-        var (refusal, routes) = await GuardedAsync(viewer, async (session, guard) =>
+        var (refusal, needsRerouting) = await GuardedAsync(viewer, async (transaction, guard) =>
         {
-            var (act, now, directory) = await BeginAsync(session, number);
-            if (now.State is ImportStates.Confirmed or ImportStates.Undone)
+            var (act, locked, directory) = await BeginAsync(transaction, number);
+            if (locked.State is ImportStates.Confirmed or ImportStates.Undone)
                 return (null, false);
-            if (now.State != ImportStates.Read)
-                return (Gone, false);
-            if (version is { } seen && seen != now.Version)
+            if (locked.State != ImportStates.Read)
+                return (AlreadyEnded, false);
+            if (version is { } seen && seen != locked.Version)
                 return (OutOfDate, false);
-            if (now.Counts.ToWrite == 0)
+            if (locked.Counts.ToWrite == 0)
                 return (NothingToWrite, false);
-            var addresses = await AccountStore.AddressesAsync(session);
+            var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
-                now.Kind == ListKind.Members
+                locked.Kind == ListKind.Members
                     ? await new MemberImports(database, reader.People(), clock).ConfirmAsync(
-                        session,
-                        now,
+                        transaction,
+                        locked,
                         act,
                         directory
                     )
-                    : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
+                    : await OrganisationImportStore.ConfirmAsync(transaction, locked, directory, clock.Now);
             if (
                 await CheckAsync(
-                    session,
+                    transaction,
                     guard,
-                    new GuardedImport(number, now.Version),
-                    new($"Nhập tệp {now.FileName}", $"Import {now.FileName}"),
+                    new GuardedImport(number, locked.Version),
+                    new($"Nhập tệp {locked.FileName}", $"Import {locked.FileName}"),
                     addresses,
                     written
                 ) is
-                { } held
+                { } guardRefusal
             )
-                return (held, false);
-            var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
-            await session.CommitAsync([
+                return (guardRefusal, false);
+            var confirming = await ImportStore.ConfirmingAsync(transaction, number, act, written.Outcome);
+            await transaction.CommitAsync([
                 confirming,
-                await EntryAsync(
-                    session,
+                await AuditCallAsync(
+                    transaction,
                     viewer,
                     RegisterAudit.RegisterImported,
-                    now,
-                    ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)
+                    locked,
+                    ImportWords.Written(locked.Kind, written.Outcome.Written, locked.Counts)
                 ),
-                .. Routes(directory, written.After),
+                .. Rerouting.CallsFor(directory, written.After, clock.Today),
             ]);
             return (null, written.After is not null);
         });
@@ -203,7 +206,7 @@ public sealed class ImportCommands(
             return (null, refusal);
         if (import.File is { } file)
             await database.WriteAsync(FileStore.Dropping(file));
-        await FollowAsync(import, routes);
+        await AfterCommitAsync(import, needsRerouting);
         return (await imports.FindAsync(number), null);
     }
 
@@ -215,46 +218,51 @@ public sealed class ImportCommands(
         if (await FindAsync(viewer, number) is not { } import)
             return (null, Refusals.NotFound);
         await database.MeasureGrownAsync(default);
-        var (refusal, routes) = await GuardedAsync(viewer, async (session, guard) =>
+        var (refusal, needsRerouting) = await GuardedAsync(viewer, async (transaction, guard) =>
         {
-            var (act, now, directory) = await BeginAsync(session, number);
-            if (now.State == ImportStates.Undone)
+            var (act, locked, directory) = await BeginAsync(transaction, number);
+            if (locked.State == ImportStates.Undone)
                 return (null, false);
-            if (now.State != ImportStates.Confirmed)
-                return (Gone, false);
-            var addresses = await AccountStore.AddressesAsync(session);
+            if (locked.State != ImportStates.Confirmed)
+                return (AlreadyEnded, false);
+            var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
-                now.Kind == ListKind.Members
-                    ? await new MemberImports(database, reader.People(), clock).UndoAsync(session, now, act, directory)
-                    : await OrganisationImportStore.UndoAsync(session, now, directory);
+                locked.Kind == ListKind.Members
+                    ? await new MemberImports(database, reader.People(), clock).UndoAsync(
+                        transaction,
+                        locked,
+                        act,
+                        directory
+                    )
+                    : await OrganisationImportStore.UndoAsync(transaction, locked, directory);
             if (
                 await CheckAsync(
-                    session,
+                    transaction,
                     guard,
                     new GuardedImportUndo(number),
-                    new($"Hoàn tác việc nhập tệp {now.FileName}", $"Undo the import of {now.FileName}"),
+                    new($"Hoàn tác việc nhập tệp {locked.FileName}", $"Undo the import of {locked.FileName}"),
                     addresses,
                     written
                 ) is
-                { } held
+                { } guardRefusal
             )
-                return (held, false);
-            await session.CommitAsync([
+                return (guardRefusal, false);
+            await transaction.CommitAsync([
                 ImportStore.Undoing(number, act, written.Outcome),
-                await EntryAsync(
-                    session,
+                await AuditCallAsync(
+                    transaction,
                     viewer,
                     RegisterAudit.ImportUndone,
-                    now,
-                    ImportWords.TakenBack(now.Kind, written.Outcome)
+                    locked,
+                    ImportWords.TakenBack(locked.Kind, written.Outcome)
                 ),
-                .. Routes(directory, written.After),
+                .. Rerouting.CallsFor(directory, written.After, clock.Today),
             ]);
             return (null, written.After is not null);
         });
         if (refusal is not null)
             return (null, refusal);
-        await FollowAsync(import, routes);
+        await AfterCommitAsync(import, needsRerouting);
         return (await imports.FindAsync(number), null);
     }
 
@@ -292,7 +300,7 @@ public sealed class ImportCommands(
     {
         if (await FindAsync(viewer, number) is not { } import)
             return Refusals.NotFound;
-        return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : Gone;
+        return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : AlreadyEnded;
     }
 
     /// <summary>Runs one transaction under the two-person rule. Also returns whether open work must be re-routed.</summary>
@@ -300,17 +308,17 @@ public sealed class ImportCommands(
         Viewer viewer,
         Func<ITransaction, AccessGuard, Task<(Refusal?, bool)>> write
     ) => rule.GuardAsync(ActingUser.Of(viewer), guard => database.RunAsync(
-                async session =>
+                async transaction =>
                 {
-                    await guard.BeginAsync(session);
-                    return await write(session, guard);
+                    await guard.BeginAsync(transaction);
+                    return await write(transaction, guard);
                 },
                 alone: true
             ));
 
     /// <summary>Checks what the transaction has written so far against the two-person rule.</summary>
     private static async Task<Refusal?> CheckAsync(
-        ITransaction session,
+        ITransaction transaction,
         AccessGuard guard,
         GuardedAct act,
         Text title,
@@ -319,30 +327,36 @@ public sealed class ImportCommands(
     )
     {
         var known = addressesBefore.Select(address => (address.Person, address.Email));
-        var changed = (await AccountStore.AddressesAsync(session)).ExceptBy(known, address =>
+        var changed = (await AccountStore.AddressesAsync(transaction)).ExceptBy(known, address =>
             (address.Person, address.Email)
         );
         return guard.Check(act, RegisterAccess.ChangeOf(title, guard.Directory, written.After, guard, [.. changed]));
     }
 
     private async Task<(int Act, Import Import, OrganisationDirectory Directory)> BeginAsync(
-        ITransaction session,
+        ITransaction transaction,
         int number
     )
     {
-        var act = await AuditLog.LockAsync(session);
+        var act = await AuditLog.LockAsync(transaction);
         var version = 0L;
         var import = (Import?)null;
-        await session.ReadAsync(
+        await transaction.ReadAsync(
             ReferenceDataCache.ReadingVersion(read => version = read),
             ImportStore.Reading(number, found => import = found)
         );
-        return (act, import!, (await referenceData.AtAsync(version, session.ReadAsync)).Directory);
+        return (act, import!, (await referenceData.AtAsync(version, transaction.ReadAsync)).Directory);
     }
 
-    private Task<Call> EntryAsync(ITransaction session, Viewer viewer, AuditAct act, Import import, Text detail) =>
+    private Task<Call> AuditCallAsync(
+        ITransaction transaction,
+        Viewer viewer,
+        AuditAct act,
+        Import import,
+        Text detail
+    ) =>
         AuditLog.AddingAsync(
-            session,
+            transaction,
             clock.Now,
             viewer.Person,
             viewer.Name,
@@ -350,20 +364,11 @@ public sealed class ImportCommands(
             new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi)
         );
 
-    /// <summary>Returns the re-routing requests, which are committed together with the change.</summary>
-    private IEnumerable<Call> Routes(OrganisationDirectory before, OrganisationDirectory? after) =>
-        after is null
-            ? []
-            :
-            [
-                ReferenceDataCache.Invalidating(),
-                .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding),
-            ];
-
-    private async Task FollowAsync(Import import, bool routes)
+    /// <summary>Updates the database's statistics, and re-routes open tasks if needed.</summary>
+    private async Task AfterCommitAsync(Import import, bool needsRerouting)
     {
         await database.MeasureAsync(default);
-        if (!routes)
+        if (!needsRerouting)
             return;
         await referenceData.RefreshAsync();
         if (import.Kind == ListKind.Organisations)
@@ -372,12 +377,12 @@ public sealed class ImportCommands(
     }
 
     /// <summary>Matches each line again for which the user has made a choice.</summary>
-    private async Task ChooseAsync(Import import, KeyValuePair<string, string>[] given)
+    private async Task ApplyChoicesAsync(Import import, KeyValuePair<string, string>[] newAnswers)
     {
         await numbers.LoadAsync();
         var rows = new MemberRows(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
-        foreach (var (place, chosen) in given.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
+        foreach (var (place, chosen) in newAnswers.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (
                 await ImportLineStore.FindAsync(database, import.Number, place) is
                 { Line: not null, Remarks.Choices.IsDefaultOrEmpty: false } row
@@ -394,9 +399,7 @@ public sealed class ImportCommands(
                         new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default))
                     );
                 // Keep the question with the line, so that the user can choose again.
-                var remarks = staged.RemarksJson is { } words
-                    ? ImportJson.Read<LineRemarks>(words)
-                    : LineRemarks.Nothing;
+                var remarks = staged.RemarksJson is { } json ? ImportJson.Read<LineRemarks>(json) : LineRemarks.Nothing;
                 calls.Add(
                     (
                         staged with

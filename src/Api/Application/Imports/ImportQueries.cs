@@ -19,7 +19,7 @@ public sealed record ImportChoiceView(string Id, string Words);
 /// <summary>How many members a cell has and would have.</summary>
 public sealed record ImportEffectView(string Cell, int Was, int Will);
 
-/// <summary>The current state of an import. <c>State</c>: reading, read, refused, confirmed, undone, left.</summary>
+/// <summary>The current state of an import. <c>State</c>: reading, read, refused, confirmed, undone, or left (abandoned).</summary>
 /// <param name="Lines">lines of the file, by what becomes of them in <paramref name="Counts"/></param>
 /// <param name="ToWrite">what confirming would write</param>
 /// <param name="Refused">why nothing of the file can be used</param>
@@ -78,10 +78,10 @@ public sealed record ImportRowView(
 );
 
 /// <summary>Reads imports for one viewer.</summary>
-public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands acts, Views views)
+public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands commands, Views views)
 {
-    private const int MostCells = 6,
-        MostMoves = 500;
+    private const int MaxCells = 6,
+        MaxMoves = 500;
 
     /// <summary>The newest first.</summary>
     public async Task<IReadOnlyList<ImportView>> ListAsync(Viewer viewer, ListKind kind, Language language)
@@ -97,7 +97,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
 
     public async Task<ImportView?> OneAsync(Viewer viewer, int number, Language language)
     {
-        if (await acts.FindAsync(viewer, number) is not { } found)
+        if (await commands.FindAsync(viewer, number) is not { } found)
             return null;
         var context = views.Context(viewer, language);
         return View(found, context) with
@@ -117,7 +117,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         int size = 50
     )
     {
-        if (await acts.FindAsync(viewer, number) is not { } import)
+        if (await commands.FindAsync(viewer, number) is not { } import)
             return null;
         var after = int.TryParse(
             Cursor.Read(cursor, 1) is [var text] ? text : null,
@@ -144,7 +144,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
     /// <summary>Returns the lines for which a choice was made. The choices can be changed until the import is confirmed.</summary>
     public async Task<IReadOnlyList<ImportRowView>> ChosenAsync(Viewer viewer, int number, Language language)
     {
-        if (await acts.FindAsync(viewer, number) is not { State: ImportStates.Read } import)
+        if (await commands.FindAsync(viewer, number) is not { State: ImportStates.Read } import)
             return [];
         var context = views.Context(viewer, language);
         var chosen = new List<ImportRowView>();
@@ -165,11 +165,11 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         Language language
     )
     {
-        if (await acts.FindAsync(viewer, number) is not { Kind: ListKind.Members, State: ImportStates.Read } import)
+        if (await commands.FindAsync(viewer, number) is not { Kind: ListKind.Members, State: ImportStates.Read } import)
             return ([], 0);
         var difference = await imports.NewMembersAsync(number);
         foreach (
-            var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MostMoves))
+            var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MaxMoves))
                 .Lines.SelectMany(line => line.Remarks.Changes)
                 .Where(change => change.Field == Comparison.Cell)
         )
@@ -180,22 +180,22 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         var context = views.Context(viewer, language);
         var effects = new List<ImportEffectView>();
         foreach (
-            var (cell, by) in difference
+            var (cell, delta) in difference
                 .Where(pair => pair.Value != 0)
                 .OrderBy(pair => context.Organisations.Find(pair.Key)?.Code, StringComparer.Ordinal)
-                .Take(MostCells)
+                .Take(MaxCells)
         )
         {
-            var now = await imports.MembersOfAsync(cell);
-            effects.Add(new(context.OrganisationWords(cell), now, now + by));
+            var members = await imports.MembersOfAsync(cell);
+            effects.Add(new(context.OrganisationWords(cell), members, members + delta));
         }
         return (effects, difference.Count(pair => pair.Value != 0));
 
-        void Add(string? cell, int by)
+        void Add(string? cell, int delta)
         {
             if (!int.TryParse(cell, CultureInfo.InvariantCulture, out var id))
                 return;
-            difference[new OrganisationId(id)] = difference.GetValueOrDefault(new OrganisationId(id)) + by;
+            difference[new OrganisationId(id)] = difference.GetValueOrDefault(new OrganisationId(id)) + delta;
         }
     }
 
@@ -218,12 +218,12 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             import.Counts,
             head?.Refused is { } refused ? context.Say(refused.Words) : null,
             head?.Refused?.Id,
-            [.. Or(head?.Notes).Select(note => context.Say(note.Words))],
-            [.. Or(head?.Questions).Select(Question)],
-            [.. Or(head?.Posts).Select(Question)],
-            Or(head?.Unused),
-            [.. Or(head?.Sheets).Where(sheet => sheet.HeaderRow is null).Select(sheet => sheet.Name)],
-            [.. Or(head?.FirstRows).Select(row => (IReadOnlyList<string>)row)],
+            [.. OrEmpty(head?.Notes).Select(note => context.Say(note.Words))],
+            [.. OrEmpty(head?.Questions).Select(Question)],
+            [.. OrEmpty(head?.Posts).Select(Question)],
+            OrEmpty(head?.Unused),
+            [.. OrEmpty(head?.Sheets).Where(sheet => sheet.HeaderRow is null).Select(sheet => sheet.Name)],
+            [.. OrEmpty(head?.FirstRows).Select(row => (IReadOnlyList<string>)row)],
             import.Outcome
         );
 
@@ -251,7 +251,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             line.State is RowState.New ? null : line.Person?.Value,
             line.Organisation is { } at && context.Organisations.Find(at) is not null ? context.Organisation(at) : null,
             [
-                .. Or((ImmutableArray<FieldChange>?)line.Remarks.Changes)
+                .. OrEmpty((ImmutableArray<FieldChange>?)line.Remarks.Changes)
                     .Select(change => new ImportChangeView(
                         change.Field,
                         context.Say(ImportWords.Field(change.Field, import.Kind)),
@@ -261,11 +261,11 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             ],
             line.Remarks.Reason is { } reason ? context.Say(reason) : null,
             Choices(
-                Or((ImmutableArray<RowChoice>?)line.Remarks.Choices).Select(choice => (choice.Id, choice.Words)),
+                OrEmpty((ImmutableArray<RowChoice>?)line.Remarks.Choices).Select(choice => (choice.Id, choice.Words)),
                 context
             ),
             import.Answers.GetValueOrDefault(place),
-            [.. Or((ImmutableArray<Text>?)line.Remarks.Notes).Select(context.Say)],
+            [.. OrEmpty((ImmutableArray<Text>?)line.Remarks.Notes).Select(context.Say)],
             line.PostWords
         );
     }
@@ -275,6 +275,6 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         ViewContext context
     ) => [.. choices.Select(choice => new ImportChoiceView(choice.Id, context.Say(choice.Words)))];
 
-    private static ImmutableArray<T> Or<T>(ImmutableArray<T>? array) =>
-        array is { IsDefault: false } there ? there : [];
+    private static ImmutableArray<T> OrEmpty<T>(ImmutableArray<T>? array) =>
+        array is { IsDefault: false } items ? items : [];
 }

@@ -107,15 +107,15 @@ public sealed class ImportReader(
                 await RefuseAsync(import, Failed, cancel);
         }
 #pragma warning disable CA1031 // whatever a file holds, it must not stop those behind it
-        catch (Exception e) when (e is not OperationCanceledException && !database.IsPassing(e))
+        catch (Exception exception) when (exception is not OperationCanceledException && !database.IsPassing(exception))
 #pragma warning restore CA1031
         {
             // Do not log the exception's message: it may contain data from the file.
             log.LogError(
                 "Import {Number} could not be read: {Kind} at {Place}",
                 import.Number,
-                e.GetType().Name,
-                e.StackTrace?.Split('\n').FirstOrDefault()?.Trim()
+                exception.GetType().Name,
+                exception.StackTrace?.Split('\n').FirstOrDefault()?.Trim()
             );
             await RefuseAsync(import, Failed, cancel);
         }
@@ -147,9 +147,9 @@ public sealed class ImportReader(
         );
         if (
             await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel)
-            is var (found, memberHead, seen)
+            is var (memberCounts, memberHead, seen)
         )
-            await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, memberHead, seen, cancel);
+            await imports.FinishAsync(import, ImportStates.Read, scope, asOf, memberCounts, memberHead, seen, cancel);
     }
 
     public RegisterPeople People() =>
@@ -159,7 +159,7 @@ public sealed class ImportReader(
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);
-        var asked = !head.FirstRows.IsDefaultOrEmpty;
+        var asksForHeader = !head.FirstRows.IsDefaultOrEmpty;
         if (
             !await imports.FinishAsync(
                 import,
@@ -171,7 +171,7 @@ public sealed class ImportReader(
                 0,
                 cancel
             )
-            || asked
+            || asksForHeader
             || import.File is not { } file
         )
             return;
@@ -183,7 +183,7 @@ public sealed class ImportReader(
 public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log)
     : RepeatedWork("Reading imports", TimeSpan.FromSeconds(10), log)
 {
-    private static readonly TimeSpan Kept = TimeSpan.FromDays(7);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromDays(7);
 
     protected override bool BeginsAtOnce => true;
 
@@ -191,7 +191,7 @@ public sealed class ImportService(ImportReader reader, ImportStore imports, ILog
     {
         await reader.RunAsync(stopping);
         // Abandon imports that nobody has confirmed within a week.
-        foreach (var old in await imports.OlderThanAsync(Kept, stopping))
+        foreach (var old in await imports.OlderThanAsync(MaxAge, stopping))
             await imports.LeaveAsync(old, stopping);
     }
 }

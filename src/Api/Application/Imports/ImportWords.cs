@@ -9,14 +9,14 @@ internal static class ImportWords
 {
     public static Text Written(ListKind kind, int written, ImportCounts counts) =>
         new(
-            $"Ghi {N(written)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {N(counts.New)}, thay đổi {N(counts.Changed)}",
-            $"Wrote {N(written)} {(kind == ListKind.Members ? "members" : "organisations")}: {N(counts.New)} new, {N(counts.Changed)} changed"
+            $"Ghi {FormatCount(written)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {FormatCount(counts.New)}, thay đổi {FormatCount(counts.Changed)}",
+            $"Wrote {FormatCount(written)} {(kind == ListKind.Members ? "members" : "organisations")}: {FormatCount(counts.New)} new, {FormatCount(counts.Changed)} changed"
         );
 
     public static Text TakenBack(ListKind kind, ImportOutcome outcome) =>
         new(
-            $"Hoàn tác {N(outcome.TakenBack)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {N(outcome.KeptCount)}",
-            $"Took back {N(outcome.TakenBack)} {(kind == ListKind.Members ? "members" : "organisations")}, kept {N(outcome.KeptCount)}"
+            $"Hoàn tác {FormatCount(outcome.TakenBack)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {FormatCount(outcome.KeptCount)}",
+            $"Took back {FormatCount(outcome.TakenBack)} {(kind == ListKind.Members ? "members" : "organisations")}, kept {FormatCount(outcome.KeptCount)}"
         );
 
     public static Text Field(string field, ListKind kind) =>
@@ -94,5 +94,5 @@ internal static class ImportWords
             _ => new(mark),
         };
 
-    private static string N(int number) => Procedures.Api.Application.Shared.Written.Number(number);
+    private static string FormatCount(int number) => Procedures.Api.Application.Shared.Written.Number(number);
 }

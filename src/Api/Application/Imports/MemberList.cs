@@ -43,31 +43,31 @@ public sealed class MemberList(
     )
     {
         var state = filter["state"];
-        var asked = filter.Number("organisation");
+        var requestedId = filter.Number("organisation");
         var directory = referenceData.Current.Directory;
         if (!May(viewer, state))
             return new((TakenList?)null);
         var scope = viewer.ForReads() with { UnitPaths = [.. PostsOf(viewer).Select(post => post.Path).Distinct()] };
         if (
-            asked is { } id
+            requestedId is { } id
             && (directory.Find(new(id)) is null || !scope.Covers(directory.PathAt(new(id), viewer.Today)))
         )
             return new((TakenList?)null);
-        var of = asked is { } at
+        var organisation = requestedId is { } at
             ? new OrganisationId(at)
             : PostsOf(viewer).MinBy(post => post.Path.Length)!.Organisation;
-        var found = new MemberFilter(asked is null ? null : of, filter[ListFilter.Words], state);
+        var memberFilter = new MemberFilter(requestedId is null ? null : organisation, filter[ListFilter.Words], state);
         // Only the officers who keep the cards get card numbers.
-        var cards = viewer.Posts.Any(post => Keeps(viewer, post));
+        var withCards = viewer.Posts.Any(post => MayEditMembers(viewer, post));
         return new(
             new TakenList(
-                directory.LabelOf(of),
+                directory.LabelOf(organisation),
                 [
                     .. SampleFiles.Members.Where(column =>
-                        column.Title != PersonalId && (cards || column.Title != CardNumber)
+                        column.Title != PersonalId && (withCards || column.Title != CardNumber)
                     ),
                 ],
-                RowsAsync(scope, found, cards, cancel)
+                RowsAsync(scope, memberFilter, withCards, cancel)
             )
             {
                 Narrowed =
@@ -85,7 +85,7 @@ public sealed class MemberList(
                 ],
                 IsOfPeople = true,
                 IsReadAgain = true,
-                CountAsync = stop => members.CountAsync(scope, found, stop),
+                CountAsync = stop => members.CountAsync(scope, memberFilter, stop),
             }
         );
     }
@@ -93,7 +93,7 @@ public sealed class MemberList(
     private async IAsyncEnumerable<SheetValue[]> RowsAsync(
         ReadScope scope,
         MemberFilter filter,
-        bool cards,
+        bool withCards,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
@@ -101,17 +101,17 @@ public sealed class MemberList(
         var today = clock.Today;
         var people = await members.AllAsync(scope, filter, cancel);
         var cells = new Dictionary<OrganisationId, ListedCell>();
-        var row = new SheetValue[SampleFiles.Members.Count - (cards ? 1 : 2)];
-        await foreach (var otherRow in Paged.AllAsync(FromAsync, cancel))
+        var row = new SheetValue[SampleFiles.Members.Count - (withCards ? 1 : 2)];
+        await foreach (var member in Paged.AllAsync(ReadPageAsync, cancel))
         {
-            if (!cells.TryGetValue(otherRow.Record.Cell, out var cell))
-                cells.Add(otherRow.Record.Cell, cell = ListedCell.Of(otherRow.Record.Cell, directory, today));
-            Fill(row, otherRow, cell, cards, directory, today);
+            if (!cells.TryGetValue(member.Record.Cell, out var cell))
+                cells.Add(member.Record.Cell, cell = ListedCell.Of(member.Record.Cell, directory, today));
+            Fill(row, member, cell, withCards, directory, today);
             yield return row;
         }
 
         // The people are found only once. The cursor is an index into that array.
-        async Task<Page<ListedMemberRow>?> FromAsync(string? cursor)
+        async Task<Page<ListedMemberRow>?> ReadPageAsync(string? cursor)
         {
             var first = cursor is null ? 0 : int.Parse(cursor, CultureInfo.InvariantCulture);
             var end = Math.Min(first + ListedMemberStore.MostAtOnce, people.Length);
@@ -127,33 +127,33 @@ public sealed class MemberList(
         SheetValue[] row,
         ListedMemberRow listed,
         ListedCell cell,
-        bool cards,
+        bool withCards,
         OrganisationDirectory directory,
         DateOnly today
     )
     {
         var member = listed.Record;
-        var at = 0;
-        row[at++] = cell.Code;
-        row[at++] = cell.Name;
-        row[at++] = member.Name;
-        row[at++] = member.Born;
-        row[at++] = member.Sex switch
+        var column = 0;
+        row[column++] = cell.Code;
+        row[column++] = cell.Name;
+        row[column++] = member.Name;
+        row[column++] = member.Born;
+        row[column++] = member.Sex switch
         {
             "male" => "Nam",
             "female" => "Nữ",
             _ => null,
         };
-        row[at++] = member.Ethnicity.Length == 0 ? null : Ethnicities.NameOf(member.Ethnicity);
-        if (cards)
-            row[at++] = listed.Card;
-        row[at++] = member.MemberNumber;
-        row[at++] = member.DecisionDate;
-        row[at++] = member.Joined;
-        row[at++] = member.OfficialDate;
-        row[at++] = StateWords(member);
-        row[at++] = cell.Name is null ? null : PostWords(member, cell.Above, directory, today);
-        row[at] = listed.Email;
+        row[column++] = member.Ethnicity.Length == 0 ? null : Ethnicities.NameOf(member.Ethnicity);
+        if (withCards)
+            row[column++] = listed.Card;
+        row[column++] = member.MemberNumber;
+        row[column++] = member.DecisionDate;
+        row[column++] = member.Joined;
+        row[column++] = member.OfficialDate;
+        row[column++] = StateWords(member);
+        row[column++] = cell.Name is null ? null : PostWords(member, cell.Above, directory, today);
+        row[column] = listed.Email;
     }
 
     /// <summary>Returns the state and the marks in the words that lists use.</summary>
@@ -197,10 +197,10 @@ public sealed class MemberList(
 
     /// <summary>Returns the posts that allow the viewer to export lists.</summary>
     private IEnumerable<ViewerPost> PostsOf(Viewer viewer) =>
-        viewer.Posts.Where(post => post.Role == Roles.CellSecretary || Keeps(viewer, post));
+        viewer.Posts.Where(post => post.Role == Roles.CellSecretary || MayEditMembers(viewer, post));
 
     /// <summary>Whether the viewer keeps the members' records in that post's organisation.</summary>
-    private bool Keeps(Viewer viewer, ViewerPost post) =>
+    private bool MayEditMembers(Viewer viewer, ViewerPost post) =>
         RegisterRights.MayEditMembersOf(
             post.Organisation,
             viewer.Person,

@@ -14,14 +14,14 @@ internal sealed class MemberPreview(
     Import import
 )
 {
-    private const int Block = 500;
+    private const int BatchSize = 500;
 
     // Missing members are reported only for a list that names nearly everybody.
-    private const int MostMissing = 20;
+    private const int MaxMissingPercent = 20;
 
     private readonly HashSet<string> unclearCells = [];
-    private readonly List<ReadQuestion> posts = [];
-    private readonly List<(int Earlier, StagedLine Later)> twice = [];
+    private readonly List<ReadQuestion> postQuestions = [];
+    private readonly List<(int Earlier, StagedLine Later)> duplicates = [];
 
     /// <summary>Returns null if the import was abandoned, or another host has taken it over.</summary>
     public async Task<(ImportCounts Counts, ImportHead Head, long Seen)?> RunAsync(
@@ -35,7 +35,7 @@ internal sealed class MemberPreview(
         rows.First = first ?? rows.AsOf;
         var counts = new Dictionary<string, int>();
         var number = 0;
-        foreach (var block in file.Members().Chunk(Block))
+        foreach (var block in file.Members().Chunk(BatchSize))
         {
             cancel.ThrowIfCancellationRequested();
             var lines = block.Select(line => rows.Take(++number, line, known)).ToArray();
@@ -43,15 +43,15 @@ internal sealed class MemberPreview(
             if (!await progress(number))
                 return null;
         }
-        await MissingAsync(file.Head.Scope ?? import.Reach, known, number, counts, cancel);
-        foreach (var (earlier, later) in twice)
-            await SetApartAsync(earlier, later, cancel);
-        if (twice.Count > 0)
+        await StageMissingAsync(file.Head.Scope ?? import.Reach, known, number, counts, cancel);
+        foreach (var (earlier, later) in duplicates)
+            await MarkConflictAsync(earlier, later, cancel);
+        if (duplicates.Count > 0)
             foreach (var (state, count) in await ImportLineStore.CountMatchedAsync(database, import.Number, cancel))
                 counts[state] = count;
         var head = ImportHeads.Of(file.Head) with
         {
-            Posts = [.. posts],
+            Posts = [.. postQuestions],
             // Do not ask about an ambiguous cell if its members were identified by their numbers.
             Questions =
             [
@@ -75,24 +75,28 @@ internal sealed class MemberPreview(
             .ToArray();
         var added = staged.Count(line => line is { State: RowState.New, Person: null });
         var next = added == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, added, cancel);
-        for (var at = 0; at < staged.Length; at++)
+        for (var index = 0; index < staged.Length; index++)
         {
-            if (staged[at] is { State: RowState.New, Person: null })
-                staged[at] = MemberRows.Numbered(staged[at], new PersonId(next++));
-            var line = lines[at];
-            var state = staged[at].State;
+            if (staged[index] is { State: RowState.New, Person: null })
+                staged[index] = MemberRows.Numbered(staged[index], new PersonId(next++));
+            var line = lines[index];
+            var state = staged[index].State;
             counts[state.Id()] = counts.GetValueOrDefault(state.Id()) + 1;
             if (state == RowState.Conflict && line.Listed.Cells.Length > 1 && line.Cell is { } cell)
                 unclearCells.Add(CellText.Key(cell));
             if (line.Found.EarlierLine != 0 && state == RowState.Conflict)
-                twice.Add((line.Found.EarlierLine, staged[at]));
-            if (state == RowState.Changed && staged[at].Person is { } person && found.TryGetValue(person, out var was))
-                posts.AddRange(rows.PostsLeft(was.Known.Record, staged[at].Record!));
+                duplicates.Add((line.Found.EarlierLine, staged[index]));
+            if (
+                state == RowState.Changed
+                && staged[index].Person is { } person
+                && found.TryGetValue(person, out var stored)
+            )
+                postQuestions.AddRange(rows.PostsLeft(stored.Known.Record, staged[index].Record!));
         }
         await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
     }
 
-    private async Task MissingAsync(
+    private async Task StageMissingAsync(
         OrganisationId scope,
         KnownPeople known,
         int number,
@@ -102,9 +106,9 @@ internal sealed class MemberPreview(
     {
         var within = rows.Within(scope);
         PersonId[] missing = [.. known.Unnamed(within)];
-        if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MostMissing)
+        if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MaxMissingPercent)
             return;
-        foreach (var block in missing.Chunk(Block))
+        foreach (var block in missing.Chunk(BatchSize))
         {
             var found = await people.FindAsync(block, rows.AsOf, queries => database.ReadAsync(cancel, queries));
             StagedLine[] staged =
@@ -128,7 +132,7 @@ internal sealed class MemberPreview(
     }
 
     /// <summary>When two lines are about one person, neither has priority. So the earlier line is marked as a conflict too.</summary>
-    private async Task SetApartAsync(int earlier, StagedLine later, CancellationToken cancel)
+    private async Task MarkConflictAsync(int earlier, StagedLine later, CancellationToken cancel)
     {
         var remarks = new LineRemarks([], MemberRows.Twice(later.At), MemberRows.OneOfTwo);
         await ImportLineStore.SetConflictAsync(database, import.Number, earlier, remarks, cancel);

@@ -29,10 +29,12 @@ internal sealed record TakenLine(
 
     /// <summary>The people who must be loaded from the register to decide about this line.</summary>
     public IEnumerable<PersonId> Means =>
-        Fault is not null || Skipped is not null ? []
-        : Found.By is FoundBy.Guess or FoundBy.Several ? Found.Candidates
-        : Found.Person == default ? []
-        : [Found.Person];
+        Found.By switch
+        {
+            _ when Fault is not null || Skipped is not null => [],
+            FoundBy.Guess or FoundBy.Several => Found.Candidates,
+            _ => Found.Person == default ? [] : [Found.Person],
+        };
 }
 
 /// <summary>Turns a line of a member list into a staged line of the preview.</summary>
@@ -47,7 +49,7 @@ internal sealed class MemberRows(
 )
 {
     /// <summary>A person cannot be entered if one of these fields is missing.</summary>
-    private static readonly string[] Needed =
+    private static readonly string[] RequiredFields =
     [
         Comparison.Name,
         Comparison.BirthDate,
@@ -62,14 +64,14 @@ internal sealed class MemberRows(
 
     private readonly OrganisationDirectory directory = referenceData.Directory;
     private readonly Dictionary<OrganisationId, string> paths = [];
-    private readonly int probation = referenceData.Rules.At("probation", today, referenceData.Province).Content
+    private readonly int probationMonths = referenceData.Rules.At("probation", today, referenceData.Province).Content
         is DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }
         ? months
         : throw new InvalidOperationException("The rule value “probation” is not counted in months.");
 
     public DateOnly AsOf { get; } = asOf;
 
-    /// <summary>The register's own first day. Only the day of an older list lies before it.</summary>
+    /// <summary>The register's own first day. Only the day of an older list can be earlier.</summary>
     public DateOnly First { get; set; } = asOf;
 
     public Func<OrganisationId, bool> Within(OrganisationId above)
@@ -105,7 +107,7 @@ internal sealed class MemberRows(
         var found = line.Skipped is Skips.Twice or Skips.Example
             ? FoundPerson.Nobody
             : known.Find(number, keys, line.Cells);
-        var fault = line.Faults.FirstOrDefault(otherFault => Needed.Contains(otherFault.Field));
+        var fault = line.Faults.FirstOrDefault(problem => RequiredFields.Contains(problem.Field));
         if (line.Skipped is null && fault is null && found.By == FoundBy.Nobody)
             known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
         return new(number, line.At, listed, personal, card, line.CellWords, found)
@@ -114,12 +116,12 @@ internal sealed class MemberRows(
             PostAt = line.PostAt,
             PostWords = line.PostWords,
             Fault = fault?.Words,
-            Skipped = line.Skipped is { } why ? Skips.Words(why) : null,
+            Skipped = line.Skipped is { } skipReason ? Skips.Words(skipReason) : null,
             Notes =
             [
                 .. line
-                    .Faults.Where(otherFault => !Needed.Contains(otherFault.Field))
-                    .Select(otherFault => otherFault.Words),
+                    .Faults.Where(problem => !RequiredFields.Contains(problem.Field))
+                    .Select(problem => problem.Words),
             ],
         };
     }
@@ -139,19 +141,14 @@ internal sealed class MemberRows(
             CardKey = line.Card,
             Organisation = listed.Cells is [var only] ? only : null,
         };
-        StagedLine As(RowState state, Text? reason, params ImmutableArray<RowChoice> choices) =>
-            staged with
-            {
-                State = state,
-                RemarksJson = Describe(line, [], reason, choices),
-            };
-
         if (line.Skipped is not null)
-            return As(RowState.Skipped, line.Skipped) with { Line = null };
+            return WithState(line, staged, RowState.Skipped, line.Skipped) with { Line = null };
         if (line.Fault is not null)
-            return As(RowState.Error, line.Fault) with { Line = null };
+            return WithState(line, staged, RowState.Error, line.Fault) with { Line = null };
         if (found.EarlierLine != 0 && chosen is null)
-            return As(
+            return WithState(
+                line,
+                staged,
                 RowState.Conflict,
                 new("Có một dòng khác cũng về đồng chí này.", "Another line is about the same person."),
                 OneOfTwo
@@ -166,12 +163,17 @@ internal sealed class MemberRows(
                     register.TryGetValue(person, out var candidate) && IsWithin(candidate.Known.Record.Cell)
                 )
                 .ToArray();
-            if (candidates.FirstOrDefault(person => chosen == $"person/{person}") is var meant && meant != default)
-                return Compare(line, staged with { Person = meant }, register[meant], chosen);
-            if (candidates.Length > 0 && chosen != RowChoice.New && !Chooses(chosen, listed))
-                return As(
+            if (
+                candidates.FirstOrDefault(person => chosen == $"person/{person}") is var chosenPerson
+                && chosenPerson != default
+            )
+                return Compare(line, staged with { Person = chosenPerson }, register[chosenPerson], chosen);
+            if (candidates.Length > 0 && chosen != RowChoice.New && !IsCellChoice(chosen, listed))
+                return WithState(
+                    line,
+                    staged,
                     RowState.Conflict,
-                    Doubt(candidates, register, listed),
+                    IdentityQuestion(candidates, register, listed),
                     [
                         .. candidates.Select(person => Candidate(person, register[person])),
                         new(RowChoice.New, new("Là người mới", "Is somebody new")),
@@ -182,7 +184,9 @@ internal sealed class MemberRows(
         {
             return IsWithin(known.Known.Record.Cell)
                 ? Compare(line, staged with { Person = found.Person }, known, chosen)
-                : As(
+                : WithState(
+                    line,
+                    staged,
                     RowState.Conflict,
                     new(
                         "Số này đã có trong sổ ở một tổ chức khác. Đề nghị cán bộ tổ chức cấp trên xem lại.",
@@ -190,28 +194,51 @@ internal sealed class MemberRows(
                     )
                 );
         }
+        return StageNewPerson(line, staged, chosen);
+    }
+
+    private static StagedLine WithState(
+        TakenLine line,
+        StagedLine staged,
+        RowState state,
+        Text? reason,
+        params ImmutableArray<RowChoice> choices
+    ) => staged with { State = state, RemarksJson = RemarksJsonOf(line, [], reason, choices) };
+
+    private StagedLine StageNewPerson(TakenLine line, StagedLine staged, string? chosen)
+    {
+        var listed = line.Listed;
         if (chosen == RowChoice.Keep)
-            return As(RowState.Skipped, new("Đã chọn bỏ dòng này.", "It was chosen to leave this line out."));
+            return WithState(
+                line,
+                staged,
+                RowState.Skipped,
+                new("Đã chọn bỏ dòng này.", "It was chosen to leave this line out.")
+            );
         if (listed.Cells.Length == 0)
-            return As(RowState.Error, new("Chưa rõ chi bộ.", "The cell is unclear."));
+            return WithState(line, staged, RowState.Error, new("Chưa rõ chi bộ.", "The cell is unclear."));
         var cell = listed.Cells is [var organisation]
             ? organisation
-            : listed.Cells.FirstOrDefault(each => chosen == $"cell/{each}");
+            : listed.Cells.FirstOrDefault(option => chosen == $"cell/{option}");
         if (cell == default)
-            return As(
+            return WithState(
+                line,
+                staged,
                 RowState.Conflict,
                 new(
                     $"Có {listed.Cells.Length} chi bộ tên “{line.Cell}”. Đồng chí này thuộc chi bộ nào?",
                     $"{listed.Cells.Length} cells are called “{line.Cell}”. Which is meant?"
                 ),
-                [.. listed.Cells.Select(each => RowChoice.Of(each, Named(each)))]
+                [.. listed.Cells.Select(option => RowChoice.Of(option, NameWithParent(option)))]
             );
         if (!IsWithin(cell))
-            return As(
+            return WithState(
+                line,
+                staged,
                 RowState.Error,
                 new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach.")
             );
-        var record = listed.Begin(default, cell, probation);
+        var record = listed.Begin(default, cell, probationMonths);
         return staged with
         {
             State = RowState.New,
@@ -219,7 +246,7 @@ internal sealed class MemberRows(
             Record = record,
             UnitPath = Path(cell),
             Email = listed.Email,
-            RemarksJson = Describe(line, [], null, []),
+            RemarksJson = RemarksJsonOf(line, [], null, []),
             ValidFrom = HistoryBegins(record),
             Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardOf(listed.CardNumber),
         };
@@ -247,18 +274,18 @@ internal sealed class MemberRows(
     public static Text Twice(LinePlace at) =>
         new($"Dòng {at.Row} cũng về đồng chí này.", $"Row {at.Row} is about the same person.");
 
-    /// <summary>Returns a question for each post that the member holds in the cell that he leaves.</summary>
-    public IEnumerable<ReadQuestion> PostsLeft(MemberRecord was, MemberRecord now) =>
-        was.Cell == now.Cell
+    /// <summary>Returns a question for each post that the member holds in the cell that they leave.</summary>
+    public IEnumerable<ReadQuestion> PostsLeft(MemberRecord before, MemberRecord after) =>
+        before.Cell == after.Cell
             ? []
             : directory
-                .PostsOf(was.Id, today)
-                .Where(post => post.Organisation == was.Cell)
+                .PostsOf(before.Id, today)
+                .Where(post => post.Organisation == before.Cell)
                 .Select(post => new ReadQuestion(
                     $"post/{post.Id}",
                     new(
-                        $"Đồng chí {was.Name} còn là {directory.Roles.NameOf(post.Role).LowerFirst()} {directory.NameOf(post.Organisation).LowerFirst()}; kết thúc chức danh?",
-                        $"{was.Name} still is {directory.Roles.LabelOf(post.Role).En.LowerFirst()} of {directory.LabelOf(post.Organisation).En}. End the post?"
+                        $"Đồng chí {before.Name} còn là {directory.Roles.NameOf(post.Role).LowerFirst()} {directory.NameOf(post.Organisation).LowerFirst()}; kết thúc chức danh?",
+                        $"{before.Name} still is {directory.Roles.LabelOf(post.Role).En.LowerFirst()} of {directory.LabelOf(post.Organisation).En}. End the post?"
                     ),
                     [new("keep", new("Vẫn giữ", "Keep it")), new("end", new("Kết thúc", "End it"))]
                 ));
@@ -271,11 +298,11 @@ internal sealed class MemberRows(
             known.Known,
             known.OpenCase,
             cell => directory.NameOf(cell),
-            probation,
+            probationMonths,
             chosen
         );
         var record = compared.Followed;
-        var remarksJson = Describe(
+        var remarksJson = RemarksJsonOf(
             line,
             compared.Changes,
             compared.Reason,
@@ -294,7 +321,7 @@ internal sealed class MemberRows(
             return staged with
             {
                 State = RowState.Error,
-                RemarksJson = Describe(
+                RemarksJson = RemarksJsonOf(
                     line,
                     [],
                     new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach."),
@@ -320,48 +347,51 @@ internal sealed class MemberRows(
         };
     }
 
-    private Text Doubt(
+    private Text IdentityQuestion(
         PersonId[] candidates,
         IReadOnlyDictionary<PersonId, FoundInRegister> register,
         ListedMember listed
-    ) =>
-        candidates is [var person]
-            ? register[person].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
-                ? new(
-                    $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",
-                    $"Is it the same person, moved from {directory.LabelOf(record.Cell).En}?"
-                )
-                : new(
-                    $"Có phải cùng một người, trong sổ là “{record.Name}”?",
-                    $"Is it the same person, “{record.Name}” in the register?"
-                )
-            : new(
+    )
+    {
+        if (candidates is not [var person])
+            return new(
                 $"Có {candidates.Length} đồng chí cùng tên, cùng ngày sinh.",
                 $"{candidates.Length} people have this name and date of birth."
             );
+        var record = register[person].Known.Record;
+        return SameWords.Are(record.Name, listed.Name)
+            ? new(
+                $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",
+                $"Is it the same person, moved from {directory.LabelOf(record.Cell).En}?"
+            )
+            : new(
+                $"Có phải cùng một người, trong sổ là “{record.Name}”?",
+                $"Is it the same person, “{record.Name}” in the register?"
+            );
+    }
 
     private RowChoice Candidate(PersonId person, FoundInRegister found) =>
         RowChoice.Of(
             person,
             new(
-                $"Là đồng chí ở {Named(found.Known.Record.Cell).Vi.LowerFirst()}",
-                $"Is the one of {Named(found.Known.Record.Cell).En}"
+                $"Là đồng chí ở {NameWithParent(found.Known.Record.Cell).Vi.LowerFirst()}",
+                $"Is the one of {NameWithParent(found.Known.Record.Cell).En}"
             )
         );
 
     /// <summary>Returns a cell's name with its parent's name, because two cells may have the same name.</summary>
-    private Text Named(OrganisationId cell)
+    private Text NameWithParent(OrganisationId cell)
     {
         var above = directory.Find(cell) is null ? null : directory.ParentAt(cell, today);
-        return above is { } up && up != directory.Root
+        return above is { } parent && parent != directory.Root
             ? new(
-                $"{directory.NameOf(cell)}, {directory.NameOf(up)}",
-                $"{directory.LabelOf(cell).En}, {directory.LabelOf(up).En}"
+                $"{directory.NameOf(cell)}, {directory.NameOf(parent)}",
+                $"{directory.LabelOf(cell).En}, {directory.LabelOf(parent).En}"
             )
             : directory.LabelOf(cell);
     }
 
-    private static bool Chooses(string? chosen, ListedMember listed) =>
+    private static bool IsCellChoice(string? chosen, ListedMember listed) =>
         listed.Cells.Any(cell => chosen == $"cell/{cell}");
 
     private bool IsWithin(OrganisationId cell) => reach == directory.Root || directory.IsWithin(cell, reach, today);
@@ -376,7 +406,7 @@ internal sealed class MemberRows(
         return path;
     }
 
-    private static string? Describe(
+    private static string? RemarksJsonOf(
         TakenLine line,
         ImmutableArray<FieldChange> changes,
         Text? reason,
@@ -416,8 +446,8 @@ internal static class Skips
         Gone = "gone",
         Example = "example";
 
-    public static Text Words(string why) =>
-        why switch
+    public static Text Words(string skipReason) =>
+        skipReason switch
         {
             Twice => new("Giống hệt một dòng ở trên.", "The same as a row above."),
             Gone => new(

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Imports;
 /// </summary>
 public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
 {
-    private const int Block = 500;
+    private const int BatchSize = 500;
 
     public async Task<(ImportCounts Counts, ImportHead Head)> PreviewAsync(
         Import import,
@@ -33,11 +33,13 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
             .ToDictionary(pair => pair.Second.At, pair => pair.First);
         var counts = new Dictionary<string, int>();
         var staged = lines
-            .Select((line, at) => Stage(at + 1, line, matched.GetValueOrDefault(line.At), import.Reach, directory))
+            .Select(
+                (line, index) => Stage(index + 1, line, matched.GetValueOrDefault(line.At), import.Reach, directory)
+            )
             .ToArray();
         foreach (var line in staged)
             counts[line.State.Id()] = counts.GetValueOrDefault(line.State.Id()) + 1;
-        foreach (var block in staged.Chunk(Block))
+        foreach (var block in staged.Chunk(BatchSize))
             await ImportLineStore.AddAsync(database, import.Number, block, cancel);
         return (ImportCounts.From(counts), ImportHeads.Of(file.Head));
     }
@@ -66,10 +68,10 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
     )
     {
         var staged = new StagedLine(number, line.At, RowState.Error, line.Name);
-        if (line.Skipped is { } why)
-            return staged with { State = RowState.Skipped, RemarksJson = Describe([], Skips.Words(why)) };
+        if (line.Skipped is { } skipReason)
+            return staged with { State = RowState.Skipped, RemarksJson = RemarksJsonOf([], Skips.Words(skipReason)) };
         if (matched is null)
-            return staged with { RemarksJson = Describe([], line.Faults[0].Words) };
+            return staged with { RemarksJson = RemarksJsonOf([], line.Faults[0].Words) };
         if (
             matched.State is RowState.New or RowState.Changed
             && reach != directory.Root
@@ -77,7 +79,7 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         )
             return staged with
             {
-                RemarksJson = Describe(
+                RemarksJson = RemarksJsonOf(
                     [],
                     new(
                         "Đồng chí chỉ thêm, sửa được chi bộ trực thuộc tổ chức của mình.",
@@ -91,7 +93,9 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
             Organisation = matched.Organisation?.Id,
             Line = ImportJson.Write(Of(line)),
             RemarksJson =
-                matched.Changes.IsEmpty && matched.Reason is null ? null : Describe(matched.Changes, matched.Reason),
+                matched.Changes.IsEmpty && matched.Reason is null
+                    ? null
+                    : RemarksJsonOf(matched.Changes, matched.Reason),
         };
     }
 
@@ -105,6 +109,6 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
             || directory.IsWithin(organisation.Id, reach, organisation.Parents[^1].From)
         );
 
-    private static string Describe(ImmutableArray<FieldChange> changes, Text? reason) =>
+    private static string RemarksJsonOf(ImmutableArray<FieldChange> changes, Text? reason) =>
         ImportJson.Write(new LineRemarks(changes, reason));
 }

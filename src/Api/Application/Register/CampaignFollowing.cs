@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Register;
 
 /// <summary>
 /// Passes changes of a member's record to the member's sub-cases. During a campaign everybody has a case, and this must not block a
-/// transfer, exemption or suspension. The case moves or ends as its drawing says. If the drawing says nothing, it is unchanged.
+/// transfer, exemption or suspension. The case moves or ends as its workflow says. If the workflow says nothing, it is unchanged.
 /// </summary>
 public sealed class CampaignFollowing(
     OpenCaseStore openCases,
@@ -33,7 +33,7 @@ public sealed class CampaignFollowing(
         if (after.State == MemberStates.Deceased || ground is null && before.Cell == after.Cell)
             return;
         var cases = await openCases.SubCasesAboutAsync(after.Id, cancel);
-        // The user's right was checked when the register was changed.
+        // The user's permission was checked when the register was changed.
         var by = new Actor(
             viewer.Person,
             viewer.Name,
@@ -67,8 +67,11 @@ public sealed class CampaignFollowing(
 
     /// <summary>Returns why the member's cases cannot continue; null if they can.</summary>
     private static string? GroundOf(MemberRecord before, MemberRecord after) =>
-        before.IsMember && !after.IsMember ? "gone"
-        : after.Suspended && !before.Suspended ? "suspended"
-        : after.Exempt && !before.Exempt ? "exempt"
-        : null;
+        (before, after) switch
+        {
+            ({ IsMember: true }, { IsMember: false }) => "gone",
+            ({ Suspended: false }, { Suspended: true }) => "suspended",
+            ({ Exempt: false }, { Exempt: true }) => "exempt",
+            _ => null,
+        };
 }

@@ -12,28 +12,28 @@ namespace Procedures.Api.Application.Register;
 
 /// <summary>A case on a member's page.</summary>
 /// <param name="Id">null when the viewer may read only this row</param>
-/// <param name="Standing">its result, or who holds which step since when</param>
+/// <param name="Standing">its result, or its current step, with the assignee and the date</param>
 public sealed record MemberCase(CaseId? Id, string Number, string Procedure, DateOnly OpenedOn, string Standing);
 
-/// <summary>The cases about a member, and those of his organisations that list him, such as the report of a lost card.</summary>
+/// <summary>The cases about a member, and those of the member's organisations that list them, such as the report of a lost card.</summary>
 public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore definitions, Views views)
 {
     public async Task<IReadOnlyList<MemberCase>> OfAsync(Viewer viewer, MemberView member, Language language)
     {
         var context = views.Context(viewer, language);
-        var withLists = definitions.Published.Where(drawn =>
-            drawn.SubjectKind == Subject.OrganisationKind && MemberColumns(drawn).Any()
+        var withLists = definitions.Published.Where(definition =>
+            definition.SubjectKind == Subject.OrganisationKind && MemberColumns(definition).Any()
         );
         var readable = await FindAsync(viewer.ForReads(), member, withLists, context);
         var rows = readable.Select(state => Row(state, context));
         if (member.Id == viewer.Person.Value)
         {
-            // A member sees the status of his own ordinary cases, but cannot open them: their pages contain what others wrote.
+            // A member sees the status of their own ordinary cases, but cannot open them: their pages contain what others wrote.
             var ordinary = new ReadScope(viewer.Person, [OrganisationDirectory.Everywhere], Administrator: false)
             {
                 IsOpenOnly = true,
             };
-            var reports = withLists.Where(drawn => drawn.Situations.Any(situation => situation.NamesMember));
+            var reports = withLists.Where(definition => definition.Situations.Any(situation => situation.NamesMember));
             var own = await FindAsync(ordinary, member, reports, context);
             rows = rows.UnionBy(own.Select(state => Row(state, context) with { Id = null }), row => row.Number);
         }
@@ -53,14 +53,14 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             .AncestorsAt(cell, context.Today)
             .Append(cell)
             .Select(id => directory.PathAt(id, context.Today));
-        var about = await cases.AboutAsync(scope, new PersonId(member.Id));
-        var around = await cases.AtAsync(
+        var aboutMember = await cases.AboutAsync(scope, new PersonId(member.Id));
+        var ofOrganisations = await cases.AtAsync(
             scope,
             [.. paths],
-            [.. withLists.Select(drawn => drawn.Id)],
+            [.. withLists.Select(definition => definition.Id)],
             context.Today.AddYears(-1)
         );
-        return [.. about, .. around.Where(state => Lists(state, member.Id))];
+        return [.. aboutMember, .. ofOrganisations.Where(state => ListsMember(state, member.Id))];
     }
 
     /// <summary>The first column of each list of members in an intake.</summary>
@@ -71,14 +71,14 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
         where list is { Private: false, Fields: [{ Type: FieldType.Member, Private: false }, ..] }
         select (step.Id, list.Id, list.Fields[0].Id);
 
-    private bool Lists(CaseState state, int member) =>
+    private bool ListsMember(CaseState state, int member) =>
         MemberColumns(views.Definition(state))
-            .Any(at =>
-                state.Visits.TryGetValue(at.Step, out var visit)
+            .Any(column =>
+                state.Visits.TryGetValue(column.Step, out var visit)
                 && Value
-                    .At(visit.Data, at.List)
+                    .At(visit.Data, column.List)
                     .Items.OfType<ObjectValue>()
-                    .Any(row => Value.At(row.Json, at.Column).Whole == member)
+                    .Any(row => Value.At(row.Json, column.Column).Whole == member)
             );
 
     private MemberCase Row(CaseState state, ViewContext context)
@@ -89,11 +89,11 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             state.Number,
             context.Say(definition.Name),
             state.OpenedAt.Day,
-            Standing(state, definition, context)
+            StatusOf(state, definition, context)
         );
     }
 
-    private static string Standing(CaseState state, Definition definition, ViewContext context)
+    private static string StatusOf(CaseState state, Definition definition, ViewContext context)
     {
         if (state.Outcome is { } result)
             return context.Say(CaseQueries.NameOfResult(result, definition));

@@ -16,11 +16,11 @@ public sealed record MemberQuery(
     string? Cursor = null
 );
 
-/// <summary>Reads the register for one viewer: members of his organisations and below.</summary>
+/// <summary>Reads the register for one viewer: members of their organisations and below.</summary>
 public sealed class MemberQueries(
     MemberStore members,
     CaseQueries cases,
-    UserStore protocol,
+    UserStore users,
     MemberReads reads,
     Views views
 )
@@ -85,15 +85,15 @@ public sealed class MemberQueries(
             return null;
         var context = views.Context(viewer, language);
         await reads.NoteAsync(viewer, id.Value);
-        var about = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
+        var memberCases = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
         var visibility = VisibilityOfSanctions(found.Record.Cell, context);
         var restricted =
             visibility == SanctionsTold.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
         var acts = found.History.Select(row => RegisterRows.ActOf(row.Cause)).OfType<int>().Distinct().ToArray();
-        var byHand =
+        var manualCauses =
             acts.Length == 0
                 ? []
-                : (await protocol.ActsAsync(null, acts)).ToDictionary(
+                : (await users.ActsAsync(null, acts)).ToDictionary(
                     row => row.Number,
                     row => RegisterWords.Cause(row, context)
                 );
@@ -101,23 +101,30 @@ public sealed class MemberQueries(
             View(found.Record, context),
             // A row from a case that the viewer may not know is shown only if everybody can see its effect: the membership ended.
             [
-                .. Standing(found.History)
+                .. EffectiveRows(found.History)
                     .Where(row => !restricted.Contains(row.Cause) || MemberStates.HasEnded(row.Record.State))
                     .Select(row => new MemberRowView(
                         row.ValidFrom,
                         row.ValidTo,
                         row.RecordedAt.Day,
-                        restricted.Contains(row.Cause) ? ""
-                            : RegisterRows.ActOf(row.Cause) is { } act && byHand.TryGetValue(act, out var words) ? words
-                            : Cause(row.Cause, about.Items, context.Language),
+                        CauseOf(row),
                         MemberStates.LabelOf(MemberStates.ToldAs(row.Record.State, visibility)).In(context.Language),
                         context.OrganisationName(row.Cell)
                     ))
                     // rows that differ only in what the page does not show, such as the helper
                     .Distinct(),
             ],
-            about.Items
+            memberCases.Items
         );
+
+        string CauseOf(MemberRow row)
+        {
+            if (restricted.Contains(row.Cause))
+                return "";
+            if (RegisterRows.ActOf(row.Cause) is { } act && manualCauses.TryGetValue(act, out var text))
+                return text;
+            return Cause(row.Cause, memberCases.Items, context.Language);
+        }
     }
 
     /// <summary>How much the viewer may see of the sanctions of a cell's members.</summary>
@@ -125,7 +132,7 @@ public sealed class MemberQueries(
         context.Viewer.SanctionsAt(cell, context.Organisations, context.Today);
 
     /// <summary>If one step wrote several rows with the same first day, only the last one counts.</summary>
-    private static IEnumerable<MemberRow> Standing(IEnumerable<MemberRow> history) =>
+    private static IEnumerable<MemberRow> EffectiveRows(IEnumerable<MemberRow> history) =>
         history.GroupBy(row => (row.ValidFrom, row.RecordedAt)).Select(written => written.Last());
 
     /// <summary>Where a row comes from, in words; a case that the viewer may not see is not named.</summary>
@@ -164,8 +171,8 @@ public sealed class MemberQueries(
                     .Organisations.PostsOf(row.Person, context.Today)
                     .Select(post => OrganisationQueries.Post(post, context)),
             ],
-            Known(row.BirthKnown),
-            Known(row.JoinKnown)
+            PrecisionOf(row.BirthKnown),
+            PrecisionOf(row.JoinKnown)
         );
 
     private static MemberView View(MemberRecord record, ViewContext context) =>
@@ -188,9 +195,9 @@ public sealed class MemberQueries(
                     .Organisations.PostsOf(record.Id, context.Today)
                     .Select(post => OrganisationQueries.Post(post, context)),
             ],
-            Known(record.BirthKnown),
-            Known(record.JoinKnown)
+            PrecisionOf(record.BirthKnown),
+            PrecisionOf(record.JoinKnown)
         );
 
-    private static string Known(KnownPart part) => part.ToString().ToLowerInvariant();
+    private static string PrecisionOf(KnownPart part) => part.ToString().ToLowerInvariant();
 }

@@ -24,7 +24,7 @@ public sealed record SanctionView(
 /// <summary>
 /// Adds a person's sanctions to the page for viewers who may see them. For everybody else the page looks as if there were none.
 /// </summary>
-public sealed class MemberSanctions(SanctionStore reads, Views views)
+public sealed class MemberSanctions(SanctionStore store, Views views)
 {
     public async Task<MemberPageView> WithAsync(
         Viewer viewer,
@@ -35,7 +35,7 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
     {
         var context = views.Context(viewer, language);
         // Read the sanctions for every viewer, so that the response time reveals nothing.
-        var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
+        var sanctions = await store.OfPersonAsync(new PersonId(page.Member.Id), cancel);
         var visibility = viewer.SanctionsAt(
             new OrganisationId(page.Member.Cell.Id),
             context.Organisations,
@@ -47,11 +47,11 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
             {
                 Sanctions =
                 [
-                    .. noted
+                    .. sanctions
                         .Select(sanction =>
                             (
                                 sanction.Record,
-                                After: noted.FirstOrDefault(later => later.Replaces == sanction.Record.Id)?.Record
+                                After: sanctions.FirstOrDefault(later => later.Replaces == sanction.Record.Id)?.Record
                             )
                         )
                         .Where(entry => IsShown(entry.Record, entry.After, visibility, context.Today))
@@ -64,15 +64,15 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
     /// <summary>A replaced row is shown only if the grade changed. A row that only adds the day of announcement is not a new sanction.</summary>
     private static bool IsShown(
         RegisterRecord sanction,
-        RegisterRecord? after,
+        RegisterRecord? replacement,
         SanctionsTold visibility,
         DateOnly today
     ) =>
-        after is null
+        replacement is null
             ? visibility.MayRead(sanction, today)
-            : visibility == SanctionsTold.All && Sanctions.GradeOf(after) != Sanctions.GradeOf(sanction);
+            : visibility == SanctionsTold.All && Sanctions.GradeOf(replacement) != Sanctions.GradeOf(sanction);
 
-    private static SanctionView View(RegisterRecord sanction, RegisterRecord? after, ViewContext context)
+    private static SanctionView View(RegisterRecord sanction, RegisterRecord? replacement, ViewContext context)
     {
         Value At(string value) => Value.At(sanction.Data, value);
         var place =
@@ -82,18 +82,22 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
         var body = At("body").Print() is { Length: > 0 } id
             ? context.Organisations.Bodies.LabelOf(id).In(context.Language)
             : null;
-        var (state, words) =
-            after is not null
-                ? (
-                    "changed",
-                    context.Say(
-                        $"Đã đổi thành {Sanctions.NameOf(Sanctions.GradeOf(after)).Vi.ToLowerInvariant()}",
-                        $"Changed to {Sanctions.NameOf(Sanctions.GradeOf(after)).En.ToLowerInvariant()}"
-                    )
+        var (state, stateLabel) = replacement switch
+        {
+            not null => (
+                "changed",
+                context.Say(
+                    $"Đã đổi thành {Sanctions.NameOf(Sanctions.GradeOf(replacement)).Vi.ToLowerInvariant()}",
+                    $"Changed to {Sanctions.NameOf(Sanctions.GradeOf(replacement)).En.ToLowerInvariant()}"
                 )
-            : sanction.State == RegisterRecord.Annulled ? ("annulled", context.Say("Đã xóa bỏ", "Annulled"))
-            : Sanctions.IsInForce(sanction, context.Today) ? ("in-force", context.Say("Còn hiệu lực", "In force"))
-            : ("lapsed", context.Say("Đã hết hiệu lực", "Lapsed"));
+            ),
+            _ when sanction.State == RegisterRecord.Annulled => ("annulled", context.Say("Đã xóa bỏ", "Annulled")),
+            _ when Sanctions.IsInForce(sanction, context.Today) => (
+                "in-force",
+                context.Say("Còn hiệu lực", "In force")
+            ),
+            _ => ("lapsed", context.Say("Đã hết hiệu lực", "Lapsed")),
+        };
         var grade = Sanctions.GradeOf(sanction);
         return new(
             grade,
@@ -104,7 +108,7 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
             sanction.From,
             sanction.To,
             state,
-            words
+            stateLabel
         );
     }
 }

@@ -29,16 +29,16 @@ public sealed record MemberView(
 {
     /// <summary>As it is written: 25/09/1961, 4/1988 or 1961.</summary>
     [JsonIgnore]
-    public string Born => Written(BirthDate, BirthKnown);
+    public string Born => FormatDate(BirthDate, BirthKnown);
 
     [JsonIgnore]
-    public string Joined => Written(JoinDate, JoinKnown);
+    public string Joined => FormatDate(JoinDate, JoinKnown);
 
-    private static string Written(DateOnly? first, string known) =>
+    private static string FormatDate(DateOnly? first, string known) =>
         first is { } day ? new KnownDay(day, Enum.Parse<KnownPart>(known, ignoreCase: true)).ToString() : "";
 }
 
-/// <summary>A person's page: the record of the day, the rows behind it, and the cases about him that the viewer may see.</summary>
+/// <summary>A person's page: the record of the day, the rows behind it, and the cases about them that the viewer may see.</summary>
 public sealed record MemberPageView(
     MemberView Member,
     IReadOnlyList<MemberRowView> History,

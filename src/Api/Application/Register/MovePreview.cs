@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>Previews how many members, cases and work items move with an organisation.</summary>
+/// <summary>Previews how many members, cases and tasks move with an organisation.</summary>
 public sealed class MovePreview(
     RegisterEditStore edits,
     OpenCaseStore openCases,
@@ -20,7 +20,7 @@ public sealed class MovePreview(
 )
 {
     /// <summary>Above this many cases, the preview does not simulate which work gets new assignees.</summary>
-    private const int MostTried = 200;
+    private const int MaxSimulatedCases = 200;
 
     /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
     public async Task<IEnumerable<Text>> OfAsync(OrganisationId moved, OrganisationDirectory after)
@@ -31,16 +31,16 @@ public sealed class MovePreview(
         var cases = await openCases.WithinAsync(path);
         if (members + cases.Count == 0)
             return [];
-        var goAlong = new Text(
+        var summary = new Text(
             $"{Written.Number(members)} đảng viên, {Written.Number(cases.Count)} hồ sơ đang mở chuyển theo",
             $"{Written.Number(members)} members and {Written.Number(cases.Count)} open cases go along"
         );
-        if (cases.Count > MostTried)
+        if (cases.Count > MaxSimulatedCases)
             return
             [
                 new(
-                    goAlong.Vi + "; việc đổi người nhận theo tổ chức mới.",
-                    goAlong.En + "; work finds its people anew."
+                    summary.Vi + "; việc đổi người nhận theo tổ chức mới.",
+                    summary.En + "; work finds its people anew."
                 ),
             ];
         var rerouted = 0;
@@ -65,16 +65,18 @@ public sealed class MovePreview(
                     )
                     .Count(assignment =>
                         !assignment
-                            .Assignees.Select(who => who.Person)
-                            .SequenceEqual(state.WorkItems[assignment.WorkItem].Assignees.Select(who => who.Person))
+                            .Assignees.Select(assignee => assignee.Person)
+                            .SequenceEqual(
+                                state.WorkItems[assignment.WorkItem].Assignees.Select(assignee => assignee.Person)
+                            )
                     );
         return
         [
             rerouted == 0
-                ? new(goAlong.Vi + ".", goAlong.En + ".")
+                ? new(summary.Vi + ".", summary.En + ".")
                 : new(
-                    $"{goAlong.Vi}; {Written.Number(rerouted)} việc đổi người nhận.",
-                    $"{goAlong.En}; {Written.Number(rerouted)} work items go to other people."
+                    $"{summary.Vi}; {Written.Number(rerouted)} việc đổi người nhận.",
+                    $"{summary.En}; {Written.Number(rerouted)} work items go to other people."
                 ),
         ];
     }

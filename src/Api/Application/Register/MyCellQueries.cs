@@ -14,7 +14,7 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>The first page of a cell's secretary: the cell's meetings, and the members who need attention.</summary>
+/// <summary>The home page of a cell's secretary: the cell's meetings, and the members who need attention.</summary>
 public sealed class MyCellQueries(
     SubjectCaseStore cases,
     MemberStore members,
@@ -36,17 +36,21 @@ public sealed class MyCellQueries(
             return null;
         var context = views.Context(viewer, language);
         var definitions = referenceData.Current.Definitions;
-        var meetings = await OfLastYearAsync(cell, definitions.ProceduresFeeding(FigureFeed.RegularMeetings), context);
-        var held = await HeldAsync(meetings);
+        var meetings = await CasesOfPastYearAsync(
+            cell,
+            definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
+            context
+        );
+        var held = await HeldMeetingsAsync(meetings);
         var coming = meetings
-            .Select(meeting => Coming(meeting, viewer))
+            .Select(meeting => UpcomingMeetingOf(meeting, viewer))
             .OfType<ComingMeeting>()
             .MinBy(meeting => meeting.On);
 
-        var reported = definitions.Published.Where(drawn =>
-            drawn is { SubjectKind: Subject.Member, Situations.IsEmpty: false }
+        var reportable = definitions.Published.Where(definition =>
+            definition is { SubjectKind: Subject.Member, Situations.IsEmpty: false }
         );
-        var aboutMembers = await OfLastYearAsync(cell, reported.Select(drawn => drawn.Id), context);
+        var aboutMembers = await CasesOfPastYearAsync(cell, reportable.Select(definition => definition.Id), context);
         var open = aboutMembers
             .Where(state => !state.IsClosed)
             .ToLookup(state => state.Subject.Person, state => views.Definition(state).Name);
@@ -62,8 +66,8 @@ public sealed class MyCellQueries(
         };
     }
 
-    /// <summary>Other people may see a first page on the screen, so it shows no need-to-know case, even to a viewer in its circle.</summary>
-    private Task<CaseState[]> OfLastYearAsync(
+    /// <summary>Other people may see a home page on the screen, so it shows no restricted case, even to a viewer with access to it.</summary>
+    private Task<CaseState[]> CasesOfPastYearAsync(
         OrganisationId cell,
         IEnumerable<string> procedures,
         ViewContext context
@@ -78,7 +82,7 @@ public sealed class MyCellQueries(
             context.Today.AddYears(-1)
         );
 
-    private async Task<HeldMeeting[]> HeldAsync(CaseState[] meetings)
+    private async Task<HeldMeeting[]> HeldMeetingsAsync(CaseState[] meetings)
     {
         var held = new List<HeldMeeting>();
         foreach (var meeting in meetings.Where(state => state.Outcome == PeriodMeeting.Held).Take(MeetingsShown))
@@ -91,10 +95,10 @@ public sealed class MyCellQueries(
                 is not { } visit
             )
                 continue;
-            var rest = Value.At(visit.Data, MeetingFields.Rest).Print();
+            var defaultState = Value.At(visit.Data, MeetingFields.Rest).Print();
             var roll = (await members.RollAsync(meeting.Organisation, visit.EventDate)).ToDictionary(
                 member => member.Person,
-                member => RollStates.KnownOf(member) ?? rest
+                member => RollStates.KnownOf(member) ?? defaultState
             );
             foreach (var row in Value.At(visit.Data, MeetingFields.Roll).Items.OfType<ObjectValue>())
             {
@@ -109,7 +113,7 @@ public sealed class MyCellQueries(
         return [.. held.OrderBy(meeting => meeting.On)];
     }
 
-    private ComingMeeting? Coming(CaseState meeting, Viewer viewer)
+    private ComingMeeting? UpcomingMeetingOf(CaseState meeting, Viewer viewer)
     {
         var definition = views.Definition(meeting);
         if (

@@ -2,7 +2,7 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>The first page of a cell's secretary.</summary>
+/// <summary>The home page of a cell's secretary.</summary>
 /// <param name="Held">the last regular meetings, oldest first</param>
 public sealed record MyCellView(
     string Name,
@@ -15,7 +15,7 @@ public sealed record MyCellView(
     public bool ExpectsMeeting { get; init; }
 }
 
-/// <param name="Address">the meeting's form if the viewer holds its work item, otherwise its case</param>
+/// <param name="Address">the meeting's form if the viewer is assigned its task, otherwise its case</param>
 public sealed record ComingMeeting(string Address, DateOnly On, string Time, string Place);
 
 /// <param name="Roll">each member's state, an id of <see cref="RollStates"/></param>
@@ -25,10 +25,10 @@ public sealed record HeldMeeting(CaseId Case, DateOnly On, IReadOnlyDictionary<P
     public int Expected => Roll.Values.Count(state => !RollStates.Known.Contains(state));
 }
 
-/// <param name="Missed">how many of the last meetings he missed without a reason</param>
-/// <param name="Notes">why he needs attention; empty when he needs none</param>
+/// <param name="Missed">how many of the last meetings the member missed without a reason</param>
+/// <param name="Notes">why the member needs attention; empty if they need none</param>
 public sealed record CellMember(PersonId Id, string Name, int Missed, IReadOnlyList<string> Notes)
 {
-    /// <summary>Another cell keeps his record.</summary>
+    /// <summary>Another cell keeps the member's record.</summary>
     public bool IsGuest { get; init; }
 }

@@ -19,8 +19,8 @@ internal sealed class OrganisationList(
     Views views
 ) : ITakenList
 {
-    // The only marks that a list can import.
-    private static readonly string[] Marks = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
+    // The only flags that a list can import.
+    private static readonly string[] ImportableFlags = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
     public string Id => "organisations";
     public Text Lines { get; } = new("tổ chức đảng", "organisations");
@@ -51,18 +51,18 @@ internal sealed class OrganisationList(
     {
         var directory = referenceData.Current.Directory;
         var today = viewer.Today;
-        var counted = new Dictionary<OrganisationId, (int Official, int Probationary)>();
+        var counts = new Dictionary<OrganisationId, (int Official, int Probationary)>();
         foreach (var (cell, official, probationary) in await members.CountsAsync(cancel))
         foreach (var unit in directory.Find(cell) is null ? [] : directory.AncestorsAt(cell, today).Prepend(cell))
         {
-            var sum = counted.GetValueOrDefault(unit);
-            counted[unit] = (sum.Official + official, sum.Probationary + probationary);
+            var sum = counts.GetValueOrDefault(unit);
+            counts[unit] = (sum.Official + official, sum.Probationary + probationary);
         }
         foreach (var id in organisations.Listed(viewer, filter.Number("parent"), filter[ListFilter.Words]))
         {
             var organisation = directory.Get(id);
             var type = directory.TypeAt(id, today);
-            var (official, probationary) = counted.GetValueOrDefault(id);
+            var (official, probationary) = counts.GetValueOrDefault(id);
             yield return
             [
                 organisation.Code,
@@ -73,9 +73,9 @@ internal sealed class OrganisationList(
                 organisation.Area is { } area ? OrganisationAreas.NameOf(area) : null,
                 string.Join(
                     ", ",
-                    Marks
-                        .Where(mark => organisation.HasFlag(mark, today))
-                        .Select(mark => OrganisationFlags.NameOf(mark))
+                    ImportableFlags
+                        .Where(flag => organisation.HasFlag(flag, today))
+                        .Select(flag => OrganisationFlags.NameOf(flag))
                 ),
                 organisation.Founded,
                 official,

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Register;
 public sealed class OrganisationQueries(
     ReferenceDataCache referenceData,
     MemberStore members,
-    UserStore protocol,
+    UserStore users,
     Views views
 )
 {
@@ -86,8 +86,8 @@ public sealed class OrganisationQueries(
     public Task<DateOnly?> UnratifiedAsync(OrganisationId id) => members.UnratifiedAsync(id);
 
     /// <summary>How many seats of a cell's committee are empty today. The organisation's pages never show why somebody left a seat.</summary>
-    public async Task<int> VacantAsync(OrganisationId id, int sitting) =>
-        await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - sitting) : 0;
+    public async Task<int> VacantAsync(OrganisationId id, int filledSeats) =>
+        await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - filledSeats) : 0;
 
     /// <summary>The manual changes to the organisation, the latest first.</summary>
     public async Task<IReadOnlyList<RegisterEntryView>> HistoryAsync(
@@ -98,7 +98,7 @@ public sealed class OrganisationQueries(
     {
         var context = views.Context(viewer, language);
         // the audit log names an organisation in other acts too, such as figures, signing and service accounts
-        var changes = (await protocol.ActsAsync(id, [])).Where(RegisterWords.IsAboutRegister);
+        var changes = (await users.ActsAsync(id, [])).Where(RegisterWords.IsAboutRegister);
         return
         [
             .. changes.Select(row => new RegisterEntryView(row.At.Day, RegisterWords.Cause(row, context), row.Detail)),
@@ -109,25 +109,33 @@ public sealed class OrganisationQueries(
     public async Task<OrganisationView?> CountedAsync(Viewer viewer, OrganisationId id, Language language) =>
         One(viewer, id, language) is { } view ? view with { Members = await members.CountAsync(id) } : null;
 
-    /// <summary>The children of <paramref name="parent"/>, or those whose name holds <paramref name="q"/>, or else the viewer's own and all below, in the order of the tree.</summary>
-    public Page<OrganisationView> List(Viewer viewer, int? parent, string? q, string? cursor, Language language)
+    /// <summary>The children of <paramref name="parent"/>, or those whose name holds <paramref name="query"/>, or else the viewer's own and all below, in the order of the tree.</summary>
+    public Page<OrganisationView> List(Viewer viewer, int? parent, string? query, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);
-        var (page, next) = PageAfter(Listed(viewer, parent, q), cursor, PageSize, context.Organisations, viewer.Today);
+        var (page, next) = PageAfter(
+            Listed(viewer, parent, query),
+            cursor,
+            PageSize,
+            context.Organisations,
+            viewer.Today
+        );
         return new Page<OrganisationView>([.. page.Select(id => View(id, context))], next);
     }
 
     /// <summary>All that <see cref="List"/> has on its pages.</summary>
-    internal IEnumerable<OrganisationId> Listed(Viewer viewer, int? parent, string? q)
+    internal IEnumerable<OrganisationId> Listed(Viewer viewer, int? parent, string? query)
     {
         var directory = referenceData.Current.Directory;
-        var words = string.IsNullOrWhiteSpace(q) ? [] : Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = string.IsNullOrWhiteSpace(query)
+            ? []
+            : Folded.Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        if (parent is { } parentId && directory.Find(new OrganisationId(parentId)) is null)
+            return [];
         var ids = parent is { } above
-            ? directory.Find(new OrganisationId(above)) is null
-                ? []
-                : directory
-                    .ChildrenAt(new OrganisationId(above), viewer.Today)
-                    .Where(id => viewer.Sees(directory.PathAt(id, viewer.Today)))
+            ? directory
+                .ChildrenAt(new OrganisationId(above), viewer.Today)
+                .Where(id => viewer.Sees(directory.PathAt(id, viewer.Today)))
             : viewer
                 .Posts.Select(post => post.Organisation)
                 .Distinct()
@@ -144,7 +152,7 @@ public sealed class OrganisationQueries(
         // A query such as "thôn 3 xã Mẫu 77" also names the organisations above.
         return named.Length > 0
             ? named
-            : ids.Intersect(OrganisationSearch.Find(ids, q, views.Context(viewer, Language.Vietnamese)));
+            : ids.Intersect(OrganisationSearch.Find(ids, query, views.Context(viewer, Language.Vietnamese)));
 
         bool HasAllWords(string name) => words.All(word => name.Contains(word, StringComparison.Ordinal));
     }

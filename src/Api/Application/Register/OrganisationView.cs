@@ -41,7 +41,7 @@ public sealed record BodyView(string Id, string Name, IReadOnlyList<BodyMember> 
 /// <summary>The term of a committee: its name and first day.</summary>
 public sealed record TermView(DateOnly From, string Name);
 
-/// <summary>Somebody's post. <c>Person</c> and <c>Name</c> of the holder.</summary>
+/// <summary>Somebody's post. <c>Name</c> is the post's name. <c>Person</c> and <c>Holder</c> are the person's id and name.</summary>
 public sealed record PostView(
     string Role,
     string Name,

@@ -31,7 +31,7 @@ public sealed record ProposalView(
 /// “Đề nghị sửa”: a member or the cell's secretary proposes the right value. The secretary can also report a death. The organisation
 /// officers above accept or decline. Accepting corrects the register in the officer's name, in one commit with the answer.
 /// </summary>
-public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands acts, CaseClock clock, Views views)
+public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands register, CaseClock clock, Views views)
 {
     internal static readonly Refusal Answered = new(
         "already-done",
@@ -47,17 +47,17 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
 
     public async Task<RegisterActResult> ProposeAsync(Viewer by, MemberAct act)
     {
-        var looked = await acts.PreviewAsync(by, act, proposes: true);
-        if (looked.Refusal is not null)
-            return looked;
-        var words = act.Since is { } day ? $"{looked.Detail.Vi}, ngày {day.Print()}" : looked.Detail.Vi;
-        await proposals.AddAsync(act, looked.Organisation!.Value, words, by.Person, by.Name, clock.Now);
-        return looked;
+        var preview = await register.PreviewAsync(by, act, proposes: true);
+        if (preview.Refusal is not null)
+            return preview;
+        var description = act.Since is { } day ? $"{preview.Detail.Vi}, ngày {day.Print()}" : preview.Detail.Vi;
+        await proposals.AddAsync(act, preview.Organisation!.Value, description, by.Person, by.Name, clock.Now);
+        return preview;
     }
 
     /// <summary>Returns the proposals that wait for the viewer's answer, the oldest first.</summary>
     public async Task<IReadOnlyList<ProposalView>> WaitingAsync(Viewer viewer, Language language) =>
-        // Only users with these rights are ever asked to answer.
+        // Only users with these permissions are ever asked to answer.
         viewer.May(PostRight.KeepMembers)
         || viewer.May(PostRight.KeepRegister)
         || viewer.Administrator
@@ -71,7 +71,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
     /// <summary>Corrects the register as it was proposed.</summary>
     public async Task<RegisterActResult> AcceptAsync(Viewer by, long proposal, Idempotency? idempotency = null) =>
         await FindAsync(by, proposal) is { } act
-            ? await acts.DoAsync(by, act, idempotency, proposal)
+            ? await register.DoAsync(by, act, idempotency, proposal)
             : RegisterActResult.No(Refusals.NotFound);
 
     public async Task<Refusal?> DeclineAsync(Viewer by, long proposal, string? reason = null)
@@ -80,8 +80,8 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
             return Refusals.NotFound;
         if (Remarks.TooLong(reason) is { } tooLong)
             return tooLong;
-        var why = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
-        return await proposals.DeclineAsync(proposal, why, by.Person, by.Name, clock.Now) ? null : Answered;
+        var trimmedReason = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
+        return await proposals.DeclineAsync(proposal, trimmedReason, by.Person, by.Name, clock.Now) ? null : Answered;
     }
 
     /// <summary>Returns the proposed act; null if the viewer may not perform it.</summary>
@@ -93,18 +93,18 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         return RegisterRights.MayEditMembersOf(cell, by.Person, directory, by.Today) ? act : null;
     }
 
-    /// <summary>Those that the viewer has to answer, or has proposed himself.</summary>
+    /// <summary>Those that the viewer has to answer, or has made.</summary>
     private IEnumerable<ProposalView> ViewsOf(IEnumerable<StoredProposal> stored, Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         foreach (var proposal in stored)
         {
-            var mine =
+            var mustAnswer =
                 proposal.State == "open"
                 && RegisterRights
                     .AnswersFor(proposal.Cell, proposal.Person, context.Organisations, context.Today)
                     .Contains(viewer.Person);
-            if (!mine && proposal.By != viewer.Person)
+            if (!mustAnswer && proposal.By != viewer.Person)
                 continue;
             yield return new(
                 proposal.Id,
@@ -116,7 +116,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
                 proposal.ByName,
                 proposal.At.Day,
                 proposal.State,
-                mine,
+                mustAnswer,
                 proposal.AnsweredBy,
                 proposal.Answer
             );

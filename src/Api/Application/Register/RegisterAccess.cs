@@ -9,7 +9,7 @@ internal static class RegisterAccess
 {
     /// <summary>Returns null if the change widens nobody's access.</summary>
     /// <param name="after">null: posts and tree stay as they are</param>
-    /// <param name="addresses">new e-mail addresses of people who have an account</param>
+    /// <param name="addresses">new email addresses of people who have an account</param>
     public static AccessChange? ChangeOf(
         Text title,
         OrganisationDirectory before,
@@ -18,7 +18,7 @@ internal static class RegisterAccess
         params AccountAddress[] addresses
     )
     {
-        // Maintaining the tree within his own area is an organisation officer's job, and it gives him no new access.
+        // Maintaining the tree within their own area is an organisation officer's job, and it gives them no new access.
         var mayGain = guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role));
         Position[] posts = mayGain && after is not null ? [.. guard.Posts.Gained(before, after, guard.Today)] : [];
         Text[] moves = mayGain && after is not null ? [.. Moves(before, after)] : [];
@@ -46,28 +46,28 @@ internal static class RegisterAccess
     /// <summary>The restricted cases of an organisation go to other people when its place in the tree changes.</summary>
     private static IEnumerable<Text> Moves(OrganisationDirectory before, OrganisationDirectory after)
     {
-        foreach (var now in after.All)
+        foreach (var updated in after.All)
         {
-            if (before.Find(now.Id) is not { } was)
+            if (before.Find(updated.Id) is not { } old)
                 continue;
-            if (now.Successor != was.Successor && now.Successor is { } into)
+            if (updated.Successor != old.Successor && updated.Successor is { } into)
                 yield return new(
-                    $"{now.Name} sáp nhập vào {after.NameOf(into)}",
-                    $"{now.NameEn} merges into {after.LabelOf(into).En}"
+                    $"{updated.Name} sáp nhập vào {after.NameOf(into)}",
+                    $"{updated.NameEn} merges into {after.LabelOf(into).En}"
                 );
-            if (Differ(was.Parents, now.Parents) && now.Parents[^1].Value is { } parent)
+            if (Differ(old.Parents, updated.Parents) && updated.Parents[^1].Value is { } parent)
                 yield return new(
-                    $"{now.Name} trực thuộc {after.NameOf(parent)}",
-                    $"{now.NameEn} goes below {after.LabelOf(parent).En}"
+                    $"{updated.Name} trực thuộc {after.NameOf(parent)}",
+                    $"{updated.NameEn} goes below {after.LabelOf(parent).En}"
                 );
-            if (Differ(was.Types, now.Types) && now.Types[^1].Value is var type)
+            if (Differ(old.Types, updated.Types) && updated.Types[^1].Value is var type)
                 yield return new(
-                    $"{now.Name} đổi loại: {OrganisationTypes.NameOf(type)}",
-                    $"{now.NameEn} changes its type: {OrganisationTypes.LabelOf(type).En}"
+                    $"{updated.Name} đổi loại: {OrganisationTypes.NameOf(type)}",
+                    $"{updated.NameEn} changes its type: {OrganisationTypes.LabelOf(type).En}"
                 );
         }
     }
 
-    private static bool Differ<T>(IEnumerable<Dated<T>> was, IEnumerable<Dated<T>> now) =>
-        !was.Select(stretch => stretch.Value).SequenceEqual(now.Select(stretch => stretch.Value));
+    private static bool Differ<T>(IEnumerable<Dated<T>> old, IEnumerable<Dated<T>> updated) =>
+        !old.Select(period => period.Value).SequenceEqual(updated.Select(period => period.Value));
 }

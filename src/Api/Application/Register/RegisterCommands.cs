@@ -33,12 +33,15 @@ public sealed record RegisterActResult(
     /// <summary>The member's record before and after the act.</summary>
     internal (MemberRecord Before, MemberRecord After)? Changed { get; init; }
 
+    /// <summary>The tree and its posts after the act; null if they do not change.</summary>
+    internal OrganisationDirectory? DirectoryAfter { get; init; }
+
     internal static RegisterActResult No(Refusal refusal, PersonId? person = null) => new(refusal, new(""), [], person);
 }
 
 /// <summary>
 /// Changes organisations and members by hand, one act at a time across all hosts. One commit stores the change, its audit log entry and a
-/// request to re-route open work. The re-routing runs afterwards.
+/// request to re-route open tasks. The re-routing runs afterwards.
 /// </summary>
 public sealed class RegisterCommands(
     MovePreview moves,
@@ -46,7 +49,7 @@ public sealed class RegisterCommands(
     ReferenceDataCache referenceData,
     CaseClock clock,
     Rerouting rerouting,
-    CampaignFollowing following,
+    CampaignFollowing subCases,
     CaseRunner runner,
     TwoPersonRule rule
 )
@@ -55,10 +58,10 @@ public sealed class RegisterCommands(
     /// <param name="proposes">the user would only propose the act to those who may perform it</param>
     public async Task<RegisterActResult> PreviewAsync(Viewer by, RegisterAct act, bool proposes = false)
     {
-        var (result, after) = await RunAsync(by, act, null, write: false, proposes: proposes);
+        var result = await RunAsync(act, new(by, IsPreview: true, Proposes: proposes));
         if (
             result.Refusal is not null
-            || after is null
+            || result.DirectoryAfter is not { } after
             || act is not (MoveOrganisation or EndOrganisation or EditOrganisation)
         )
             return result;
@@ -77,247 +80,222 @@ public sealed class RegisterCommands(
         long? proposal = null
     )
     {
-        var (result, after) = await RunAsync(by, act, idempotency, write: true, proposal);
+        var result = await RunAsync(act, new(by, idempotency, proposal));
         if (result.Refusal is null && !result.Repeated)
         {
-            if (after is not null)
+            if (result.DirectoryAfter is not null)
                 await referenceData.RefreshAsync();
             await rerouting.SoonAsync();
         }
         if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
-            await following.NotifyAsync(by, before, now);
+            await subCases.NotifyAsync(by, before, now);
         return result;
     }
 
-    private async Task<(RegisterActResult Result, OrganisationDirectory? After)> RunAsync(
-        Viewer by,
-        RegisterAct act,
-        Idempotency? idempotency,
-        bool write,
-        long? proposal = null,
-        bool proposes = false
-    )
+    private async Task<RegisterActResult> RunAsync(RegisterAct act, Request request)
     {
-        var done = await rule.GuardAsync(ActingUser.Of(by), guard =>
-            DecideAsync(by, guard, act, idempotency, write, proposal, proposes)
+        var result = await rule.GuardAsync(ActingUser.Of(request.By), guard =>
+            database.RunAsync(transaction => DecideAsync(act, request, transaction, guard), alone: true)
         );
-        if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
+        if (result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
             await runner.NotifyOfAttemptAsync(person);
-        return done;
+        return result;
     }
 
-    private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(
-        Viewer by,
-        AccessGuard guard,
+    private async Task<RegisterActResult> DecideAsync(
         RegisterAct act,
-        Idempotency? idempotency,
-        bool write,
-        long? proposal,
-        bool proposes
-    ) =>
-        database.RunAsync(
-            async session =>
-            {
-                await guard.BeginAsync(session);
-                var number = await AuditLog.LockAsync(session);
-                var version = 0L;
-                RegisterActResult? answered = null;
-                List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
-                if (idempotency is not null)
-                    queries.Add(
-                        AuditLog.Answered(idempotency, (hash, person, organisation) =>
-                            answered =
-                                hash == idempotency.BodyHash
-                                    ? new(null, new(""), [], person, organisation, Repeated: true)
-                                    : RegisterActResult.No(Idempotency.KeyReused)
-                        )
-                    );
-                if (proposal is { } followed)
-                    queries.Add(
-                        ProposalStore.ReadingAnswer(followed, () =>
-                            answered = RegisterActResult.No(ProposalCommands.Answered)
-                        )
-                    );
-                await session.ReadAsync([.. queries]);
-                if (answered is not null)
-                    return (answered, null);
-                var current = await referenceData.AtAsync(version, session.ReadAsync);
-                return act switch
-                {
-                    MemberAct member => await MemberAsync(
-                        session,
-                        by,
-                        guard,
-                        member,
-                        current,
-                        number,
-                        idempotency,
-                        write,
-                        proposal,
-                        proposes
-                    ),
-                    OrganisationAct organisation => await OrganisationAsync(
-                        session,
-                        by,
-                        guard,
-                        organisation,
-                        current,
-                        number,
-                        idempotency,
-                        write
-                    ),
-                    _ => throw new InvalidOperationException($"Nobody does {act.Name}."),
-                };
-            },
-            alone: true
-        );
-
-    private async Task<(RegisterActResult, OrganisationDirectory?)> MemberAsync(
-        ITransaction session,
-        Viewer by,
-        AccessGuard guard,
-        MemberAct act,
-        ReferenceData current,
-        int number,
-        Idempotency? idempotency,
-        bool write,
-        long? proposal,
-        bool proposes
+        Request request,
+        ITransaction transaction,
+        AccessGuard guard
     )
     {
-        var directory = current.Directory;
-        var now = clock.Now;
-        if (act is AddMember add)
-        {
-            var wanted = Complete(add.Record with { Name = MemberActs.Tidy(add.Record.Name) }, current);
-            if (!add.Another && wanted.Born is { } born)
-            {
-                var same = await RegisterEditStore.FindSameAsync(session, wanted.Name, born);
-                // A current or former member is reported as a duplicate. A sympathiser's existing record is continued.
-                if (
-                    same.FirstOrDefault(entry =>
-                        MemberStates.IsMember(entry.State) || MemberStates.HasEnded(entry.State)
-                    )
-                        is { Id: var there }
-                    && there != default
+        await guard.BeginAsync(transaction);
+        var number = await AuditLog.LockAsync(transaction);
+        var version = 0L;
+        RegisterActResult? answered = null;
+        List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
+        if (request.Idempotency is { } idempotency)
+            queries.Add(
+                AuditLog.Answered(idempotency, (hash, person, organisation) =>
+                    answered =
+                        hash == idempotency.BodyHash
+                            ? new(null, new(""), [], person, organisation, Repeated: true)
+                            : RegisterActResult.No(Idempotency.KeyReused)
                 )
-                {
-                    var known = (await HistoryAsync(session, there, now))[^1].Record;
-                    return (
-                        RegisterActResult.No(
-                            MemberActs.There(known, new(directory, now.Day, now, [], null, "")),
-                            there
-                        ),
-                        null
-                    );
-                }
-                if (same.Count > 0)
-                    wanted = wanted with { Id = same[0].Id };
-            }
-            act = add with { Record = wanted };
-        }
-        var history = act.Person == default ? [] : await HistoryAsync(session, act.Person, now);
-        var open = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(session, act.Person);
-        var sameAs = act is RemoveMember { SameAs: { } other }
-            ? MemberHistory.AsOf(await HistoryAsync(session, other, now), now.Day, now)
-            : null;
-        var facts = new MemberFacts(directory, now.Day, now, history, open, RegisterRows.CauseOf(number))
+            );
+        if (request.Proposal is { } proposalId)
+            queries.Add(
+                ProposalStore.ReadingAnswer(proposalId, () =>
+                    answered = RegisterActResult.No(ProposalCommands.Answered)
+                )
+            );
+        await transaction.ReadAsync([.. queries]);
+        if (answered is not null)
+            return answered;
+        var current = await referenceData.AtAsync(version, transaction.ReadAsync);
+        var context = new Context(
+            request,
+            transaction,
+            guard,
+            current.Directory,
+            clock.Now,
+            RegisterRows.CauseOf(number)
+        );
+        return act switch
         {
-            SameAs = sameAs,
+            AddMember add => await AddMemberAsync(add, current, context),
+            MemberAct member => await ChangeMemberAsync(member, context),
+            OrganisationAct organisation => await ChangeOrganisationAsync(organisation, context),
+            _ => throw new InvalidOperationException($"Nobody does {act.Name}."),
         };
+    }
+
+    /// <summary>Refuses a duplicate of a current or former member. Continues a sympathiser's existing record.</summary>
+    private async Task<RegisterActResult> AddMemberAsync(AddMember act, ReferenceData current, Context context)
+    {
+        var now = context.Now;
+        var record = WithDerivedDates(act.Record with { Name = MemberActs.Tidy(act.Record.Name) }, current);
+        if (!act.Another && record.Born is { } born)
+        {
+            var matches = await RegisterEditStore.FindSameAsync(context.Transaction, record.Name, born);
+            var duplicate = matches.Find(match =>
+                MemberStates.IsMember(match.State) || MemberStates.HasEnded(match.State)
+            );
+            if (duplicate.Id != default)
+            {
+                var history = await HistoryAsync(context.Transaction, duplicate.Id, now);
+                var refusal = MemberActs.There(history[^1].Record, new(context.Directory, now.Day, now, [], null, ""));
+                return RegisterActResult.No(refusal, duplicate.Id);
+            }
+            if (matches.Count > 0)
+                record = record with { Id = matches[0].Id };
+        }
+        return await ChangeMemberAsync(act with { Record = record }, context);
+    }
+
+    private async Task<RegisterActResult> ChangeMemberAsync(MemberAct act, Context context)
+    {
+        var (request, transaction, _, directory, now, cause) = context;
+        var history = act.Person == default ? [] : await HistoryAsync(transaction, act.Person, now);
+        var open = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(transaction, act.Person);
+        var sameAs = act is RemoveMember { SameAs: { } other }
+            ? MemberHistory.AsOf(await HistoryAsync(transaction, other, now), now.Day, now)
+            : null;
+        var facts = new MemberFacts(directory, now.Day, now, history, open, cause) { SameAs = sameAs };
         var record = (act as AddMember)?.Record ?? facts.Record;
         if (record is null)
-            return (RegisterActResult.No(Refusals.NotFound), null);
-        if ((act.Person == by.Person || sameAs?.Id == by.Person) && !proposes)
-            return (RegisterActResult.No(OwnRecord), null);
+            return RegisterActResult.No(Refusals.NotFound);
+        if (CheckPermission(act, record, sameAs, context) is { } denied)
+            return RegisterActResult.No(denied);
+
+        var decision = MemberActs.Decide(act, facts);
+        if (decision.Refusal is { } refusal)
+            return RegisterActResult.No(refusal);
+        if (MovesOrEndsMembership(act) && await RegisterEditStore.IsUnderReviewAsync(transaction, act.Person))
+            return RegisterActResult.No(Refusal.SpeakFirst);
+        var loader = new FactLoader(transaction.ReadAsync, now);
+        var changed = MemberHistory.AsOf([.. history, .. decision.Added], now.Day, now) ?? record;
+        if (
+            act is AmendMember
+            && changed.Cell != record.Cell
+            && !RegisterRights.MayEditMembersOf(changed.Cell, request.By.Person, directory, now.Day)
+        )
+            return RegisterActResult.No(OutOfReach(directory.Get(changed.Cell)));
+        if (act is RemoveMember { SameAs: null } && await RecordRows.AnyAsync(loader, act.Person))
+            return RegisterActResult.No(HasRecords);
+        Text[] consequences =
+        [
+            .. decision.Warnings,
+            .. await ConsequencesAsync(loader, record, changed, directory, now.Day),
+        ];
+        if (request.IsPreview)
+            return new(null, decision.Detail, consequences, act.Person, request.Proposes ? record.Cell : null);
+
+        var result = await CommitMemberAsync(act, record, facts, decision, loader, context);
+        if (result.Refusal is not null)
+            return result;
+        return result with { Touches = consequences, Changed = act is AddMember ? null : (record, changed) };
+    }
+
+    /// <summary>The user needs permission for every cell that the act touches.</summary>
+    private static Refusal? CheckPermission(MemberAct act, MemberRecord record, MemberRecord? sameAs, Context context)
+    {
+        var by = context.Request.By;
+        if ((act.Person == by.Person || sameAs?.Id == by.Person) && !context.Request.Proposes)
+            return OwnRecord;
+        var directory = context.Directory;
         var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell, sameAs?.Cell }
             .OfType<OrganisationId>()
             .Where(cell => directory.Find(cell) is not null)
             .Distinct();
         var correctsOwnRecord = act is EditMember edit && act.Person == by.Person && edit.Wanted.Cell == record.Cell;
         foreach (var cell in cells)
-            if (
-                !(
-                    proposes
-                        ? correctsOwnRecord || RegisterRights.MayPropose(cell, by.Person, directory, now.Day)
-                        : RegisterRights.MayEditMembersOf(cell, by.Person, directory, now.Day)
-                )
-            )
-                return (
-                    RegisterActResult.No(cell == record.Cell ? Refusal.NotAllowed : OutOfReach(directory.Get(cell))),
-                    null
-                );
-        var decision = MemberActs.Decide(act, facts);
-        if (decision.Refusal is { } refusal)
-            return (RegisterActResult.No(refusal), null);
-        if (Leaves(act) && await RegisterEditStore.IsUnderReviewAsync(session, act.Person))
-            return (RegisterActResult.No(Refusal.SpeakFirst), null);
-        var loader = new FactLoader(session.ReadAsync, now);
-        var changed = MemberHistory.AsOf([.. history, .. decision.Added], now.Day, now) ?? record;
-        if (
-            act is AmendMember
-            && changed.Cell != record.Cell
-            && !RegisterRights.MayEditMembersOf(changed.Cell, by.Person, directory, now.Day)
-        )
-            return (RegisterActResult.No(OutOfReach(directory.Get(changed.Cell))), null);
-        if (act is RemoveMember { SameAs: null } && await RecordRows.AnyAsync(loader, act.Person))
-            return (RegisterActResult.No(HasRecords), null);
-        Text[] touches =
-        [
-            .. decision.Warnings,
-            .. await ConsequencesAsync(loader, record, changed, directory, now.Day),
-        ];
-        if (!write)
-            return (new(null, decision.Detail, touches, act.Person, proposes ? record.Cell : null), null);
+        {
+            var isAllowed = context.Request.Proposes
+                ? correctsOwnRecord || RegisterRights.MayPropose(cell, by.Person, directory, context.Now.Day)
+                : RegisterRights.MayEditMembersOf(cell, by.Person, directory, context.Now.Day);
+            if (!isAllowed)
+                return cell == record.Cell ? Refusal.NotAllowed : OutOfReach(directory.Get(cell));
+        }
+        return null;
+    }
 
+    private async Task<RegisterActResult> CommitMemberAsync(
+        MemberAct act,
+        MemberRecord record,
+        MemberFacts facts,
+        MemberDecision decision,
+        FactLoader loader,
+        Context context
+    )
+    {
+        var (request, transaction, guard, directory, now, cause) = context;
         var person = act.Person;
         var added = decision.Added;
         if (person == default)
         {
-            person = await RegisterEditStore.TakePersonIdAsync(session);
+            person = await RegisterEditStore.TakePersonIdAsync(transaction);
             added = [.. added.Select(row => row with { Record = row.Record with { Id = person } })];
         }
-        var after =
-            decision.Posts.IsEmpty
-            && decision.Seats.IsEmpty
-            && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name)
-                ? null
-                : directory.With(new TreeChange([], decision.Posts, decision.Seats));
-        if (Check(guard, act, directory, after) is { } held)
-            return (RegisterActResult.No(held), null);
-        var at = added.IsEmpty ? record.Cell : added[^1].Cell;
-        await session.CommitAsync([
-            .. RegisterRows.Of(history, added, directory, now),
+        var isRenamed = directory.NameOf(person) is { } name && !added.IsEmpty && name != added[^1].Record.Name;
+        var changesDirectory = isRenamed || !decision.Posts.IsEmpty || !decision.Seats.IsEmpty;
+        var after = changesDirectory ? directory.With(new TreeChange([], decision.Posts, decision.Seats)) : null;
+        if (CheckSecondPerson(guard, act, directory, after) is { } guardRefusal)
+            return RegisterActResult.No(guardRefusal);
+        var cell = added.IsEmpty ? record.Cell : added[^1].Cell;
+        await transaction.CommitAsync([
+            .. RegisterRows.Of(facts.History, added, directory, now),
             .. decision.Posts.Select(RegisterRows.Of),
             .. decision.Seats.Select(RegisterRows.Of),
-            .. sameAs is null ? [] : await JoiningAsync(loader, person, sameAs.Id, now, facts.Cause),
-            .. Routing(directory, after),
-            .. proposal is { } followed
-                ? [ProposalStore.Accepting(followed, by.Person, by.Name, now)]
+            .. facts.SameAs is { } sameAs ? await JoiningAsync(loader, person, sameAs.Id, now, cause) : [],
+            .. Rerouting.CallsFor(directory, after, clock.Today),
+            .. request.Proposal is { } proposalId
+                ? [ProposalStore.Accepting(proposalId, request.By.Person, request.By.Name, now)]
                 : Array.Empty<Call>(),
-            await AuditLog.AddingAsync(
-                session,
-                now,
-                by.Person,
-                by.Name,
-                AuditActs.Of(act.Name),
-                new(
-                    person,
-                    record.Name,
-                    Organisation: at,
-                    First: act.Since,
-                    Other: act.On?.ToString(),
-                    Reason: act.Why?.Trim(),
-                    Detail: decision.Detail.Vi
-                ),
-                idempotency
+            await AuditCallAsync(
+                act,
+                new(person, record.Name, Organisation: cell, Detail: decision.Detail.Vi),
+                context
             ),
         ]);
-        return (
-            new(null, decision.Detail, touches, person) { Changed = act is AddMember ? null : (record, changed) },
-            after
-        );
+        return new(null, decision.Detail, [], person) { DirectoryAfter = after };
     }
+
+    private static Task<Call> AuditCallAsync(RegisterAct act, AuditLogEntry entry, Context context) =>
+        AuditLog.AddingAsync(
+            context.Transaction,
+            context.Now,
+            context.Request.By.Person,
+            context.Request.By.Name,
+            AuditActs.Of(act.Name),
+            entry with
+            {
+                First = act.Since,
+                Other = act.On?.ToString(),
+                Reason = act.Why?.Trim(),
+            },
+            context.Request.Idempotency
+        );
 
     /// <summary>The sentence about cases is the same whether or not there are any: it reveals none.</summary>
     private static async Task<List<Text>> ConsequencesAsync(
@@ -366,7 +344,7 @@ public sealed class RegisterCommands(
     /// <summary>
     /// Whether the act moves a member or ends a membership. An open review of the member blocks such an act. A death is never blocked.
     /// </summary>
-    private static bool Leaves(MemberAct act) =>
+    private static bool MovesOrEndsMembership(MemberAct act) =>
         act
             is MoveMember
                 or RemoveMember
@@ -374,35 +352,23 @@ public sealed class RegisterCommands(
                 or EndMember { State: not MemberStates.Deceased }
         || act is EditMember edit && edit.Seen.Cell != edit.Wanted.Cell;
 
-    private async Task<(RegisterActResult, OrganisationDirectory?)> OrganisationAsync(
-        ITransaction session,
-        Viewer by,
-        AccessGuard guard,
-        OrganisationAct act,
-        ReferenceData current,
-        int number,
-        Idempotency? idempotency,
-        bool write
-    )
+    private async Task<RegisterActResult> ChangeOrganisationAsync(OrganisationAct act, Context context)
     {
-        var directory = current.Directory;
-        var now = clock.Now;
+        var (request, transaction, guard, directory, now, cause) = context;
         var today = now.Day;
-        if (!May(act, by, directory, today))
-            return (
-                RegisterActResult.No(
-                    directory.Find(act.Organisation) is null && act is not FoundOrganisation
-                        ? Refusals.NotFound
-                        : Refusal.NotAllowed
-                ),
-                null
-            );
+        var isUnknown = directory.Find(act.Organisation) is null && act is not FoundOrganisation;
+        if (!MayPerform(act, request.By, directory, today))
+            return RegisterActResult.No(isUnknown ? Refusals.NotFound : Refusal.NotAllowed);
         var from = act.Since is { } since && since > today ? since : today;
-        var (members, others, open, known) = await RegisterEditStore.ContentsAsync(session, act.Organisation, from);
-        var loader = new FactLoader(session.ReadAsync, now);
+        var (members, others, openCases, visibleCases) = await RegisterEditStore.ContentsAsync(
+            transaction,
+            act.Organisation,
+            from
+        );
+        var loader = new FactLoader(transaction.ReadAsync, now);
         if (act.Since is { } past && past < today)
             members = await RegisterEditStore.MembersSinceAsync(loader, act.Organisation, past, now);
-        var facts = new OrganisationFacts(directory, today, now, members, others, known);
+        var facts = new OrganisationFacts(directory, today, now, members, others, visibleCases);
         if (act is RestoreOrganisation)
             facts = facts with
             {
@@ -410,18 +376,21 @@ public sealed class RegisterCommands(
             };
         var decision = OrganisationActs.Decide(act, facts);
         if (decision.Refusal is { } refusal)
-            return (RegisterActResult.No(refusal), null);
+            return RegisterActResult.No(refusal);
         // There are open cases that the user cannot see. Nobody would be responsible for them any more.
-        if (act is EndOrganisation { Into: null } && open > known)
-            return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        if (act is EndOrganisation { Into: null } && openCases > visibleCases)
+            return RegisterActResult.No(Refusal.SpeakFirst);
         var after = directory.Replacing(decision.Organisations, decision.Posts);
         var organisation = decision.Organisations[0];
-        var result = new RegisterActResult(null, decision.Detail, [], Organisation: organisation.Id);
-        if (!write)
-            return (result, after);
+        var result = new RegisterActResult(null, decision.Detail, [], Organisation: organisation.Id)
+        {
+            DirectoryAfter = after,
+        };
+        if (request.IsPreview)
+            return result;
 
-        if (Check(guard, act, directory, after) is { } held)
-            return (RegisterActResult.No(held), null);
+        if (CheckSecondPerson(guard, act, directory, after) is { } guardRefusal)
+            return RegisterActResult.No(guardRefusal);
         var calls = new List<Call>();
         foreach (var changed in decision.Organisations)
         {
@@ -432,37 +401,21 @@ public sealed class RegisterCommands(
                 );
         }
         calls.AddRange(decision.Posts.Select(RegisterRows.Of));
-        var cause = RegisterRows.CauseOf(number);
+
         if (decision.PeopleGoTo is not null)
             calls.AddRange(await RegisterRows.FollowingAsync(loader, organisation.Id, act.Since, after, now, cause));
         if (act is RestoreOrganisation)
             calls.AddRange(
                 await RegisterRows.ReturningAsync(loader, directory.Get(organisation.Id), after, now, cause)
             );
-        calls.AddRange(Routing(directory, after));
-        calls.Add(
-            await AuditLog.AddingAsync(
-                session,
-                now,
-                by.Person,
-                by.Name,
-                AuditActs.Of(act.Name),
-                new(
-                    PersonName: organisation.Name,
-                    Organisation: organisation.Id,
-                    First: act.Since,
-                    Other: act.On?.ToString(),
-                    Reason: act.Why?.Trim(),
-                    Detail: decision.Detail.Vi
-                ),
-                idempotency
-            )
-        );
-        await session.CommitAsync(calls);
-        return (result, after);
+        calls.AddRange(Rerouting.CallsFor(directory, after, clock.Today));
+        var entry = new AuditLogEntry(PersonName: organisation.Name, Organisation: organisation.Id);
+        calls.Add(await AuditCallAsync(act, entry with { Detail = decision.Detail.Vi }, context));
+        await transaction.CommitAsync(calls);
+        return result;
     }
 
-    private static Refusal? Check(
+    private static Refusal? CheckSecondPerson(
         AccessGuard guard,
         RegisterAct act,
         OrganisationDirectory before,
@@ -473,40 +426,31 @@ public sealed class RegisterCommands(
             RegisterAccess.ChangeOf(new("Sửa sổ tổ chức, đảng viên", "Change the register"), before, after, guard)
         );
 
-    private static bool May(OrganisationAct act, Viewer by, OrganisationDirectory directory, DateOnly today)
+    private static bool MayPerform(OrganisationAct act, Viewer by, OrganisationDirectory directory, DateOnly today)
     {
-        bool Edits(string type, OrganisationId at) =>
+        bool MayEdit(string type, OrganisationId at) =>
             directory.Find(at) is not null && RegisterRights.MayEdit(type, at, by.Person, directory, today);
         if (act is FoundOrganisation found)
-            return Edits(found.Profile.Type, found.Parent);
+            return MayEdit(found.Profile.Type, found.Parent);
         if (
             directory.Find(act.Organisation) is not { } organisation
-            || !Edits(directory.TypeAt(organisation.Id, today), organisation.Id)
+            || !MayEdit(directory.TypeAt(organisation.Id, today), organisation.Id)
         )
             return false;
         return act switch
         {
-            EditOrganisation edit => Edits(edit.Wanted.Type, organisation.Id),
+            EditOrganisation edit => MayEdit(edit.Wanted.Type, organisation.Id),
             // The user must also be allowed to edit the destination. If it does not exist, the decision refuses the act later.
             MoveOrganisation move => directory.Find(move.Parent) is null
-                || Edits(directory.TypeAt(organisation.Id, today), move.Parent),
+                || MayEdit(directory.TypeAt(organisation.Id, today), move.Parent),
             EndOrganisation { Into: { } into } => directory.Find(into) is null
-                || Edits(directory.TypeAt(organisation.Id, today), into),
+                || MayEdit(directory.TypeAt(organisation.Id, today), into),
             _ => true,
         };
     }
 
-    private IEnumerable<Call> Routing(OrganisationDirectory before, OrganisationDirectory? after) =>
-        after is null
-            ? []
-            :
-            [
-                ReferenceDataCache.Invalidating(),
-                .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding),
-            ];
-
     /// <summary>What follows from the dates given: the end of probation, and the right to vote of a full member.</summary>
-    private MemberRecord Complete(MemberRecord record, ReferenceData current)
+    private MemberRecord WithDerivedDates(MemberRecord record, ReferenceData current)
     {
         if (
             record.JoinDate is not { } joined
@@ -527,10 +471,10 @@ public sealed class RegisterCommands(
     }
 
     private static async Task<ImmutableArray<MemberRow>> HistoryAsync(
-        ITransaction session,
+        ITransaction transaction,
         PersonId person,
         Instant now
-    ) => [.. await new FactLoader(session.ReadAsync, now).HistoryAsync(person)];
+    ) => [.. await new FactLoader(transaction.ReadAsync, now).HistoryAsync(person)];
 
     private static readonly Refusal HasRecords = new(
         "has-records",
@@ -550,6 +494,25 @@ public sealed class RegisterCommands(
             $"{cell.Name} ngoài phạm vi của đồng chí; việc này do cán bộ tổ chức cấp trên ghi.",
             $"{cell.NameEn} is out of your reach; the officer above notes this."
         );
+
+    private sealed record Request(
+        Viewer By,
+        Idempotency? Idempotency = null,
+        long? Proposal = null,
+        bool IsPreview = false,
+        bool Proposes = false
+    );
+
+    /// <summary>A request inside its transaction.</summary>
+    /// <param name="Cause">links the register's new rows to the entry in the audit log</param>
+    private sealed record Context(
+        Request Request,
+        ITransaction Transaction,
+        AccessGuard Guard,
+        OrganisationDirectory Directory,
+        Instant Now,
+        string Cause
+    );
 }
 
 internal sealed record GuardedRegisterAct(RegisterAct Act) : GuardedAct(GuardedKind.Register);

@@ -8,8 +8,8 @@ namespace Procedures.Api.Application.Register;
 /// <summary>
 /// Reads the input that edits the register, from a page or from the API. A field that is not given is unchanged. An empty field is cleared.
 /// </summary>
-/// <param name="given">the value of a field: null when it is not given</param>
-public sealed partial class RegisterForm(Func<string, string?> given)
+/// <param name="valueOf">the value of a field: null when it is not given</param>
+public sealed partial class RegisterForm(Func<string, string?> valueOf)
 {
     private readonly SortedDictionary<string, ImmutableArray<Text>> errors = new(StringComparer.Ordinal);
 
@@ -23,47 +23,47 @@ public sealed partial class RegisterForm(Func<string, string?> given)
     /// add, correct, propose (what somebody else is to correct), change, move, recognise, end, report-death,
     /// redate-end, undo-end, redate-move, undo-move, join, remove or undo-removal
     /// </param>
-    /// <param name="seen">the current record; an empty record for a new person</param>
-    public MemberAct? Member(string act, MemberRecord seen, DateOnly today) =>
+    /// <param name="current">the current record; an empty record for a new person</param>
+    public MemberAct? Member(string act, MemberRecord current, DateOnly today) =>
         act switch
         {
-            "add" => new AddMember(Record(seen), Day("from") ?? today, Yes("another") ?? false),
-            "correct" or "propose" => new EditMember(seen, Record(seen), null, Reason: Word("reason")),
-            "change" => new EditMember(seen, Record(seen), Needed("from"), Paper),
-            "move" => new MoveMember(seen.Id, Organisation("to") ?? default, Needed("from"), Paper),
-            "recognise" => new RecogniseMember(seen.Id, Day("from") ?? seen.ProbationEnd ?? today, Paper),
-            "end" => new EndMember(seen.Id, Word("state") ?? "", Needed("from"), Paper),
-            "report-death" => new EndMember(seen.Id, MemberStates.Deceased, Needed("from")),
-            "redate-end" => new AmendMember(seen.Id, MemberEvent.End, Needed("from"), Word("reason")),
-            "undo-end" => new AmendMember(seen.Id, MemberEvent.End, null, Word("reason")),
-            "redate-move" => new AmendMember(seen.Id, MemberEvent.Move, Needed("from"), Word("reason")),
-            "undo-move" => new AmendMember(seen.Id, MemberEvent.Move, null, Word("reason")),
-            "undo-removal" => new AmendMember(seen.Id, MemberEvent.Removal, null, Word("reason")),
-            "join" => new RemoveMember(seen.Id, new PersonId(Number("sameAs") ?? 0), Word("reason")),
-            "remove" => new RemoveMember(seen.Id, null, Word("reason")),
+            "add" => new AddMember(Record(current), ReadDate("from") ?? today, ReadFlag("another") ?? false),
+            "correct" or "propose" => new EditMember(current, Record(current), null, Reason: ReadText("reason")),
+            "change" => new EditMember(current, Record(current), RequireDate("from"), Paper),
+            "move" => new MoveMember(current.Id, Organisation("to") ?? default, RequireDate("from"), Paper),
+            "recognise" => new RecogniseMember(current.Id, ReadDate("from") ?? current.ProbationEnd ?? today, Paper),
+            "end" => new EndMember(current.Id, ReadText("state") ?? "", RequireDate("from"), Paper),
+            "report-death" => new EndMember(current.Id, MemberStates.Deceased, RequireDate("from")),
+            "redate-end" => new AmendMember(current.Id, MemberEvent.End, RequireDate("from"), ReadText("reason")),
+            "undo-end" => new AmendMember(current.Id, MemberEvent.End, null, ReadText("reason")),
+            "redate-move" => new AmendMember(current.Id, MemberEvent.Move, RequireDate("from"), ReadText("reason")),
+            "undo-move" => new AmendMember(current.Id, MemberEvent.Move, null, ReadText("reason")),
+            "undo-removal" => new AmendMember(current.Id, MemberEvent.Removal, null, ReadText("reason")),
+            "join" => new RemoveMember(current.Id, new PersonId(ReadNumber("sameAs") ?? 0), ReadText("reason")),
+            "remove" => new RemoveMember(current.Id, null, ReadText("reason")),
             _ => null,
         };
 
     /// <param name="act">add, correct, change, move, end or restore</param>
-    public OrganisationAct? Organisation(string act, OrganisationId id, OrganisationProfile seen, DateOnly today) =>
+    public OrganisationAct? Organisation(string act, OrganisationId id, OrganisationProfile current, DateOnly today) =>
         act switch
         {
             "add" => new FoundOrganisation(
-                Profile(seen),
+                Profile(current),
                 Organisation("parent") ?? default,
-                Day("from") ?? today,
+                ReadDate("from") ?? today,
                 Paper
             ),
-            "correct" => new EditOrganisation(id, seen, Profile(seen), null, Reason: Word("reason")),
-            "change" => new EditOrganisation(id, seen, Profile(seen), Needed("from"), Paper),
-            "move" => new MoveOrganisation(id, Organisation("parent") ?? default, Needed("from"), Paper),
-            "restore" => new RestoreOrganisation(id, Word("reason")),
+            "correct" => new EditOrganisation(id, current, Profile(current), null, Reason: ReadText("reason")),
+            "change" => new EditOrganisation(id, current, Profile(current), RequireDate("from"), Paper),
+            "move" => new MoveOrganisation(id, Organisation("parent") ?? default, RequireDate("from"), Paper),
+            "restore" => new RestoreOrganisation(id, ReadText("reason")),
             "end" => new EndOrganisation(
                 id,
-                Needed("lastDay"),
+                RequireDate("lastDay"),
                 Organisation("into"),
                 [
-                    .. (Word("keep") ?? "")
+                    .. (ReadText("keep") ?? "")
                         .Split(',', StringSplitOptions.RemoveEmptyEntries)
                         .Select(post => int.TryParse(post, out var number) ? number : 0),
                 ],
@@ -73,137 +73,136 @@ public sealed partial class RegisterForm(Func<string, string?> given)
         };
 
     private PaperMark? Paper =>
-        (Word("paperNumber"), Day("paperDate")) switch
+        (ReadText("paperNumber"), ReadDate("paperDate")) switch
         {
             (null, null) => null,
             var (number, date) => new(number ?? "", date),
         };
 
-    private MemberRecord Record(MemberRecord seen)
+    private MemberRecord Record(MemberRecord current)
     {
-        var born = Known("birthDate", seen.Born);
-        var joined = Known("joinDate", seen.Joined);
-        return seen with
+        var born = ReadPartialDate("birthDate", current.Born);
+        var joined = ReadPartialDate("joinDate", current.Joined);
+        return current with
         {
-            Name = given("name") ?? seen.Name,
-            Sex = given("sex") ?? seen.Sex,
-            Ethnicity = given("ethnicity") ?? seen.Ethnicity,
-            State = Word("state") ?? seen.State,
-            Cell = Organisation("cell") ?? seen.Cell,
+            Name = valueOf("name") ?? current.Name,
+            Sex = valueOf("sex") ?? current.Sex,
+            Ethnicity = valueOf("ethnicity") ?? current.Ethnicity,
+            State = ReadText("state") ?? current.State,
+            Cell = Organisation("cell") ?? current.Cell,
             BirthDate = born?.First,
             BirthKnown = born?.Part ?? KnownPart.Day,
             JoinDate = joined?.First,
             JoinKnown = joined?.Part ?? KnownPart.Day,
-            DecisionDate = Day("decisionDate", seen.DecisionDate),
-            ProbationEnd = Day("probationEnd", seen.ProbationEnd),
-            OfficialDate = Day("officialDate", seen.OfficialDate),
-            VotingFrom = Day("votingFrom", seen.VotingFrom),
-            MemberNumber = Word("memberNumber", seen.MemberNumber),
-            AdmissionDecisionNo = Word("admissionDecisionNo", seen.AdmissionDecisionNo),
-            RecognitionDecisionNo = Word("recognitionDecisionNo", seen.RecognitionDecisionNo),
-            Exempt = Yes("exempt") ?? seen.Exempt,
-            Suspended = Yes("suspended") ?? seen.Suspended,
-            TemporaryElsewhere = Yes("temporaryElsewhere") ?? seen.TemporaryElsewhere,
-            TemporaryHere = Yes("temporaryHere") ?? seen.TemporaryHere,
-            TransferPending = Yes("transferPending") ?? seen.TransferPending,
-            Overseas = Yes("overseas") ?? seen.Overseas,
+            DecisionDate = ReadDate("decisionDate", current.DecisionDate),
+            ProbationEnd = ReadDate("probationEnd", current.ProbationEnd),
+            OfficialDate = ReadDate("officialDate", current.OfficialDate),
+            VotingFrom = ReadDate("votingFrom", current.VotingFrom),
+            MemberNumber = ReadText("memberNumber", current.MemberNumber),
+            AdmissionDecisionNo = ReadText("admissionDecisionNo", current.AdmissionDecisionNo),
+            RecognitionDecisionNo = ReadText("recognitionDecisionNo", current.RecognitionDecisionNo),
+            Exempt = ReadFlag("exempt") ?? current.Exempt,
+            Suspended = ReadFlag("suspended") ?? current.Suspended,
+            TemporaryElsewhere = ReadFlag("temporaryElsewhere") ?? current.TemporaryElsewhere,
+            TemporaryHere = ReadFlag("temporaryHere") ?? current.TemporaryHere,
+            TransferPending = ReadFlag("transferPending") ?? current.TransferPending,
+            Overseas = ReadFlag("overseas") ?? current.Overseas,
         };
     }
 
-    private OrganisationProfile Profile(OrganisationProfile seen) =>
-        seen with
+    private OrganisationProfile Profile(OrganisationProfile current) =>
+        current with
         {
-            Name = given("name") ?? seen.Name,
-            NameEn = given("nameEn") ?? seen.NameEn,
-            Code = given("code") ?? seen.Code,
-            Type = Word("type") ?? seen.Type,
-            Kind = Word("kind", seen.Kind),
-            Area = Word("area", seen.Area),
-            Flags = Flags(seen.Flags),
-            Place = Word("place", seen.Place),
-            Symbol = Word("symbol", seen.Symbol),
-            Term =
-                given("termName") is null && given("termFrom") is null ? seen.Term
-                : Day("termFrom", seen.Term?.From) is { } from
-                    ? new(from, Word("termName", seen.Term?.Name) ?? from.Year.ToString(CultureInfo.InvariantCulture))
-                : null,
+            Name = valueOf("name") ?? current.Name,
+            NameEn = valueOf("nameEn") ?? current.NameEn,
+            Code = valueOf("code") ?? current.Code,
+            Type = ReadText("type") ?? current.Type,
+            Kind = ReadText("kind", current.Kind),
+            Area = ReadText("area", current.Area),
+            Flags = Flags(current.Flags),
+            Place = ReadText("place", current.Place),
+            Symbol = ReadText("symbol", current.Symbol),
+            Term = ReadTerm(current),
         };
 
+    private CommitteeTerm? ReadTerm(OrganisationProfile current)
+    {
+        if (valueOf("termName") is null && valueOf("termFrom") is null)
+            return current.Term;
+        if (ReadDate("termFrom", current.Term?.From) is not { } from)
+            return null;
+        return new(from, ReadText("termName", current.Term?.Name) ?? from.Year.ToString(CultureInfo.InvariantCulture));
+    }
+
     /// <summary>Reads the flags either from one list or from a checkbox for each.</summary>
-    private string Flags(string seen) =>
-        given("flags") is { } all
+    private string Flags(string current) =>
+        valueOf("flags") is { } all
             ? OrganisationProfile.Joined(OrganisationProfile.Split(all))
             : OrganisationProfile.Joined(
                 OrganisationFlags
-                    .All.Union(OrganisationProfile.Split(seen))
-                    .Where(flag => Yes(FlagField + flag) ?? OrganisationProfile.Split(seen).Contains(flag))
+                    .All.Union(OrganisationProfile.Split(current))
+                    .Where(flag => ReadFlag(FlagField + flag) ?? OrganisationProfile.Split(current).Contains(flag))
             );
 
     /// <summary>The prefix of the name of a flag's checkbox.</summary>
     public const string FlagField = "flag-";
 
-    private string? Word(string field, string? otherwise = null) =>
-        given(field) is { } word
-            ? word.Trim() is { Length: > 0 } some
-                ? some
-                : null
-            : otherwise;
-
-    private bool? Yes(string field) => given(field) is { } word ? word.Trim() is "true" or "yes" or "on" : null;
-
-    private OrganisationId? Organisation(string field) => Number(field) is { } id ? new OrganisationId(id) : null;
-
-    private int? Number(string field) =>
-        int.TryParse(Word(field), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
-
-    private DateOnly? Day(string field, DateOnly? otherwise = null)
+    private string? ReadText(string field, string? fallback = null)
     {
-        if (Word(field) is not { } word)
-            return given(field) is null ? otherwise : null;
-        if (TypedDay.Read(word) is { } day)
-            return day;
-        errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.")];
-        return otherwise;
+        if (valueOf(field) is not { } text)
+            return fallback;
+        return string.IsNullOrWhiteSpace(text) ? null : text.Trim();
     }
 
-    private DateOnly Needed(string field)
+    private bool? ReadFlag(string field) => valueOf(field) is { } text ? text.Trim() is "true" or "yes" or "on" : null;
+
+    private OrganisationId? Organisation(string field) => ReadNumber(field) is { } id ? new OrganisationId(id) : null;
+
+    private int? ReadNumber(string field) =>
+        int.TryParse(ReadText(field), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private DateOnly? ReadDate(string field, DateOnly? fallback = null)
     {
-        if (Day(field) is { } day)
-            return day;
+        if (ReadText(field) is not { } text)
+            return valueOf(field) is null ? fallback : null;
+        if (TypedDay.Read(text) is { } date)
+            return date;
+        errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.")];
+        return fallback;
+    }
+
+    private DateOnly RequireDate(string field)
+    {
+        if (ReadDate(field) is { } date)
+            return date;
         errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.")];
         return default;
     }
 
-    private KnownDay? Known(string field, KnownDay? otherwise)
+    private KnownDay? ReadPartialDate(string field, KnownDay? fallback)
     {
-        if (Word(field) is not { } word)
-            return given(field) is null ? otherwise : null;
-        if (TypedDay.Read(word) is { } day)
-            return new(day);
-        if (PartOfDay().Match(word) is { Success: true } part)
+        if (ReadText(field) is not { } text)
+            return valueOf(field) is null ? fallback : null;
+        if (TypedDay.Read(text) is { } date)
+            return new(date);
+        if (MonthOrYear().Match(text) is { Success: true } part)
         {
             var year = int.Parse(part.Groups[2].Value, CultureInfo.InvariantCulture);
-            if (
-                year > 0
-                && (
-                    part.Groups[1].Length == 0
-                    || int.Parse(part.Groups[1].Value, CultureInfo.InvariantCulture) is >= 1 and <= 12
-                )
-            )
-                return part.Groups[1].Length == 0
-                    ? new(new(year, 1, 1), KnownPart.Year)
-                    : new(new(year, int.Parse(part.Groups[1].Value, CultureInfo.InvariantCulture), 1), KnownPart.Month);
+            var hasMonth = part.Groups[1].Length > 0;
+            var month = hasMonth ? int.Parse(part.Groups[1].Value, CultureInfo.InvariantCulture) : 1;
+            if (year > 0 && month is >= 1 and <= 12)
+                return new(new(year, month, 1), hasMonth ? KnownPart.Month : KnownPart.Year);
         }
         errors[field] =
         [
             new(
-                $"{word} không phải là ngày. Đề nghị nhập như 25/09/1961; chỉ biết tháng hoặc năm thì nhập 9/1961 hoặc 1961.",
-                $"{word} is no day. Type it as 25/09/1961, or 9/1961 or 1961 when no more is known."
+                $"{text} không phải là ngày. Đề nghị nhập như 25/09/1961; chỉ biết tháng hoặc năm thì nhập 9/1961 hoặc 1961.",
+                $"{text} is no day. Type it as 25/09/1961, or 9/1961 or 1961 when no more is known."
             ),
         ];
-        return otherwise;
+        return fallback;
     }
 
     [GeneratedRegex(@"^(?:([0-9]{1,2})[/.\-])?([0-9]{4})$")]
-    private static partial Regex PartOfDay();
+    private static partial Regex MonthOrYear();
 }

@@ -16,10 +16,10 @@ internal static class RegisterWords
     /// <summary>The sentence for the history of the member or organisation.</summary>
     public static string Cause(AuditLogRow row, ViewContext context)
     {
-        var head =
+        var summary =
             $"{context.Say(AuditActs.Of(row.Act).Title)} {context.Say("ngày", "on")} {row.At.Day.Print()}, {row.ByName}";
-        return row.Reason is { Length: > 0 } reason ? $"{head}: {reason}"
-            : row.OtherName is { } paper ? $"{head}: {context.Say("theo", "by")} {paper}"
-            : head;
+        if (row.Reason is { Length: > 0 } reason)
+            return $"{summary}: {reason}";
+        return row.OtherName is { } paper ? $"{summary}: {context.Say("theo", "by")} {paper}" : summary;
     }
 }

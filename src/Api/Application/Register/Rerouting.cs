@@ -11,7 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>
-/// Re-routes open work to the right people. It runs every morning at five, before the day's other jobs, for posts, absences and tree
+/// Re-routes open tasks to the right people. It runs every morning at five, before the day's other jobs, for posts, absences and tree
 /// changes that took effect overnight. It also runs right after every change by an administrator. It may run late, twice or on several
 /// hosts: a case gets an entry only when its work goes to somebody else.
 /// </summary>
@@ -27,14 +27,23 @@ public sealed class Rerouting(
 {
     internal const string Schedule = "rerouting";
     internal const int Block = 500;
-    private const int AtOnce = 4;
+    private const int MaxParallelism = 4;
 
     // Keeps the reason short. The audit log has all the changes.
-    private const int MostReasons = 3;
-    private static readonly TimeSpan Early = TimeSpan.FromHours(5);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private const int MaxReasons = 3;
+    private static readonly TimeSpan DailyRunTime = TimeSpan.FromHours(5);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim oneAtATime = new(1);
+
+    /// <summary>The calls to commit with a change of the tree or its posts. None if <paramref name="after"/> is null.</summary>
+    internal static Call[] CallsFor(OrganisationDirectory before, OrganisationDirectory? after, DateOnly today)
+    {
+        if (after is null)
+            return [];
+        var changes = RoutingChange.Between(before, today, after, today);
+        return [ReferenceDataCache.Invalidating(), .. changes.Select(ReroutingStore.Adding)];
+    }
 
     /// <summary>When the next daily run is due; null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
@@ -48,17 +57,17 @@ public sealed class Rerouting(
         {
             // Update the stored paths of the organisations first, before anything reads them.
             await paths.RewriteAsync(now.Day, cancel);
-            var today = Instant.StartOf(now.Day) + Early;
-            var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Early;
-            if (due is { } was)
+            var today = Instant.StartOf(now.Day) + DailyRunTime;
+            var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + DailyRunTime;
+            if (due is { } lastDue)
             {
                 var directory = (await referenceData.RefreshAsync(cancel)).Directory;
                 // Hosts may have been down for days. So compare today with the day before the due run, when work was last routed.
                 await pending.AddDayAsync(
                     Schedule,
-                    was,
+                    lastDue,
                     next,
-                    RoutingChange.Between(directory, was.Day.AddDays(-1), directory, now.Day),
+                    RoutingChange.Between(directory, lastDue.Day.AddDays(-1), directory, now.Day),
                     cancel
                 );
             }
@@ -73,23 +82,23 @@ public sealed class Rerouting(
     /// <summary>Starts re-routing after a change and waits a few seconds for it. The rest continues in the background.</summary>
     public async Task SoonAsync()
     {
-        var following = Task.Run(async () =>
+        var rerouting = Task.Run(async () =>
         {
             try
             {
                 await FollowAsync();
             }
 #pragma warning disable CA1031 // the change itself is written, and what is left is taken up again within seconds
-            catch (Exception e)
+            catch (Exception exception)
 #pragma warning restore CA1031
             {
-                log.LogError(e, "Open work could not follow a change yet; it is tried again.");
+                log.LogError(exception, "Open work could not follow a change yet; it is tried again.");
             }
         });
-        await Task.WhenAny(following, Task.Delay(Patience));
+        await Task.WhenAny(rerouting, Task.Delay(MaxWait));
     }
 
-    /// <summary>Re-routes open work for every recorded change.</summary>
+    /// <summary>Re-routes open tasks for every recorded change.</summary>
     /// <returns>how many cases got an entry</returns>
     public async Task<int> FollowAsync(CancellationToken cancel = default)
     {
@@ -111,7 +120,7 @@ public sealed class Rerouting(
                         moved.Add(id);
                     if (!reasons.TryGetValue(id, out var sentences))
                         reasons.Add(id, sentences = []);
-                    if (sentences.Count < MostReasons && !sentences.Contains(change.Change.Reason.Vi))
+                    if (sentences.Count < MaxReasons && !sentences.Contains(change.Change.Reason.Vi))
                         sentences.Add(change.Change.Reason.Vi);
                 }
                 var blocks = reasons
@@ -129,8 +138,8 @@ public sealed class Rerouting(
                     .Chunk(Block);
                 await Parallel.ForEachAsync(
                     blocks,
-                    new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-                    async (block, stop) => Interlocked.Add(ref rerouted, await FollowAsync(block, stop))
+                    new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
+                    async (block, stop) => Interlocked.Add(ref rerouted, await RerouteBatchAsync(block, stop))
                 );
                 await pending.RemoveAsync(changes, cancel);
             }
@@ -145,7 +154,7 @@ public sealed class Rerouting(
     /// <summary>Returns the command for the cases about the person; null if the change only re-routes work.</summary>
     private static Command? CommandOf(RoutingChange change)
     {
-        // The user's right was checked when the register was changed.
+        // The user's permission was checked when the register was changed.
         var register = Actor.Clock with { Administrator = true };
         return change.Kind switch
         {
@@ -167,47 +176,49 @@ public sealed class Rerouting(
         foreach (var id in await pending.CasesAsync(change, directory, clock.Today, cancel))
             try
             {
-                written += Written([(id, command)], [await runner.HandleAsync(id, command, cancel: cancel)]);
+                written += CountWritten([(id, command)], [await runner.HandleAsync(id, command, cancel: cancel)]);
             }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
-            catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
+            catch (Exception exception)
+                when (exception is not OperationCanceledException && !DatabaseFaults.IsAway(exception))
 #pragma warning restore CA1031
             {
-                log.LogError(e, "Case {Case} could not follow the register.", id);
+                log.LogError(exception, "Case {Case} could not follow the register.", id);
             }
         return written;
     }
 
-    private async Task<int> FollowAsync((CaseId Case, Command Command)[] block, CancellationToken cancel)
+    private async Task<int> RerouteBatchAsync((CaseId Case, Command Command)[] block, CancellationToken cancel)
     {
         try
         {
-            return Written(block, await runner.HandleManyAsync(block, cancel));
+            return CountWritten(block, await runner.HandleManyAsync(block, cancel));
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
-        catch (Exception e) when (e is not OperationCanceledException && block.Length > 1)
+        catch (Exception exception) when (exception is not OperationCanceledException && block.Length > 1)
         {
-            log.LogWarning(e, "A block of {Cases} cases is routed again one by one.", block.Length);
+            log.LogWarning(exception, "A block of {Cases} cases is routed again one by one.", block.Length);
             var written = 0;
             foreach (var command in block)
-                written += await FollowAsync([command], cancel);
+                written += await RerouteBatchAsync([command], cancel);
             return written;
         }
-        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
+        catch (Exception exception)
+            when (exception is not OperationCanceledException && !DatabaseFaults.IsAway(exception))
 #pragma warning restore CA1031
         {
-            log.LogError(e, "The work of case {Case} could not be routed again.", block[0].Case);
+            log.LogError(exception, "The work of case {Case} could not be routed again.", block[0].Case);
             return 0;
         }
     }
 
-    private int Written((CaseId Case, Command Command)[] block, IReadOnlyList<RunResult> results)
+    private int CountWritten((CaseId Case, Command Command)[] block, IReadOnlyList<RunResult> results)
     {
-        foreach (var (result, asked) in results.Zip(block))
+        foreach (var (result, sent) in results.Zip(block))
             if (result is RunResult.Refused refused && refused.Refusal != Refusal.CaseClosed)
                 log.LogWarning(
                     "The work of case {Case} was not routed again: {Reason}",
-                    asked.Case,
+                    sent.Case,
                     refused.Refusal.Code
                 );
         return results.Count(result => result is RunResult.Done { Wrote: true });

@@ -29,12 +29,12 @@ internal static class TreePlace
     /// <summary>Returns null for a missing or invalid cursor, which means the first page.</summary>
     public static int[]? Read(string? cursor)
     {
-        if (Cursor.Read(cursor, 1) is not [var way])
+        if (Cursor.Read(cursor, 1) is not [var path])
             return null;
-        var steps = way.Split('/');
-        var place = new int[steps.Length];
+        var ids = path.Split('/');
+        var place = new int[ids.Length];
         for (var i = 0; i < place.Length; i++)
-            if (!int.TryParse(steps[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i]))
+            if (!int.TryParse(ids[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i]))
                 return null;
         return place;
     }

@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of his own organisation and below.</summary>
+/// <summary>Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of their own organisation and below.</summary>
 public sealed class CalendarCommands(
     CalendarStore store,
     DeadlineMoves deadlineMoves,
@@ -18,7 +18,7 @@ public sealed class CalendarCommands(
     RecountService recounts
 )
 {
-    private const int Shown = 200;
+    private const int MaxMovesShown = 200;
 
     public static readonly Refusal NothingThere = new(
         "not-found",
@@ -41,7 +41,7 @@ public sealed class CalendarCommands(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var unit = Unit(organisation);
+        var unit = UnitOf(organisation);
         if (unit is { } id && current.Directory.Find(id) is null)
             return null;
         var calendar = unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
@@ -60,10 +60,10 @@ public sealed class CalendarCommands(
                 row.Kind == DayKind.Working ? "working" : "off",
                 new Text(row.Vi, row.En).In(language),
                 row.Source,
-                StateOf(row.State),
+                RuleInput.IdOf(row.State),
                 row.Provisional,
-                From(row.Day, out var here),
-                here
+                SourceOf(row.Day, out var isOwn),
+                isOwn
             ));
         // Removed days stay visible, so that they can be restored.
         var removed = current
@@ -71,7 +71,7 @@ public sealed class CalendarCommands(
             .Select(edit => new CalendarRowView(
                 edit.Day,
                 "removed",
-                current.Calendars.Files.RowOf(edit.Day) is { } was ? language.Say(was.Vi, was.En) : "",
+                current.Calendars.Files.RowOf(edit.Day) is { } shipped ? language.Say(shipped.Vi, shipped.En) : "",
                 "",
                 "confirmed",
                 false,
@@ -89,21 +89,21 @@ public sealed class CalendarCommands(
             [.. changes.Select(change => ChangeView(change, language))]
         );
 
-        string From(DateOnly day, out bool here)
+        string SourceOf(DateOnly day, out bool isOwn)
         {
             var edit = chain.Select(at => current.Calendars.EditOf(at, day)).FirstOrDefault(found => found is not null);
-            here = edit is not null && edit.Organisation == unit;
+            isOwn = edit is not null && edit.Organisation == unit;
             return edit is null ? "file" : LabelOf(edit.Organisation, current).In(language);
         }
     }
 
     /// <summary>Returns the entry of a day, for editing.</summary>
     public async Task<CalendarEntry?> EntryAsync(int? organisation, DateOnly day, CancellationToken cancel = default) =>
-        await store.EntryAsync(Unit(organisation), day, cancel);
+        await store.EntryAsync(UnitOf(organisation), day, cancel);
 
     public CalendarRow? RowOf(int? organisation, DateOnly day) =>
         (
-            Unit(organisation) is { } place
+            UnitOf(organisation) is { } place
                 ? referenceData.Current.CalendarOf(place, clock.Today)
                 : referenceData.Current.Calendars.Province
         ).RowOf(day);
@@ -118,20 +118,20 @@ public sealed class CalendarCommands(
     {
         var current = await referenceData.RefreshAsync(cancel);
         var (entry, refusal) = Read(request, viewer, current);
-        return entry is null
-            ? (null, refusal)
-            : (
-                await PreviewAsync(
-                    entry.Organisation,
-                    entry.Day,
-                    current.Calendars.With(entry.Edit),
-                    WordsOf(entry, current),
-                    current,
-                    language,
-                    cancel
-                ),
-                null
-            );
+        if (entry is null)
+            return (null, refusal);
+        var calendars = current.Calendars.With(entry.Edit);
+        var description = Describe(entry, current);
+        var preview = await PreviewAsync(
+            entry.Organisation,
+            entry.Day,
+            calendars,
+            description,
+            current,
+            language,
+            cancel
+        );
+        return (preview, null);
     }
 
     /// <summary>Previews which deadlines removing the day would move.</summary>
@@ -144,11 +144,10 @@ public sealed class CalendarCommands(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        return
-            Removed(viewer, Unit(organisation), day, current) is var (calendars, words, _, refusal)
-            && calendars is not null
-            ? (await PreviewAsync(Unit(organisation), day, calendars, words, current, language, cancel), null)
-            : (null, refusal);
+        var (calendars, description, _, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
+        if (calendars is null)
+            return (null, refusal);
+        return (await PreviewAsync(UnitOf(organisation), day, calendars, description, current, language, cancel), null);
     }
 
     /// <summary>Enters a day and starts the recount.</summary>
@@ -161,24 +160,22 @@ public sealed class CalendarCommands(
     {
         var current = await referenceData.RefreshAsync(cancel);
         var (entry, refusal) = Read(request, viewer, current);
-        return entry is null
-            ? (null, refusal)
-            : (
-                await ChangeAsync(
-                    viewer,
-                    entry.Organisation,
-                    entry.Day,
-                    current.Calendars.With(entry.Edit),
-                    WordsOf(entry, current),
-                    entry.Reason,
-                    entry,
-                    removes: false,
-                    current,
-                    language,
-                    cancel
-                ),
-                null
-            );
+        if (entry is null)
+            return (null, refusal);
+        var change = await ChangeAsync(
+            viewer,
+            entry.Organisation,
+            entry.Day,
+            current.Calendars.With(entry.Edit),
+            Describe(entry, current),
+            entry.Reason,
+            entry,
+            removes: false,
+            current,
+            language,
+            cancel
+        );
+        return (change, null);
     }
 
     /// <summary>Withdraws the entry of a day, or removes a day that is inherited from above. Starts the recount.</summary>
@@ -196,25 +193,23 @@ public sealed class CalendarCommands(
         if (string.IsNullOrWhiteSpace(reason))
             return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
         var current = await referenceData.RefreshAsync(cancel);
-        var (calendars, words, removes, refusal) = Removed(viewer, Unit(organisation), day, current);
-        return calendars is null
-            ? (null, refusal)
-            : (
-                await ChangeAsync(
-                    viewer,
-                    Unit(organisation),
-                    day,
-                    calendars,
-                    words,
-                    reason.Trim(),
-                    null,
-                    removes,
-                    current,
-                    language,
-                    cancel
-                ),
-                null
-            );
+        var (calendars, description, removes, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
+        if (calendars is null)
+            return (null, refusal);
+        var change = await ChangeAsync(
+            viewer,
+            UnitOf(organisation),
+            day,
+            calendars,
+            description,
+            reason.Trim(),
+            null,
+            removes,
+            current,
+            language,
+            cancel
+        );
+        return (change, null);
     }
 
     public async Task<CalendarChangeView?> ChangeAsync(
@@ -228,7 +223,7 @@ public sealed class CalendarCommands(
         OrganisationId? organisation,
         DateOnly day,
         Calendars calendars,
-        Text words,
+        Text description,
         string reason,
         CalendarEntry? entry,
         bool removes,
@@ -242,7 +237,7 @@ public sealed class CalendarCommands(
             Guid.CreateVersion7().ToString("N"),
             organisation,
             day,
-            words,
+            description,
             reason,
             viewer.Name,
             clock.Now,
@@ -260,7 +255,7 @@ public sealed class CalendarCommands(
         OrganisationId? organisation,
         DateOnly? day,
         Calendars calendars,
-        Text words,
+        Text description,
         ReferenceData current,
         Language language,
         CancellationToken cancel
@@ -271,7 +266,7 @@ public sealed class CalendarCommands(
             .Where(move => !move.IsHidden)
             .ToArray();
         return new CalendarPreview(
-            words.In(language),
+            description.In(language),
             moves.Length,
             moves.Select(move => move.Case).Distinct().Count(),
             moves.Count(BecomesOverdue),
@@ -279,7 +274,7 @@ public sealed class CalendarCommands(
                 .. moves
                     .OrderByDescending(BecomesOverdue)
                     .ThenBy(move => move.To)
-                    .Take(Shown)
+                    .Take(MaxMovesShown)
                     .Select(move => new DeadlineMoveView(
                         move.Case.ToString(),
                         move.CaseNumber,
@@ -297,51 +292,52 @@ public sealed class CalendarCommands(
         bool BecomesOverdue(DeadlineMove move) => move.To < today && move.From >= today;
     }
 
-    private static Text NameOf(DeadlineMove move, ReferenceData current)
+    private static Text NameOf(DeadlineMove move, ReferenceData current) =>
+        move.IsOfWrittenVote ? new("Cho ý kiến bằng văn bản", "Answers in writing") : StepOrSpanName(move, current);
+
+    internal static Text StepOrSpanName(DeadlineMove move, ReferenceData current)
     {
-        if (move.IsOfWrittenVote)
-            return new("Cho ý kiến bằng văn bản", "Answers in writing");
         var definition = current.Definitions.Find(move.DefinitionVersion);
         return definition?.Nodes.GetValueOrDefault(move.Of)?.Label
             ?? definition?.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name
             ?? new Text(move.Of);
     }
 
-    private (Calendars? Calendars, Text Words, bool Removes, Refusal? Refusal) Removed(
+    private (Calendars? Calendars, Text Words, bool Removes, Refusal? Refusal) PlanRemoval(
         Viewer viewer,
         OrganisationId? organisation,
         DateOnly day,
         ReferenceData current
     )
     {
-        var words = new Text(
-            $"Lịch làm việc: bỏ dòng ngày {day.Print()}{For(organisation, current).Vi}",
-            $"Working calendar: the row of {day.Print()} is taken away{For(organisation, current).En}"
+        var description = new Text(
+            $"Lịch làm việc: bỏ dòng ngày {day.Print()}{OrganisationSuffix(organisation, current).Vi}",
+            $"Working calendar: the row of {day.Print()} is taken away{OrganisationSuffix(organisation, current).En}"
         );
         if (!MayChange(viewer, organisation, current))
-            return (null, words, false, NotYours);
+            return (null, description, false, NotYours);
         if (current.Calendars.EditOf(organisation, day) is not null)
-            return (current.Calendars.Without(organisation, day), words, false, null);
+            return (current.Calendars.Without(organisation, day), description, false, null);
         var row = (
             organisation is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province
         ).RowOf(day);
         return row is null
-            ? (null, words, false, NothingThere)
-            : (current.Calendars.With(new CalendarEdit(organisation, day, null)), words, true, null);
+            ? (null, description, false, NothingThere)
+            : (current.Calendars.With(new CalendarEdit(organisation, day, null)), description, true, null);
     }
 
     private (CalendarEntry? Entry, Refusal? Refusal) Read(CalendarRequest request, Viewer viewer, ReferenceData current)
     {
         var errors = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<Text>>();
-        var unit = Unit(request.Organisation);
+        var unit = UnitOf(request.Organisation);
         if (unit is { } id && current.Directory.Find(id) is null)
-            Wrong("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
+            AddError("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         else if (!MayChange(viewer, unit, current))
             return (null, NotYours);
-        if (Date(request.Day) is not { } day)
-            Wrong("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Give the day, e.g. 02/01/2026.");
+        if (RuleInput.ParseDate(request.Day) is not { } day)
+            AddError("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Give the day, e.g. 02/01/2026.");
         else if (!TakesDaysOf(day.Year))
-            Wrong(
+            AddError(
                 "day",
                 "Chỉ nhập được từ năm trước đến năm năm sau.",
                 "Days from last year to five years ahead can be entered."
@@ -353,42 +349,15 @@ public sealed class CalendarCommands(
             _ => null,
         };
         if (kind is null)
-            Wrong("kind", "Đề nghị chọn ngày nghỉ hay ngày làm việc.", "Choose whether it is off or working.");
-        Confidence? state = request.State switch
-        {
-            "confirmed" => Confidence.Confirmed,
-            "reported" => Confidence.Reported,
-            "assumed" => Confidence.Assumed,
-            _ => null,
-        };
+            AddError("kind", "Đề nghị chọn ngày nghỉ hay ngày làm việc.", "Choose whether it is off or working.");
+        var state = RuleInput.ParseConfidence(request.State);
         if (state is null)
-            Wrong("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
-        if (Blank(request.Name))
-            Wrong("name", "Đề nghị ghi tên ngày, ví dụ “Nghỉ hoán đổi, làm bù ngày 10-01”.", "Name the day.");
-        var issued = Date(request.DocumentDate);
-        if (state is not (null or Confidence.Assumed))
-        {
-            if (Blank(request.DocumentType))
-                Wrong("documentType", "Đề nghị ghi loại văn bản.", "Give the type of the document.");
-            if (Blank(request.Issuer))
-                Wrong("issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
-            if (Blank(request.Number))
-                Wrong("number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
-            if (issued is null)
-                Wrong(
-                    "documentDate",
-                    "Đề nghị ghi ngày văn bản, ví dụ 18/11/2025.",
-                    "Give the date of the document, e.g. 18/11/2025."
-                );
-        }
-        if (!Blank(request.DocumentDate) && (issued is null || issued > clock.Today))
-            Wrong(
-                "documentDate",
-                "Ngày văn bản không đúng hoặc ở sau hôm nay.",
-                "The date of the document is not right or lies after today."
-            );
-        if (Blank(request.Reason))
-            Wrong("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
+            AddError("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
+        if (IsBlank(request.Name))
+            AddError("name", "Đề nghị ghi tên ngày, ví dụ “Nghỉ hoán đổi, làm bù ngày 10-01”.", "Name the day.");
+        var issued = ReadDocumentDate(request, state, AddError);
+        if (IsBlank(request.Reason))
+            AddError("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
         foreach (
             var (path, text) in new[]
             {
@@ -401,13 +370,13 @@ public sealed class CalendarCommands(
             }
         )
             if (text is { Length: > 300 })
-                Wrong(path, "Tối đa 300 ký tự.", "At most 300 characters.");
+                AddError(path, "Tối đa 300 ký tự.", "At most 300 characters.");
         if (errors.Count > 0)
             return (null, Refusal.Invalid(errors.ToImmutable()));
         return (
             new CalendarEntry(
                 unit,
-                Date(request.Day)!.Value,
+                RuleInput.ParseDate(request.Day)!.Value,
                 kind!.Value,
                 request.Name!.Trim(),
                 request.NameEn?.Trim() ?? "",
@@ -421,22 +390,54 @@ public sealed class CalendarCommands(
             null
         );
 
-        void Wrong(string path, string vi, string en) =>
+        void AddError(string path, string vi, string en) =>
             errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
     }
 
-    private static Text WordsOf(CalendarEntry entry, ReferenceData current) =>
+    /// <summary>Also checks the document's other fields. Only an assumed entry needs no document.</summary>
+    private DateOnly? ReadDocumentDate(
+        CalendarRequest request,
+        Confidence? state,
+        Action<string, string, string> addError
+    )
+    {
+        var issued = RuleInput.ParseDate(request.DocumentDate);
+        if (state is not (null or Confidence.Assumed))
+        {
+            if (IsBlank(request.DocumentType))
+                addError("documentType", "Đề nghị ghi loại văn bản.", "Give the type of the document.");
+            if (IsBlank(request.Issuer))
+                addError("issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
+            if (IsBlank(request.Number))
+                addError("number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
+            if (issued is null)
+                addError(
+                    "documentDate",
+                    "Đề nghị ghi ngày văn bản, ví dụ 18/11/2025.",
+                    "Give the date of the document, e.g. 18/11/2025."
+                );
+        }
+        if (!IsBlank(request.DocumentDate) && (issued is null || issued > clock.Today))
+            addError(
+                "documentDate",
+                "Ngày văn bản không đúng hoặc ở sau hôm nay.",
+                "The date of the document is not right or lies after today."
+            );
+        return issued;
+    }
+
+    private static Text Describe(CalendarEntry entry, ReferenceData current) =>
         entry.Kind == DayKind.Off
             ? new(
-                $"Lịch làm việc: {entry.Day.Print()} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, current).Vi}",
-                $"Working calendar: {entry.Day.Print()} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current).En}"
+                $"Lịch làm việc: {entry.Day.Print()} là ngày nghỉ ({entry.Vi}){OrganisationSuffix(entry.Organisation, current).Vi}",
+                $"Working calendar: {entry.Day.Print()} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){OrganisationSuffix(entry.Organisation, current).En}"
             )
             : new(
-                $"Lịch làm việc: {entry.Day.Print()} là ngày làm việc ({entry.Vi}){For(entry.Organisation, current).Vi}",
-                $"Working calendar: {entry.Day.Print()} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current).En}"
+                $"Lịch làm việc: {entry.Day.Print()} là ngày làm việc ({entry.Vi}){OrganisationSuffix(entry.Organisation, current).Vi}",
+                $"Working calendar: {entry.Day.Print()} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){OrganisationSuffix(entry.Organisation, current).En}"
             );
 
-    private static Text For(OrganisationId? organisation, ReferenceData current)
+    private static Text OrganisationSuffix(OrganisationId? organisation, ReferenceData current)
     {
         var label = LabelOf(organisation, current);
         return organisation is null ? new("") : new($", {label.Vi}", $", {label.En}");
@@ -468,21 +469,8 @@ public sealed class CalendarCommands(
             change.IsDone
         );
 
-    private static OrganisationId? Unit(int? organisation) =>
+    private static OrganisationId? UnitOf(int? organisation) =>
         organisation is { } id and > 0 ? new OrganisationId(id) : null;
 
-    private static string StateOf(Confidence state) =>
-        state switch
-        {
-            Confidence.Confirmed => "confirmed",
-            Confidence.Reported => "reported",
-            Confidence.Assumed => "assumed",
-        };
-
-    private static bool Blank(string? text) => string.IsNullOrWhiteSpace(text);
-
-    private static DateOnly? Date(string? text) =>
-        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? day
-            : null;
+    private static bool IsBlank(string? text) => string.IsNullOrWhiteSpace(text);
 }

@@ -58,7 +58,7 @@ public sealed record CalendarChangeView(
 
 /// <param name="Count">deadlines that move</param>
 /// <param name="Cases">how many cases these deadlines belong to</param>
-/// <param name="Overdue">those that are late with the new day and are not with the old</param>
+/// <param name="Overdue">how many of these deadlines become overdue</param>
 /// <param name="Items">the first of them</param>
 public sealed record CalendarPreview(
     string Words,

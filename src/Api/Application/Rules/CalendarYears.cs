@@ -18,14 +18,14 @@ public sealed record CalendarYearPreview(
 /// <summary>Confirms the days off of a whole year from its official notice. Only an administrator of the province may.</summary>
 public sealed class CalendarYears(
     CalendarStore store,
-    CalendarCommands days,
+    CalendarCommands commands,
     ReferenceDataCache referenceData,
     CaseClock clock,
     RecountService recounts
 )
 {
     public bool MayConfirm(Viewer viewer, int year) =>
-        days.TakesDaysOf(year) && days.MayChange(viewer, organisation: null, referenceData.Current);
+        commands.TakesDaysOf(year) && commands.MayChange(viewer, organisation: null, referenceData.Current);
 
     public async Task<CalendarYearForm> FormAsync(int year)
     {
@@ -45,7 +45,7 @@ public sealed class CalendarYears(
             return (null, refusal);
 
         var before = current.Calendars.Province;
-        var confirmed = Confirmed(current.Calendars, form);
+        var confirmed = WithConfirmedYear(current.Calendars, form);
         var changed = before
             .Rows.Concat(confirmed.Province.Rows)
             .Select(row => row.Day)
@@ -65,7 +65,7 @@ public sealed class CalendarYears(
         if (RefusalOf(viewer, form) is { } refusal)
             return (null, refusal);
 
-        var moves = await MovesAsync(form, Confirmed(current.Calendars, form), current, Language.Vietnamese);
+        var moves = await MovesAsync(form, WithConfirmedYear(current.Calendars, form), current, Language.Vietnamese);
         var change = new CalendarChange(
             Guid.CreateVersion7().ToString("N"),
             Organisation: null,
@@ -81,7 +81,13 @@ public sealed class CalendarYears(
         var entries = new List<CalendarEntry>();
         foreach (var entry in form.Entries())
             entries.Add(await WithOwnDocumentAsync(entry) ?? entry);
-        await store.ConfirmYearAsync(change, viewer.Person, form.Notice(), entries, Cancelled(current.Calendars, form));
+        await store.ConfirmYearAsync(
+            change,
+            viewer.Person,
+            form.Notice(),
+            entries,
+            CancelledDates(current.Calendars, form)
+        );
         await referenceData.RefreshAsync();
         recounts.Wake();
         return (change.Id, null);
@@ -104,7 +110,7 @@ public sealed class CalendarYears(
         ReferenceData current,
         Language language
     ) =>
-        days.PreviewAsync(
+        commands.PreviewAsync(
             organisation: null,
             day: null,
             confirmed,
@@ -114,18 +120,18 @@ public sealed class CalendarYears(
             CancellationToken.None
         );
 
-    private static Calendars Confirmed(Calendars calendars, CalendarYearForm form) =>
+    private static Calendars WithConfirmedYear(Calendars calendars, CalendarYearForm form) =>
         new(
             calendars.Files.Confirmed([form.Year]),
             [
                 .. calendars.Edits.Where(edit => edit.Organisation is not null || edit.Day.Year != form.Year),
                 .. form.Entries().Select(entry => entry.Edit),
-                .. Cancelled(calendars, form).Select(day => new CalendarEdit(null, day, null)),
+                .. CancelledDates(calendars, form).Select(day => new CalendarEdit(null, day, null)),
             ]
         );
 
-    /// <summary>The days of a shipped notice that the form leaves out. Computed days go by themselves.</summary>
-    private static IEnumerable<DateOnly> Cancelled(Calendars calendars, CalendarYearForm form) =>
+    /// <summary>The days of a shipped notice that the form leaves out. Computed days are removed automatically.</summary>
+    private static IEnumerable<DateOnly> CancelledDates(Calendars calendars, CalendarYearForm form) =>
         calendars
             .Files.Rows.Where(row => row.Day.Year == form.Year && !row.Provisional)
             .Select(row => row.Day)

@@ -16,14 +16,14 @@ public enum LineChange
 /// <summary>Two long texts, line by line. Lines far from any change are left out.</summary>
 public static class ComparedText
 {
-    private const int Around = 2;
+    private const int ContextLines = 2;
 
     public static IReadOnlyList<ComparedLine> Of(string before, string after)
     {
         ComparedLine[] lines =
         [
             .. InlineDiffBuilder
-                .Diff(Plain(before), Plain(after))
+                .Diff(Normalise(before), Normalise(after))
                 .Lines.Select(line => new ComparedLine(
                     line.Position,
                     line.Text,
@@ -38,14 +38,14 @@ public static class ComparedText
         return
         [
             .. lines.Where(
-                (_, at) =>
+                (_, index) =>
                     lines
-                        .Skip(Math.Max(0, at - Around))
-                        .Take(at - Math.Max(0, at - Around) + Around + 1)
+                        .Skip(Math.Max(0, index - ContextLines))
+                        .Take(index - Math.Max(0, index - ContextLines) + ContextLines + 1)
                         .Any(near => near.Change != LineChange.None)
             ),
         ];
     }
 
-    private static string Plain(string text) => text.ReplaceLineEndings("\n").TrimEnd('\n');
+    private static string Normalise(string text) => text.ReplaceLineEndings("\n").TrimEnd('\n');
 }

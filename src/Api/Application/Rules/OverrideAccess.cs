@@ -14,7 +14,7 @@ internal static class OverrideAccess
     {
         var before = referenceData.ContextOn(today);
         var after = referenceData
-            .With(entries.Select((entry, at) => entry with { Number = referenceData.Own.Last + 1 + at }))
+            .With(entries.Select((entry, index) => entry with { Number = referenceData.Own.Last + 1 + index }))
             .ContextOn(today);
         var overrides = new GuardedOverrides(before, after, [.. referenceData.Definitions.All]);
         var lines = entries.Where(overrides.CanWiden).SelectMany(entry => Lines(entry, before, after)).ToArray();
@@ -31,12 +31,12 @@ internal static class OverrideAccess
     private static IEnumerable<Text> Lines(OwnEntry entry, OwnLook before, OwnLook after)
     {
         var kind = OwnKinds.Find(entry.Kind)!;
-        var was = before.Find(kind, entry.Key)?.Shown(entry.From).Content;
-        var now = after.Find(kind, entry.Key)!.Shown(entry.From).Content;
-        yield return Labelled(kind.Name, kind.NameOf(entry.Key, now));
-        if (kind.LongText(now) is { } text)
+        var oldContent = before.Find(kind, entry.Key)?.Shown(entry.From).Content;
+        var newContent = after.Find(kind, entry.Key)!.Shown(entry.From).Content;
+        yield return Labelled(kind.Name, kind.NameOf(entry.Key, newContent));
+        if (kind.LongText(newContent) is { } text)
         {
-            var oldLines = was is null ? [] : kind.LongText(was.Value)!.Split('\n');
+            var oldLines = oldContent is null ? [] : kind.LongText(oldContent.Value)!.Split('\n');
             foreach (var line in oldLines.Except(text.Split('\n')))
                 yield return Labelled(new("Bỏ dòng", "Line removed"), new(line));
             foreach (var line in text.Split('\n').Except(oldLines))
@@ -44,9 +44,9 @@ internal static class OverrideAccess
         }
         else
         {
-            if (was is not null)
-                yield return Labelled(new("Hiện nay", "Now"), kind.Words(entry.Key, was.Value, before));
-            yield return Labelled(new("Nội dung mới", "New"), kind.Words(entry.Key, now, after));
+            if (oldContent is not null)
+                yield return Labelled(new("Hiện nay", "Now"), kind.Words(entry.Key, oldContent.Value, before));
+            yield return Labelled(new("Nội dung mới", "New"), kind.Words(entry.Key, newContent, after));
         }
         yield return RequestLines.From(entry.From);
         yield return RequestLines.Because(entry.Reason);

@@ -47,18 +47,39 @@ public sealed class OverrideCommands(
     };
 
     private const int YearsAhead = 5,
-        Longest = 300;
+        MaxTextLength = 300;
 
-    private static readonly Refusal Meanwhile = new(
+    private static readonly Refusal ChangedMeanwhile = new(
         "changed-meanwhile",
         "Có người khác vừa nhập nội dung mới cho mục này. Đề nghị xem lại rồi gửi lại.",
         "Somebody else has just entered something here. Look at it and send again."
     );
-    private static readonly Refusal Same = new(
+    private static readonly Refusal NothingNew = new(
         "nothing-new",
         "Nội dung này đang có hiệu lực vào ngày đó rồi.",
         "This is what holds on that day already."
     );
+    private static readonly Refusal NoFirstDate = Refusal.At(
+        "from",
+        "invalid",
+        new(
+            "Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.",
+            "Give the first day on which it holds, e.g. 01/09/2026."
+        )
+    );
+
+    private static readonly Refusal DuplicateName = Refusal.Invalid(
+        ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add(
+            "from",
+            [
+                new(
+                    "Đã có một mục cùng tên; đề nghị mở mục đó để sửa.",
+                    "There is one of that name already; open it to change it."
+                ),
+            ]
+        )
+    );
+
     private static readonly Refusal NothingShipped = new(
         "nothing-shipped",
         "Mục này do đơn vị tự thêm, không có bản kèm hệ thống để trở về.",
@@ -77,14 +98,17 @@ public sealed class OverrideCommands(
         var context = referenceData.Current.ContextOn(clock.Today);
         if (key is null)
             return kind.New is null ? null : (kind.Form(variant, null, context), null);
-        if (context.Find(kind, key) is not { } thing)
+        if (context.Find(kind, key) is not { } item)
             return null;
-        var now = (thing.On(from) ?? thing.Shown(from)).Content;
-        return (kind.Form(key, now, context), JsonSerializer.SerializeToElement(kind.Fill(key, now, context)));
+        var currentContent = (item.On(from) ?? item.Shown(from)).Content;
+        return (
+            kind.Form(key, currentContent, context),
+            JsonSerializer.SerializeToElement(kind.Fill(key, currentContent, context))
+        );
     }
 
     /// <summary>Reads what somebody wants to enter; nothing is written.</summary>
-    /// <param name="key">null: something new</param>
+    /// <param name="key">null for a new item</param>
     internal (OwnEntry? Entry, Refusal? Refusal) Read(
         Viewer viewer,
         OwnKind kind,
@@ -96,106 +120,97 @@ public sealed class OverrideCommands(
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
         var context = referenceData.Current.ContextOn(clock.Today);
-        var thing = key is null ? null : context.Find(kind, key);
-        if (key is null ? kind.New is null : thing is null)
+        var item = key is null ? null : context.Find(kind, key);
+        if (key is null ? kind.New is null : item is null)
             return (null, Refusals.NotFound);
         var errors = new Dictionary<string, ImmutableArray<Text>>();
-        if (Day(request.From) is not { } from)
-            return (
-                null,
-                Refusal.At(
-                    "from",
-                    "invalid",
-                    new(
-                        "Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.",
-                        "Give the first day on which it holds, e.g. 01/09/2026."
-                    )
-                )
-            );
-        if (from > clock.Today.AddYears(YearsAhead))
-            Wrong("from", $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.", $"Up to {YearsAhead} years ahead.");
-        DateOnly? to = Day(request.To);
-        if (to is null && !string.IsNullOrWhiteSpace(request.To))
-            Wrong("to", "Không đọc được ngày cuối, ví dụ 31/12/2026.", "The last day cannot be read, e.g. 31/12/2026.");
-        if (to < from)
-            Wrong("to", "Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
-        if (to is null && !request.Open && thing?.NextAfter(from) is { } next)
-            to = next.AddDays(-1);
+        if (RuleInput.ParseDate(request.From) is not { } from)
+            return (null, NoFirstDate);
+        var to = ReadLastDate(request, from, item, AddError);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            Wrong("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
-        if (request.Reason is { Length: > Longest })
-            Wrong("reason", $"Tối đa {Longest} ký tự.", $"At most {Longest} characters.");
-        var (basis, state) = kind.HasBasis && !request.Shipped ? Basis(request, Wrong) : (null, Confidence.Confirmed);
+            AddError("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
+        if (request.Reason is { Length: > MaxTextLength })
+            AddError("reason", $"Tối đa {MaxTextLength} ký tự.", $"At most {MaxTextLength} characters.");
+        var (basis, state) =
+            kind.HasBasis && !request.Shipped ? ReadBasis(request, AddError) : (null, Confidence.Confirmed);
 
         JsonElement? content = null;
         if (request.Shipped)
         {
-            if (thing is null or { Shipped.IsEmpty: true })
+            if (item is null or { Shipped.IsEmpty: true })
                 return (null, NothingShipped);
             to = null;
         }
         else
         {
-            JsonElement? now = thing is null ? null : (thing.On(from) ?? thing.Shown(from)).Content;
-            var form = OwnForm.Read(kind.Form(key ?? variant, now, context), request.Typed ?? default, clock.Today);
+            JsonElement? currentContent = item is null ? null : (item.On(from) ?? item.Shown(from)).Content;
+            var form = OwnForm.Read(
+                kind.Form(key ?? variant, currentContent, context),
+                request.Typed ?? default,
+                clock.Today
+            );
             foreach (var error in form.Errors)
-                Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
+                AddError($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
             if (form.IsValid)
             {
-                var read = kind.Read(key ?? variant, form.Data, now, TemplateEngine.Compiling(context));
-                foreach (var error in read.Errors)
-                    Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
-                content = read.Content;
-                key ??= read.Content is null ? null : kind.KeyOf(form.Data);
+                var parsed = kind.Read(key ?? variant, form.Data, currentContent, TemplateEngine.Compiling(context));
+                foreach (var error in parsed.Errors)
+                    AddError($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
+                content = parsed.Content;
+                key ??= parsed.Content is null ? null : kind.KeyOf(form.Data);
             }
         }
         if (errors.Count > 0)
             return (null, Refusal.Invalid(errors.ToImmutableSortedDictionary()));
-        if (thing is null && context.Find(kind, key!) is not null)
-            return (
-                null,
-                Refusal.Invalid(
-                    ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add(
-                        "from",
-                        [
-                            new(
-                                "Đã có một mục cùng tên; đề nghị mở mục đó để sửa.",
-                                "There is one of that name already; open it to change it."
-                            ),
-                        ]
-                    )
-                )
-            );
-        if (
-            thing?.On(from) is { } holds
-            && (
-                content is { } says
-                    ? holds.To == to
-                        && holds.Basis == basis
-                        && holds.State == state
-                        && JsonElement.DeepEquals(holds.Content, says)
-                    : holds.Entry is null
-            )
-        )
-            return (null, Same);
-        return (
-            new OwnEntry(context.Layer.Last + 1, kind.Id, key!, from, to, content)
-            {
-                Basis = basis,
-                State = state,
-                Reason = request.Reason!.Trim(),
-                Over = thing?.ShippedAsJson,
-                ByName = viewer.Name,
-                At = clock.Now,
-            },
-            null
-        );
+        if (item is null && context.Find(kind, key!) is not null)
+            return (null, DuplicateName);
+        if (item?.On(from) is { } inForce && IsSameAs(inForce))
+            return (null, NothingNew);
+        var entry = new OwnEntry(context.Layer.Last + 1, kind.Id, key!, from, to, content)
+        {
+            Basis = basis,
+            State = state,
+            Reason = request.Reason!.Trim(),
+            Over = item?.ShippedAsJson,
+            ByName = viewer.Name,
+            At = clock.Now,
+        };
+        return (entry, null);
 
-        void Wrong(string path, string vi, string en) =>
+        bool IsSameAs(Stretch period) =>
+            content is { } value
+                ? (period.To, period.Basis, period.State) == (to, basis, state)
+                    && JsonElement.DeepEquals(period.Content, value)
+                : period.Entry is null;
+
+        void AddError(string path, string vi, string en) =>
             errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
     }
 
-    /// <summary>Enters it from its first day on.</summary>
+    private DateOnly? ReadLastDate(
+        OverrideRequest request,
+        DateOnly from,
+        OwnThing? item,
+        Action<string, string, string> addError
+    )
+    {
+        if (from > clock.Today.AddYears(YearsAhead))
+            addError("from", $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.", $"Up to {YearsAhead} years ahead.");
+        DateOnly? to = RuleInput.ParseDate(request.To);
+        if (to is null && !string.IsNullOrWhiteSpace(request.To))
+            addError(
+                "to",
+                "Không đọc được ngày cuối, ví dụ 31/12/2026.",
+                "The last day cannot be read, e.g. 31/12/2026."
+            );
+        if (to < from)
+            addError("to", "Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
+        if (to is null && !request.Open && item?.NextAfter(from) is { } next)
+            to = next.AddDays(-1);
+        return to;
+    }
+
+    /// <summary>Stores an override, which applies from its first date.</summary>
     public async Task<(string? Key, Refusal? Refusal)> EnterAsync(
         Viewer viewer,
         string kind,
@@ -206,9 +221,9 @@ public sealed class OverrideCommands(
     )
     {
         await referenceData.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } known)
+        if (OwnKinds.Find(kind) is not { } itemKind)
             return (null, Refusals.NotFound);
-        var (entry, refusal) = Read(viewer, known, key, variant, request);
+        var (entry, refusal) = Read(viewer, itemKind, key, variant, request);
         if (entry is null)
             return (null, refusal);
         var refused = await AddAsync(viewer, [entry], request.Seen, cancel);
@@ -229,14 +244,14 @@ public sealed class OverrideCommands(
         await referenceData.RefreshAsync(cancel);
         var context = referenceData.Current.ContextOn(clock.Today);
         if (
-            OwnKinds.Find(kind) is not { } known
-            || context.Find(known, key) is not { } thing
-            || thing.Standing.FirstOrDefault(otherEntry => otherEntry.Number == entry) is not { } kept
+            OwnKinds.Find(kind) is not { } itemKind
+            || context.Find(itemKind, key) is not { } item
+            || item.Standing.FirstOrDefault(candidate => candidate.Number == entry) is not { } reviewed
         )
             return Refusals.NotFound;
         return await AddAsync(
             viewer,
-            [kept with { Over = thing.ShippedAsJson, ByName = viewer.Name, At = clock.Now }],
+            [reviewed with { Over = item.ShippedAsJson, ByName = viewer.Name, At = clock.Now }],
             entry,
             cancel
         );
@@ -270,12 +285,12 @@ public sealed class OverrideCommands(
     )
     {
         var refusal = await database.RunAsync<Refusal?>(
-            async session =>
+            async transaction =>
             {
-                await guard.BeginAsync(session);
-                if (await AddingAsync(session, viewer, entries, seen) is not { } calls)
-                    return Meanwhile;
-                await session.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
+                await guard.BeginAsync(transaction);
+                if (await AddingAsync(transaction, viewer, entries, seen) is not { } calls)
+                    return ChangedMeanwhile;
+                await transaction.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
                 return null;
             },
             alone: true,
@@ -290,17 +305,17 @@ public sealed class OverrideCommands(
 
     /// <summary>Returns the calls that store entries in a transaction; null if somebody has changed the first item since it was seen.</summary>
     internal async Task<Call[]?> AddingAsync(
-        ITransaction session,
+        ITransaction transaction,
         Viewer viewer,
         IReadOnlyList<OwnEntry> entries,
         int? seen = null
     )
     {
         // Takes the lock. Other writers wait here and then see these entries.
-        await AuditLog.LockAsync(session);
+        await AuditLog.LockAsync(transaction);
         var layer = referenceData.Current.Own;
         var later = new List<OwnEntry>();
-        await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
+        await transaction.ReadAsync(OverrideStore.After(layer.Last, later.Add));
         layer = layer.With(later);
         var last = layer.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
         if (seen is not null && last is not null && last.Number != seen)
@@ -309,7 +324,7 @@ public sealed class OverrideCommands(
         return
         [
             .. entries.Select(Adding),
-            .. await AuditLog.AddingAsync(session, clock.Now, viewer.Person, viewer.Name, [.. logged]),
+            .. await AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
         ];
 
         Call Adding(OwnEntry entry, int index) =>
@@ -336,24 +351,21 @@ public sealed class OverrideCommands(
             Last: entry.To,
             Other: kind.Name.Vi,
             Reason: entry.Reason,
-            Detail: content is { } says ? Cut(kind.Words(entry.Key, says, context).Vi) : entry.Key
+            Detail: content is { } value ? Truncate(kind.Words(entry.Key, value, context).Vi) : entry.Key
         );
     }
 
-    private static string Cut(string words) =>
-        words.Length <= Longest ? words : string.Concat(words.AsSpan(0, Longest - 1), "…");
+    private static string Truncate(string words) =>
+        words.Length <= MaxTextLength ? words : string.Concat(words.AsSpan(0, MaxTextLength - 1), "…");
 
-    private (LegalBasis? Basis, Confidence State) Basis(OverrideRequest request, Action<string, string, string> wrong)
+    private (LegalBasis? Basis, Confidence State) ReadBasis(
+        OverrideRequest request,
+        Action<string, string, string> addError
+    )
     {
-        Confidence? state = request.State switch
-        {
-            "confirmed" => Confidence.Confirmed,
-            "reported" => Confidence.Reported,
-            "assumed" => Confidence.Assumed,
-            _ => null,
-        };
+        var state = RuleInput.ParseConfidence(request.State);
         if (state is null)
-            wrong("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
+            addError("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
         var typed = request.Basis;
         if (
             typed is null
@@ -363,7 +375,7 @@ public sealed class OverrideCommands(
         )
         {
             if (state is Confidence.Confirmed or Confidence.Reported)
-                wrong(
+                addError(
                     "basis.number",
                     "Đề nghị ghi văn bản; chưa có văn bản thì chọn “Giả định”.",
                     "Give the document; without one choose “Assumed”."
@@ -371,23 +383,23 @@ public sealed class OverrideCommands(
             return (null, state ?? Confidence.Assumed);
         }
         if (string.IsNullOrWhiteSpace(typed.Type))
-            wrong(
+            addError(
                 "basis.type",
                 "Đề nghị ghi loại văn bản, ví dụ Quy định.",
                 "Give the type of the document, e.g. Regulation."
             );
         if (string.IsNullOrWhiteSpace(typed.Issuer))
-            wrong("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
+            addError("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
         if (string.IsNullOrWhiteSpace(typed.Number))
-            wrong("basis.number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
-        if (Day(typed.Date) is not { } issued)
-            wrong(
+            addError("basis.number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
+        if (RuleInput.ParseDate(typed.Date) is not { } issued)
+            addError(
                 "basis.date",
                 "Đề nghị ghi ngày văn bản, ví dụ 26/07/2026.",
                 "Give the date of the document, e.g. 26/07/2026."
             );
         else if (issued > clock.Today)
-            wrong("basis.date", "Ngày văn bản ở sau hôm nay.", "The date of the document lies after today.");
+            addError("basis.date", "Ngày văn bản ở sau hôm nay.", "The date of the document lies after today.");
         foreach (
             var (path, text) in new[]
             {
@@ -397,25 +409,20 @@ public sealed class OverrideCommands(
                 ("basis.article", typed.Article),
             }
         )
-            if (text is { Length: > Longest })
-                wrong(path, $"Tối đa {Longest} ký tự.", $"At most {Longest} characters.");
+            if (text is { Length: > MaxTextLength })
+                addError(path, $"Tối đa {MaxTextLength} ký tự.", $"At most {MaxTextLength} characters.");
         return (
             new(
                 typed.Type?.Trim() ?? "",
                 typed.Issuer?.Trim() ?? "",
                 typed.Number?.Trim() ?? "",
-                Day(typed.Date) ?? default,
+                RuleInput.ParseDate(typed.Date) ?? default,
                 string.IsNullOrWhiteSpace(typed.Article) ? null : typed.Article.Trim(),
                 null
             ),
             state ?? Confidence.Assumed
         );
     }
-
-    private static DateOnly? Day(string? text) =>
-        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? day
-            : null;
 }
 
 internal sealed record GuardedOverride(ImmutableArray<OwnEntry> Entries, int? Seen) : GuardedAct(GuardedKind.Override);

@@ -30,7 +30,7 @@ public sealed record OverrideLineView(
 /// <summary>
 /// Exports an office's overrides as one file for another installation. Imports such a file, or shipped files that were edited by hand.
 /// </summary>
-public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock clock, OverrideCommands acts)
+public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock clock, OverrideCommands commands)
 {
     /// <summary>More than all templates and rules together, plus the overhead of a form.</summary>
     public const int MostBytes = 3 * 1024 * 1024;
@@ -72,7 +72,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         var current = await referenceData.RefreshAsync(cancel);
         var context = current.ContextOn(clock.Today);
         return OverrideFileReader.Read(name, text, current, clock.Today, (_, _) => true) is { } lines
-            ? ([.. lines.Select((line, at) => View(line, at, context, language))], null)
+            ? ([.. lines.Select((line, index) => View(line, index, context, language))], null)
             : (null, Unreadable);
     }
 
@@ -91,30 +91,32 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         if (!viewer.KeepsRules())
             return (0, Refusal.NotAllowed);
         var current = await referenceData.RefreshAsync(cancel);
-        var read = OverrideFileReader.Read(name, text, current, clock.Today, (_, at) => chosen?.Contains(at) != false);
-        if (read is not { } lines)
+        var proposals = OverrideFileReader.Read(name, text, current, clock.Today, (_, index) =>
+            chosen?.Contains(index) != false
+        );
+        if (proposals is not { } lines)
             return (0, Unreadable);
-        var taken = lines
-            .Where((line, at) => line is { Fault: null, IsKnown: false } && chosen?.Contains(at) != false)
+        var toImport = lines
+            .Where((line, index) => line is { Fault: null, IsKnown: false } && chosen?.Contains(index) != false)
             .ToArray();
-        if (taken.Length == 0)
+        if (toImport.Length == 0)
             return (0, NothingChosen);
         if (Remarks.TooLong(reason) is { } tooLong)
             return (0, tooLong);
-        if (string.IsNullOrWhiteSpace(reason) && taken.Any(line => line.Reason.Length == 0))
+        if (string.IsNullOrWhiteSpace(reason) && toImport.Any(line => line.Reason.Length == 0))
             return (0, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
-        var refusal = await EnterAsync(viewer, taken, reason, cancel);
-        return refusal is null ? (taken.Length, null) : (0, refusal);
+        var refusal = await EnterAsync(viewer, toImport, reason, cancel);
+        return refusal is null ? (toImport.Length, null) : (0, refusal);
     }
 
     /// <summary>Enters lines that have no fault, all of them or none.</summary>
-    internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] taken, string? reason, CancellationToken cancel)
+    internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] toImport, string? reason, CancellationToken cancel)
     {
         var context = referenceData.Current.ContextOn(clock.Today);
-        return acts.AddAsync(
+        return commands.AddAsync(
             viewer,
             [
-                .. taken.Select(line => new OwnEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
+                .. toImport.Select(line => new OwnEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
                 {
                     Basis = line.Basis,
                     State = line.State,
@@ -147,24 +149,25 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         }
     }
 
-    private static OverrideLineView View(OwnProposal line, int at, OwnLook context, Language language)
+    private static OverrideLineView View(OwnProposal line, int index, OwnLook context, Language language)
     {
         var kind = OwnKinds.Find(line.Kind);
-        var thing = kind is null ? null : context.Find(kind, line.Key);
-        var now = thing?.On(line.From);
+        var item = kind is null ? null : context.Find(kind, line.Key);
+        var inForce = item?.On(line.From);
+        var name = line.Key;
+        if (kind is not null && line.Fault is null && (line.Content ?? inForce?.Content) is { } latest)
+            name = kind.NameOf(line.Key, latest).In(language);
         return new(
-            at,
+            index,
             kind?.Name.In(language) ?? line.Kind,
             line.Key,
-            kind is null || line.Fault is not null ? line.Key
-                : (line.Content ?? now?.Content) is { } named ? kind.NameOf(line.Key, named).In(language)
-                : line.Key,
+            name,
             line.From,
             line.To,
             kind is not null && line is { Fault: null, Content: { } content }
                 ? kind.Words(line.Key, content, context).In(language)
                 : null,
-            now is null ? null : kind!.Words(line.Key, now.Content, context).In(language),
+            inForce is null ? null : kind!.Words(line.Key, inForce.Content, context).In(language),
             line.IsKnown,
             line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.Day.Print()}" : null,
             line.Fault?.In(language)

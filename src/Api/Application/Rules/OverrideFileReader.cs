@@ -5,15 +5,15 @@ using Procedures.Own;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>Judges the lines of a file of overrides together: a template may use a part from the same file.</summary>
+/// <summary>Validates the lines of a file of overrides together: a template may use a part from the same file.</summary>
 internal static class OverrideFileReader
 {
     /// <summary>Each round resolves one more level of lines that need other lines.</summary>
-    private const int MostRounds = 10;
+    private const int MaxRounds = 10;
 
     /// <summary>Null: the file cannot be read.</summary>
     /// <param name="isChosen">whether the line at this position will be entered, so that others may rely on it</param>
-    /// <param name="draft">a template must fit this drawing, and not the published version of its procedure</param>
+    /// <param name="draft">a template must fit this workflow, and not the published version of its procedure</param>
     public static ImmutableArray<OwnProposal>? Read(
         string name,
         string text,
@@ -25,32 +25,44 @@ internal static class OverrideFileReader
     {
         try
         {
-            var alone = JudgedIn(referenceData);
+            var alone = ValidateAgainst(referenceData);
             var together = alone;
             var accepted = new SortedSet<int>();
-            for (var round = 0; round < MostRounds; round++)
+            for (var round = 0; round < MaxRounds; round++)
             {
                 var before = accepted.Count;
                 accepted.UnionWith(
-                    Enumerable.Range(0, alone.Length).Where(at => together[at].Fault is null && isChosen(alone[at], at))
+                    Enumerable
+                        .Range(0, alone.Length)
+                        .Where(index => together[index].Fault is null && isChosen(alone[index], index))
                 );
                 if (accepted.Count == before)
                     break;
-                together = JudgedIn(referenceData.With(EntriesOf(accepted.Select(at => alone[at]), referenceData.Own)));
+                together = ValidateAgainst(
+                    referenceData.With(EntriesOf(accepted.Select(index => alone[index]), referenceData.Own))
+                );
             }
-            return [.. alone.Zip(together, (line, judged) => line with { Fault = judged.Fault })];
+            return [.. alone.Zip(together, (line, validated) => line with { Fault = validated.Fault })];
         }
-        catch (Exception wrong)
-            when (wrong is FormatException or InvalidOperationException or ArgumentException or NotSupportedException)
+        catch (Exception exception)
+            when (exception
+                    is FormatException
+                        or InvalidOperationException
+                        or ArgumentException
+                        or NotSupportedException
+            )
         {
             return null;
         }
 
-        ImmutableArray<OwnProposal> JudgedIn(ReferenceData data)
+        ImmutableArray<OwnProposal> ValidateAgainst(ReferenceData data)
         {
             var context = data.ContextOn(today);
             if (draft is not null)
-                context = context with { Drawn = [.. context.Drawn.Where(drawing => drawing.Id != draft.Id), draft] };
+                context = context with
+                {
+                    Drawn = [.. context.Drawn.Where(definition => definition.Id != draft.Id), draft],
+                };
             return OwnFile.Read(name, text, TemplateEngine.Compiling(context));
         }
     }
@@ -58,8 +70,8 @@ internal static class OverrideFileReader
     /// <summary>The lines as the next entries of a layer.</summary>
     public static IEnumerable<OwnEntry> EntriesOf(IEnumerable<OwnProposal> lines, OwnLayer layer) =>
         lines.Select(
-            (line, at) =>
-                new OwnEntry(layer.Last + 1 + at, line.Kind, line.Key, line.From, line.To, line.Content)
+            (line, index) =>
+                new OwnEntry(layer.Last + 1 + index, line.Kind, line.Key, line.From, line.To, line.Content)
                 {
                     Basis = line.Basis,
                     State = line.State,

@@ -17,15 +17,15 @@ namespace Procedures.Api.Application.Rules;
 public sealed class OverridePreviews(
     ReferenceDataCache referenceData,
     CaseClock clock,
-    OverrideCommands acts,
+    OverrideCommands commands,
     OverrideUses uses,
-    OverrideImpactStore reach
+    OverrideImpactStore impact
 )
 {
-    private const int Shown = 50,
-        MostMoves = 200;
+    private const int MaxCases = 50,
+        MaxMoves = 200;
 
-    /// <param name="key">null: something new</param>
+    /// <param name="key">null for a new item</param>
     public async Task<(OverridePreview? Preview, Refusal? Refusal)> OfAsync(
         Viewer viewer,
         string kind,
@@ -37,121 +37,116 @@ public sealed class OverridePreviews(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } known)
+        if (OwnKinds.Find(kind) is not { } itemKind)
             return (null, Refusals.NotFound);
-        var (entry, refusal) = acts.Read(viewer, known, key, variant, request);
+        var (entry, refusal) = commands.Read(viewer, itemKind, key, variant, request);
         if (entry is null)
             return (null, refusal);
 
         var context = current.ContextOn(clock.Today);
         var after = current.With(entry);
-        var then = after.ContextOn(clock.Today);
-        var first = entry.From > clock.Today ? entry.From : clock.Today;
-        var thing = context.Find(known, entry.Key);
-        var later = then.Find(known, entry.Key);
-        var follows = entry.To is { } last
-            ? later?.On(last.AddDays(1))
-            : later?.Laid.FirstOrDefault(stretch => stretch.From > entry.From);
-        var procedures = await uses.OfAsync(known, entry.Key, cancel);
-        var (cases, there) = procedures.IsEmpty
+        var contextAfter = after.ContextOn(clock.Today);
+        var effectiveDate = entry.From > clock.Today ? entry.From : clock.Today;
+        var item = context.Find(itemKind, entry.Key);
+        var itemAfter = contextAfter.Find(itemKind, entry.Key);
+        var nextPeriod = entry.To is { } last
+            ? itemAfter?.On(last.AddDays(1))
+            : itemAfter?.Laid.FirstOrDefault(period => period.From > entry.From);
+        var procedures = await uses.OfAsync(itemKind, entry.Key, cancel);
+        var (cases, casesAtStep) = procedures.IsEmpty
             ? ([], 0)
-            : await reach.CasesAsync(
+            : await impact.CasesAsync(
                 viewer.ForReads(),
                 [.. procedures.Select(use => use.Definition.Id)],
                 [.. procedures.SelectMany(use => use.Steps.Select(step => $"{use.Definition.Id}/{step}"))],
-                Shown,
+                MaxCases,
                 cancel
             );
         var running = procedures.IsEmpty
             ? ImmutableDictionary<string, int>.Empty
-            : await reach.RunningAsync(viewer.ForReads(), cancel);
-        var moves = known.CountsBy(entry.Key) is { } rule
-            ? (await reach.MovesAsync(after, [rule], entry.From, clock.Today, cancel))
+            : await impact.RunningAsync(viewer.ForReads(), cancel);
+        var moves = itemKind.CountsBy(entry.Key) is { } rule
+            ? (await impact.MovesAsync(after, [rule], entry.From, clock.Today, cancel))
                 .Where(move => !move.IsHidden)
                 .ToArray()
             : [];
-        var facts = (
-            Now: ReferenceDataCache.CheckFacts(current, first),
-            After: ReferenceDataCache.CheckFacts(after, first)
+        var preview = new OverridePreview(
+            Describe(item?.On(entry.From)),
+            Describe(itemAfter?.On(entry.From)),
+            entry.From,
+            entry.To ?? nextPeriod?.From?.AddDays(-1),
+            Describe(nextPeriod),
+            entry.From < clock.Today,
+            procedures.Sum(use => running.GetValueOrDefault(use.Definition.Id)),
+            casesAtStep,
+            [.. cases.Select(CaseViewOf)],
+            moves.Length,
+            MoveViews(moves, current, language),
+            [.. NewProblems(procedures, current, after, effectiveDate, language)]
         );
-        return (
-            new OverridePreview(
-                Words(thing?.On(entry.From)),
-                Words(later?.On(entry.From)),
-                entry.From,
-                entry.To ?? follows?.From?.AddDays(-1),
-                Words(follows),
-                entry.From < clock.Today,
-                procedures.Sum(use => running.GetValueOrDefault(use.Definition.Id)),
-                there,
-                [
-                    .. cases.Select(reached => new OverrideCaseView(
-                        reached.Id.ToString(),
-                        reached.Number,
-                        reached.SubjectName,
-                        current.Directory.LabelOf(reached.Organisation).In(language),
-                        NameOf(reached.Procedure),
-                        StepOf(reached),
-                        known.ChangeFor(reached.Organisation, entry.Key, first, context, then)?.In(language)
-                    )),
-                ],
-                moves.Length,
-                [
-                    .. moves
-                        .OrderByDescending(BecomesOverdue)
-                        .ThenBy(move => move.To)
-                        .Take(MostMoves)
-                        .Select(move => new OverrideMoveView(
-                            move.Case.ToString(),
-                            move.CaseNumber,
-                            move.SubjectName,
-                            DeadlineOf(move),
-                            move.Statutory,
-                            move.From,
-                            move.To,
-                            BecomesOverdue(move)
-                        )),
-                ],
-                [
-                    .. procedures.SelectMany(use =>
-                        Found(use, facts.Now, facts.After)
-                            .Select(problem => new OverrideProblemView(
-                                use.Definition.Name.In(language),
-                                problem.Sentence.In(language),
-                                problem.Severity == Severity.Error
-                            ))
-                    ),
-                ]
-            ),
-            null
-        );
+        return (preview, null);
 
-        string? Words(Stretch? stretch) =>
-            stretch is null ? null : known.Words(entry.Key, stretch.Content, context).In(language);
+        string? Describe(Stretch? period) =>
+            period is null ? null : itemKind.Words(entry.Key, period.Content, context).In(language);
+
+        OverrideCaseView CaseViewOf(ReachedCase affected)
+        {
+            var definition = procedures.First(use => use.Definition.Id == affected.Procedure).Definition;
+            return new(
+                affected.Id.ToString(),
+                affected.Number,
+                affected.SubjectName,
+                current.Directory.LabelOf(affected.Organisation).In(language),
+                definition.Name.In(language),
+                affected.Step is { } step ? definition.Nodes.GetValueOrDefault(step)?.Label.In(language) : null,
+                itemKind.ChangeFor(affected.Organisation, entry.Key, effectiveDate, context, contextAfter)?.In(language)
+            );
+        }
+    }
+
+    private OverrideMoveView[] MoveViews(DeadlineMove[] moves, ReferenceData current, Language language)
+    {
+        return
+        [
+            .. moves
+                .OrderByDescending(BecomesOverdue)
+                .ThenBy(move => move.To)
+                .Take(MaxMoves)
+                .Select(move => new OverrideMoveView(
+                    move.Case.ToString(),
+                    move.CaseNumber,
+                    move.SubjectName,
+                    DeadlineOf(move),
+                    move.Statutory,
+                    move.From,
+                    move.To,
+                    BecomesOverdue(move)
+                )),
+        ];
+
         bool BecomesOverdue(DeadlineMove move) => move.To < clock.Today && move.From >= clock.Today;
-        string NameOf(string procedure) =>
-            procedures.First(use => use.Definition.Id == procedure).Definition.Name.In(language);
-        string? StepOf(ReachedCase reached) =>
-            reached.Step is { } step
-                ? procedures
-                    .First(use => use.Definition.Id == reached.Procedure)
-                    .Definition.Nodes.GetValueOrDefault(step)
-                    ?.Label.In(language)
-                : null;
-        string DeadlineOf(DeadlineMove move) =>
-            current.Definitions.Find(move.DefinitionVersion) is { } drawn
-                ? (
-                    drawn.Nodes.GetValueOrDefault(move.Of)?.Label
-                    ?? drawn.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name
-                    ?? new(move.Of)
-                ).In(language)
-                : move.Of;
+        string DeadlineOf(DeadlineMove move) => CalendarCommands.StepOrSpanName(move, current).In(language);
     }
 
     /// <summary>Returns the problems that the checks find on the entry's first day with the entry, but not without it.</summary>
-    private static IEnumerable<DefinitionProblem> Found(UsingProcedure use, CheckFacts now, CheckFacts after)
+    private static IEnumerable<OverrideProblemView> NewProblems(
+        ImmutableArray<UsingProcedure> procedures,
+        ReferenceData before,
+        ReferenceData after,
+        DateOnly date,
+        Language language
+    )
     {
-        var known = DefinitionChecks.Run(use.Drawing.Document, now).ToHashSet();
-        return DefinitionChecks.Run(use.Drawing.Document, after).Where(problem => !known.Contains(problem));
+        var factsBefore = ReferenceDataCache.CheckFacts(before, date);
+        var factsAfter = ReferenceDataCache.CheckFacts(after, date);
+        return from use in procedures
+            let existing = DefinitionChecks.Run(use.Drawing.Document, factsBefore).ToHashSet()
+            from problem in DefinitionChecks.Run(use.Drawing.Document, factsAfter)
+            where !existing.Contains(problem)
+            select new OverrideProblemView(
+                use.Definition.Name.In(language),
+                problem.Sentence.In(language),
+                problem.Severity == Severity.Error
+            );
     }
 }

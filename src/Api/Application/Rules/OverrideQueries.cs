@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Mails;
 using Procedures.Own;
-using Procedures.Rules;
 
 namespace Procedures.Api.Application.Rules;
 
@@ -31,9 +30,9 @@ public sealed record OverrideFilter(
 /// <summary>
 /// Shows the items that an office may override: the content in force, since when, its legal basis, who entered it, and where it is used.
 /// </summary>
-public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUses uses, OverrideImpactStore reach)
+public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUses uses, OverrideImpactStore impact)
 {
-    private const int Size = 50;
+    private const int PageSize = 50;
 
     public IReadOnlyList<OverrideKindView> Kinds(Language language)
     {
@@ -50,7 +49,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         ];
     }
 
-    /// <summary>The procedures by which a list may be narrowed, by name.</summary>
+    /// <summary>The procedures by which a list may be filtered, by name.</summary>
     public IReadOnlyList<(string Id, string Name)> Procedures(Language language) =>
         [
             .. referenceData
@@ -68,44 +67,46 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
         string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var after = filter.Cursor?.Split('/', 2) is [var kindThere, var keyThere]
-            ? (Kind: kindThere, Key: keyThere)
+        var after = filter.Cursor?.Split('/', 2) is [var lastKind, var lastKey]
+            ? (Kind: lastKind, Key: lastKey)
             : default;
-        var past = after.Kind is null;
+        var isPastCursor = after.Kind is null;
         var found = new List<OwnThing>();
         foreach (var kind in OwnKinds.All.Where(kind => filter.Kind is null || kind.Id == filter.Kind))
         {
-            if (!past && kind.Id != after.Kind)
+            if (!isPastCursor && kind.Id != after.Kind)
                 continue;
             foreach (
-                var thing in context.All(kind).Where(thing => past || string.CompareOrdinal(thing.Key, after.Key) > 0)
+                var item in context
+                    .All(kind)
+                    .Where(item => isPastCursor || string.CompareOrdinal(item.Key, after.Key) > 0)
             )
             {
                 if (
-                    !Fits(thing, filter, words, context, language)
-                    || filter.Procedure is { } asked
-                        && !(await uses.OfAsync(kind, thing.Key, cancel)).Any(use => use.Definition.Id == asked)
+                    !MatchesFilter(item, filter, words, context, language)
+                    || filter.Procedure is { } procedure
+                        && !(await uses.OfAsync(kind, item.Key, cancel)).Any(use => use.Definition.Id == procedure)
                 )
                     continue;
-                found.Add(thing);
-                if (found.Count > Size)
+                found.Add(item);
+                if (found.Count > PageSize)
                     break;
             }
-            past = true;
-            if (found.Count > Size)
+            isPastCursor = true;
+            if (found.Count > PageSize)
                 break;
         }
         var running =
             found.Count == 0
                 ? ImmutableDictionary<string, int>.Empty
-                : await reach.RunningAsync(viewer.ForReads(), cancel);
+                : await impact.RunningAsync(viewer.ForReads(), cancel);
         var items = new List<OverrideItemView>();
-        foreach (var thing in found.Take(Size))
-            items.Add(await ItemAsync(thing, viewer.Today, running, language, cancel));
-        return new(items, found.Count > Size ? $"{found[Size - 1].Kind.Id}/{found[Size - 1].Key}" : null);
+        foreach (var item in found.Take(PageSize))
+            items.Add(await ItemAsync(item, viewer.Today, running, language, cancel));
+        return new(items, found.Count > PageSize ? $"{found[PageSize - 1].Kind.Id}/{found[PageSize - 1].Key}" : null);
     }
 
-    /// <summary>Null: there is no such thing.</summary>
+    /// <summary>Returns null if there is no such item.</summary>
     public async Task<OverrideDetailView?> FindAsync(
         Viewer viewer,
         string kind,
@@ -115,20 +116,20 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     )
     {
         var context = referenceData.Current.ContextOn(viewer.Today);
-        if (OwnKinds.Find(kind) is not { } known || context.Find(known, key) is not { } thing)
+        if (OwnKinds.Find(kind) is not { } itemKind || context.Find(itemKind, key) is not { } item)
             return null;
         return new(
-            await ItemAsync(thing, viewer.Today, await reach.RunningAsync(viewer.ForReads(), cancel), language, cancel),
-            [.. thing.Laid.Reverse().Select(stretch => StretchView(thing, stretch, context, language))],
+            await ItemAsync(item, viewer.Today, await impact.RunningAsync(viewer.ForReads(), cancel), language, cancel),
+            [.. item.Laid.Reverse().Select(period => PeriodView(item, period, context, language))],
             [
                 .. context
-                    .Layer.Entries.Where(entry => entry.Kind == known.Id && entry.Key == key)
+                    .Layer.Entries.Where(entry => entry.Kind == itemKind.Id && entry.Key == key)
                     .Reverse()
-                    .Select(entry => EntryView(thing, entry, context, language)),
+                    .Select(entry => EntryView(item, entry, context, language)),
             ],
             viewer.KeepsRules(),
-            !thing.Shipped.IsEmpty,
-            OverrideTables.Of(known, key, thing.Shown(viewer.Today).Content, context, language)
+            !item.Shipped.IsEmpty,
+            OverrideTables.Of(itemKind, key, item.Shown(viewer.Today).Content, context, language)
         );
     }
 
@@ -140,77 +141,83 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         [
             .. OwnKinds
                 .All.SelectMany(context.All)
-                .Where(thing => thing.ChangedByBoth(viewer.Today))
-                .Select(thing =>
+                .Where(item => item.ChangedByBoth(viewer.Today))
+                .Select(item =>
                 {
-                    var own = thing.Own(viewer.Today)!;
+                    var own = item.Own(viewer.Today)!;
                     return new OverrideChangedView(
-                        thing.Kind.Id,
-                        thing.Kind.Name.In(language),
-                        thing.Key,
-                        Name(thing, viewer.Today, language),
-                        StretchView(
-                            thing,
-                            thing.Laid.First(stretch => stretch.Entry?.Number == own.Number),
+                        item.Kind.Id,
+                        item.Kind.Name.In(language),
+                        item.Key,
+                        Name(item, viewer.Today, language),
+                        PeriodView(
+                            item,
+                            item.Laid.First(period => period.Entry?.Number == own.Number),
                             context,
                             language
                         ),
-                        [.. OwnThing.Remembered(own).Select(stretch => StretchView(thing, stretch, context, language))],
-                        [.. thing.Shipped.Select(stretch => StretchView(thing, stretch, context, language))],
+                        [.. OwnThing.Remembered(own).Select(period => PeriodView(item, period, context, language))],
+                        [.. item.Shipped.Select(period => PeriodView(item, period, context, language))],
                         own.Number
                     )
                     {
                         TextBefore = OwnThing.Remembered(own) is [.., var before]
-                            ? thing.Kind.LongText(before.Content)
+                            ? item.Kind.LongText(before.Content)
                             : null,
-                        TextNow = thing.Shipped is [.., var now] ? thing.Kind.LongText(now.Content) : null,
+                        TextNow = item.Shipped is [.., var now] ? item.Kind.LongText(now.Content) : null,
                     };
                 }),
         ];
     }
 
-    private static bool Fits(OwnThing thing, OverrideFilter filter, string[] words, OwnLook context, Language language)
+    private static bool MatchesFilter(
+        OwnThing item,
+        OverrideFilter filter,
+        string[] words,
+        OwnLook context,
+        Language language
+    )
     {
-        var shown = thing.Shown(context.Today);
-        if (filter.State is { } state && (!thing.Kind.HasBasis || StateOf(shown.State) != state))
+        var shown = item.Shown(context.Today);
+        if (filter.State is { } state && (!item.Kind.HasBasis || RuleInput.IdOf(shown.State) != state))
             return false;
         if (
-            filter.Only == OverrideFilter.Own && thing.Own(context.Today) is null
-            || filter.Only == OverrideFilter.Changed && !thing.ChangedByBoth(context.Today)
+            filter.Only == OverrideFilter.Own && item.Own(context.Today) is null
+            || filter.Only == OverrideFilter.Changed && !item.ChangedByBoth(context.Today)
         )
             return false;
         if (words.Length == 0)
             return true;
-        var name = thing.Kind.NameOf(thing.Key, shown.Content).In(language);
-        var wording = thing.Kind.Words(thing.Key, shown.Content, context).In(language);
-        var summary = thing.Kind.Short(thing.Key, shown.Content)?.In(language);
-        var text = Folded.Of($"{thing.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
+        var name = item.Kind.NameOf(item.Key, shown.Content).In(language);
+        var wording = item.Kind.Words(item.Key, shown.Content, context).In(language);
+        var summary = item.Kind.Short(item.Key, shown.Content)?.In(language);
+        var text = Folded.Of($"{item.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
 
     private async Task<OverrideItemView> ItemAsync(
-        OwnThing thing,
+        OwnThing item,
         DateOnly today,
         IReadOnlyDictionary<string, int> running,
         Language language,
         CancellationToken cancel
     )
     {
-        var shown = thing.Shown(today);
-        var replacing = referenceData.Current.Shipped.Regulations.Replacing(thing.On(today)?.Basis, today);
+        var shown = item.Shown(today);
+        var replacing = referenceData.Current.Shipped.Regulations.Replacing(item.On(today)?.Basis, today);
         return new(
-            thing.Kind.Id,
-            thing.Key,
-            Name(thing, today, language),
-            thing.Kind.Short(thing.Key, shown.Content)?.In(language),
+            item.Kind.Id,
+            item.Key,
+            Name(item, today, language),
+            item.Kind.Short(item.Key, shown.Content)?.In(language),
             shown.From,
             shown.To,
             BasisOf(shown, language),
-            thing.Kind.HasBasis ? StateOf(shown.State) : null,
-            thing.Own(today) is not null,
-            thing.ChangedByBoth(today),
+            item.Kind.HasBasis ? RuleInput.IdOf(shown.State) : null,
+            item.Own(today) is not null,
+            item.ChangedByBoth(today),
             [
-                .. (await uses.OfAsync(thing.Kind, thing.Key, cancel)).Select(use => new OverrideUseView(
+                .. (await uses.OfAsync(item.Kind, item.Key, cancel)).Select(use => new OverrideUseView(
                     use.Definition.Id,
                     use.Definition.Name.In(language),
                     [.. use.Steps.Select(step => use.Definition.Nodes[step].Label.In(language))],
@@ -224,59 +231,46 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         };
     }
 
-    private static string Name(OwnThing thing, DateOnly today, Language language) =>
-        thing.Kind.NameOf(thing.Key, thing.Shown(today).Content).In(language);
+    private static string Name(OwnThing item, DateOnly today, Language language) =>
+        item.Kind.NameOf(item.Key, item.Shown(today).Content).In(language);
 
-    private static OverridePeriodView StretchView(
-        OwnThing thing,
-        Stretch stretch,
-        OwnLook context,
-        Language language
-    ) =>
+    private static OverridePeriodView PeriodView(OwnThing item, Stretch period, OwnLook context, Language language) =>
         new(
-            stretch.From,
-            stretch.To,
-            thing.Kind.Words(thing.Key, stretch.Content, context).In(language),
-            thing.Kind.Short(thing.Key, stretch.Content)?.In(language),
-            BasisOf(stretch, language),
-            thing.Kind.HasBasis ? StateOf(stretch.State) : null,
-            NoteOf(thing, stretch, language),
-            stretch.Covers(context.Today),
-            stretch.Content,
-            stretch.Entry is { } entry ? EntryView(thing, entry, context, language) : null
+            period.From,
+            period.To,
+            item.Kind.Words(item.Key, period.Content, context).In(language),
+            item.Kind.Short(item.Key, period.Content)?.In(language),
+            BasisOf(period, language),
+            item.Kind.HasBasis ? RuleInput.IdOf(period.State) : null,
+            NoteOf(item, period, language),
+            period.Covers(context.Today),
+            period.Content,
+            period.Entry is { } entry ? EntryView(item, entry, context, language) : null
         );
 
-    private static OverrideEntryView EntryView(OwnThing thing, OwnEntry entry, OwnLook context, Language language) =>
+    private static OverrideEntryView EntryView(OwnThing item, OwnEntry entry, OwnLook context, Language language) =>
         new(
             entry.Number,
             entry.From,
             entry.To,
-            entry.Content is { } content ? thing.Kind.Words(thing.Key, content, context).In(language) : null,
+            entry.Content is { } content ? item.Kind.Words(item.Key, content, context).In(language) : null,
             entry.Reason,
             entry.ByName,
             entry.At.InVietnam
         );
 
-    private static string? BasisOf(Stretch stretch, Language language) =>
-        stretch.Basis is { } basis
+    private static string? BasisOf(Stretch period, Language language) =>
+        period.Basis is { } basis
             ? $"{RuleSources.In(language, basis.Type)}, {RuleSources.In(language, basis.Issuer)}: {basis.Citation}"
             : null;
 
-    private static string? NoteOf(OwnThing thing, Stretch stretch, Language language)
+    private static string? NoteOf(OwnThing item, Stretch period, Language language)
     {
-        var note = stretch.Note ?? stretch.Basis?.Note ?? thing.Kind.NoteOf(stretch.Content);
+        var note = period.Note ?? period.Basis?.Note ?? item.Kind.NoteOf(period.Content);
         return note is null ? null : RuleSources.In(language, note);
     }
 
-    internal static string StateOf(Confidence state) =>
-        state switch
-        {
-            Confidence.Confirmed => "confirmed",
-            Confidence.Reported => "reported",
-            Confidence.Assumed => "assumed",
-        };
-
-    /// <summary>A mail as it comes with the program; null when there is none of that name.</summary>
+    /// <summary>An email as it comes with the program; null when there is none of that name.</summary>
     public MailTemplate? ShippedMail(string key) => referenceData.Current.Shipped.Mails.GetValueOrDefault(key);
 }
 

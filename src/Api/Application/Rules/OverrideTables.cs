@@ -36,11 +36,11 @@ internal static class OverrideTables
     private static OverrideTableView Table(Field field, JsonArray rows, Language language)
     {
         var cells = rows.Select(row =>
-                field.Fields.Select(column => Words(column, row?[column.Id], language)).ToArray()
+                field.Fields.Select(column => CellText(column, row?[column.Id], language)).ToArray()
             )
             .ToArray();
         // Leave out columns that are empty or only repeat the first column.
-        int[] shown =
+        int[] shownColumns =
         [
             .. Enumerable
                 .Range(0, field.Fields.Length)
@@ -48,16 +48,16 @@ internal static class OverrideTables
         ];
         return new(
             field.Label.In(language),
-            [.. shown.Select(column => field.Fields[column].Label.In(language))],
-            [.. cells.Select(row => (IReadOnlyList<string>)[.. shown.Select(column => row[column])])]
+            [.. shownColumns.Select(column => field.Fields[column].Label.In(language))],
+            [.. cells.Select(row => (IReadOnlyList<string>)[.. shownColumns.Select(column => row[column])])]
         );
     }
 
-    private static string Words(Field field, JsonNode? value, Language language) =>
+    private static string CellText(Field field, JsonNode? value, Language language) =>
         value switch
         {
             null => "",
-            JsonArray many => string.Join(", ", many.Select(node => Words(field, node, language))),
+            JsonArray items => string.Join(", ", items.Select(node => CellText(field, node, language))),
             _ when value.GetValueKind() is JsonValueKind.True or JsonValueKind.False => value.GetValue<bool>()
                 ? new Text("có", "yes").In(language)
                 : new Text("không", "no").In(language),

@@ -7,7 +7,7 @@ using Procedures.Own;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>A procedure and the places of its drawing that use a thing.</summary>
+/// <summary>A procedure and the places of its workflow that use an item.</summary>
 public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Places)
 {
     public Definition Definition => Drawing.Definition;
@@ -20,25 +20,25 @@ public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Plac
 /// </summary>
 public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVersionStore versions)
 {
-    private sealed record Known(
-        string Of,
+    private sealed record Cache(
+        string Version,
         ImmutableArray<Drawing> Drawings,
         ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses
     );
 
-    private volatile Known? known;
+    private volatile Cache? cache;
 
-    /// <summary>The procedures that use a thing, in the order of their names.</summary>
+    /// <summary>The procedures that use an item, in the order of their names.</summary>
     public async Task<ImmutableArray<UsingProcedure>> OfAsync(
         OwnKind kind,
         string key,
         CancellationToken cancel = default
     )
     {
-        var now = await KnownAsync(cancel);
-        return now.Uses.GetOrAdd((kind, key), entry =>
+        var current = await CurrentCacheAsync(cancel);
+        return current.Uses.GetOrAdd((kind, key), entry =>
             [
-                .. now
+                .. current
                     .Drawings.Select(drawing => new UsingProcedure(
                         drawing,
                         [.. entry.Kind.UsedIn(drawing, entry.Key).Distinct()]
@@ -48,19 +48,19 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
         );
     }
 
-    private async Task<Known> KnownAsync(CancellationToken cancel)
+    private async Task<Cache> CurrentCacheAsync(CancellationToken cancel)
     {
         var current = referenceData.Current;
-        Definition[] drawn = [.. current.Definitions.Drawn];
-        var of = $"{current.Own.Last} {string.Join(' ', drawn.Select(definition => definition.VersionId))}";
-        if (known is { } same && same.Of == of)
-            return same;
-        var texts = await versions.JsonAsync(drawn.Select(definition => definition.VersionId), cancel);
+        Definition[] definitions = [.. current.Definitions.Drawn];
+        var version = $"{current.Own.Last} {string.Join(' ', definitions.Select(definition => definition.VersionId))}";
+        if (cache is { } cached && cached.Version == version)
+            return cached;
+        var texts = await versions.JsonAsync(definitions.Select(definition => definition.VersionId), cancel);
         var facts = ReferenceDataCache.CheckFacts(current, null);
-        return known = new(
-            of,
+        return cache = new(
+            version,
             [
-                .. drawn
+                .. definitions
                     .Where(definition => texts.ContainsKey(definition.VersionId))
                     .OrderBy(definition => definition.Name.Vi, StringComparer.InvariantCultureIgnoreCase)
                     .Select(definition => new Drawing(WorkflowDocument.Parse(texts[definition.VersionId]), facts)),

@@ -70,7 +70,7 @@ public sealed record OverrideEntryView(
     DateTimeOffset At
 );
 
-/// <param name="Stretches">the latest first</param>
+/// <param name="Stretches">its periods, the latest first</param>
 /// <param name="Tables">the rows that it holds today</param>
 /// <param name="HasShipped">the item has shipped content</param>
 /// <param name="Entries">everything that was entered, also what was replaced, the latest first</param>

@@ -10,7 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>
-/// Carries changes of the calendar and of the rules into the running deadlines. Each case gets its own command and a line in its history.
+/// Applies changes of the calendar and of the rules to the running deadlines. Each case gets its own command and a line in its history.
 /// Recounting a case twice gives the same day, so this can run on several hosts at once, or continue after a crash.
 /// A change is marked as done only when none of its cases has failed.
 /// </summary>
@@ -24,15 +24,15 @@ public sealed class Recounts(
     CaseClock clock
 ) : IDisposable
 {
-    private const int Block = 100;
-    private const int AtOnce = 8;
-    private const string NewFiles = "Lịch làm việc được cập nhật";
+    private const int BatchSize = 100;
+    private const int MaxParallelism = 8;
+    private const string NewFilesReason = "Lịch làm việc được cập nhật";
 
     /// <summary>The setting that holds the number of the last override up to which all deadlines are recounted.</summary>
-    private const string Followed = "own-followed";
+    private const string LastRecountedSetting = "own-followed";
 
     private readonly SemaphoreSlim oneAtATime = new(1);
-    private bool hasFollowedFiles;
+    private bool hasComparedFiles;
 
     /// <summary>Applies every unfinished change and returns how many cases were recounted.</summary>
     /// <exception cref="InvalidOperationException">Some cases failed. All others are recounted, and the next run tries these again.</exception>
@@ -43,9 +43,9 @@ public sealed class Recounts(
         {
             var round = new Round(cancel);
             foreach (var change in await calendars.RunningAsync(cancel))
-                await FollowCalendarAsync(change, round);
-            await FollowRulesAsync(round);
-            hasFollowedFiles = hasFollowedFiles || await FollowFilesAsync(round);
+                await ApplyCalendarChangeAsync(change, round);
+            await ApplyOverridesAsync(round);
+            hasComparedFiles = hasComparedFiles || await ApplyCalendarFilesAsync(round);
             round.ThrowIfAnyFailed();
             return round.Recounted;
         }
@@ -57,11 +57,11 @@ public sealed class Recounts(
 
     public void Dispose() => oneAtATime.Dispose();
 
-    private async Task FollowCalendarAsync(CalendarChange change, Round round)
+    private async Task ApplyCalendarChangeAsync(CalendarChange change, Round round)
     {
         var tried = new HashSet<CaseId>();
         var failed = new HashSet<CaseId>();
-        var shownLeft = new HashSet<CaseId>();
+        var visibleRemaining = new HashSet<CaseId>();
         DateOnly? onlyDay = change.MayCoverYear ? null : change.Day;
         // Look again after each pass, because a command may have written with the old calendar meanwhile.
         while (true)
@@ -71,34 +71,34 @@ public sealed class Recounts(
             var untried = moves.Where(move => !tried.Contains(move.Case)).ToList();
             if (untried.Count == 0)
                 break;
-            shownLeft.UnionWith(untried.Where(move => !move.IsHidden).Select(move => move.Case));
-            foreach (var block in untried.Select(move => move.Case).Distinct().Chunk(Block))
+            visibleRemaining.UnionWith(untried.Where(move => !move.IsHidden).Select(move => move.Case));
+            foreach (var batch in untried.Select(move => move.Case).Distinct().Chunk(BatchSize))
             {
-                failed.UnionWith(await RecountAsync(block, change.Words.Vi, round));
-                tried.UnionWith(block);
-                shownLeft.ExceptWith(block.Except(failed));
-                await calendars.ProgressAsync(change.Id, shownLeft.Count, done: false, round.Cancel);
+                failed.UnionWith(await RecountAsync(batch, change.Words.Vi, round));
+                tried.UnionWith(batch);
+                visibleRemaining.ExceptWith(batch.Except(failed));
+                await calendars.ProgressAsync(change.Id, visibleRemaining.Count, done: false, round.Cancel);
             }
         }
         // the deadlines that stay must no longer say "provisional"
         if (change.MayCoverYear)
         {
-            var counting = await calendars.CountingInAsync(change.Day.Year, round.Cancel);
-            failed.UnionWith(await RecountAsync(counting.Except(tried), change.Words.Vi, round));
+            var casesInYear = await calendars.CountingInAsync(change.Day.Year, round.Cancel);
+            failed.UnionWith(await RecountAsync(casesInYear.Except(tried), change.Words.Vi, round));
         }
         round.Recounted += tried.Count;
         if (failed.Count == 0)
             await calendars.ProgressAsync(change.Id, left: 0, done: true, round.Cancel);
     }
 
-    private async Task FollowRulesAsync(Round round)
+    private async Task ApplyOverridesAsync(Round round)
     {
         var current = await referenceData.RefreshAsync(round.Cancel);
-        var stored = await settings.GetAsync(Followed, round.Cancel);
-        var followed = int.TryParse(stored, CultureInfo.InvariantCulture, out var number) ? number : 0;
-        var reached = followed;
-        var isWhole = true;
-        foreach (var entry in current.Own.Entries.Where(entry => entry.Number > followed))
+        var stored = await settings.GetAsync(LastRecountedSetting, round.Cancel);
+        var lastRecounted = int.TryParse(stored, CultureInfo.InvariantCulture, out var number) ? number : 0;
+        var reached = lastRecounted;
+        var allSucceeded = true;
+        foreach (var entry in current.Own.Entries.Where(entry => entry.Number > lastRecounted))
         {
             if (OwnKinds.Find(entry.Kind) is { } kind && kind.CountsBy(entry.Key) is { } rule)
             {
@@ -106,25 +106,25 @@ public sealed class Recounts(
                     ? kind.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi
                     : rule;
                 var moves = await ruleMoves.MovesAsync(current, [rule], entry.From, clock.Today, round.Cancel);
-                isWhole &= await RecountAllAsync(moves.Select(move => move.Case), $"Quy định mới: {words}", round);
+                allSucceeded &= await RecountAllAsync(moves.Select(move => move.Case), $"Quy định mới: {words}", round);
             }
-            if (isWhole)
+            if (allSucceeded)
                 reached = entry.Number;
         }
-        if (reached != followed)
-            await settings.SetAsync(Followed, reached.ToString(CultureInfo.InvariantCulture), round.Cancel);
+        if (reached != lastRecounted)
+            await settings.SetAsync(LastRecountedSetting, reached.ToString(CultureInfo.InvariantCulture), round.Cancel);
     }
 
     /// <summary>
     /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
     /// So each start compares them once.
     /// </summary>
-    private async Task<bool> FollowFilesAsync(Round round)
+    private async Task<bool> ApplyCalendarFilesAsync(Round round)
     {
         var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
         // a case that has just failed would otherwise get this reason instead of that of its change
         var cases = moves.Select(move => move.Case).Except(round.Faults.Keys);
-        return await RecountAllAsync(cases, NewFiles, round) && round.Faults.IsEmpty;
+        return await RecountAllAsync(cases, NewFilesReason, round) && round.Faults.IsEmpty;
     }
 
     /// <returns>whether no case has failed</returns>
@@ -140,12 +140,12 @@ public sealed class Recounts(
     private async Task<List<CaseId>> RecountAsync(IEnumerable<CaseId> cases, string reason, Round round)
     {
         var failed = new List<CaseId>();
-        var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = round.Cancel };
-        foreach (var block in cases.Chunk(Block))
+        var options = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = round.Cancel };
+        foreach (var batch in cases.Chunk(BatchSize))
         {
-            await Parallel.ForEachAsync(block, options, (@case, _) => RecountAsync(@case, reason, round));
-            failed.AddRange(block.Where(round.Faults.ContainsKey));
-            // this ends the round if the database is away, so that thousands of cases do not wait for it one by one
+            await Parallel.ForEachAsync(batch, options, (@case, _) => RecountAsync(@case, reason, round));
+            failed.AddRange(batch.Where(round.Faults.ContainsKey));
+            // this ends the round if the database is unavailable, so that thousands of cases do not wait for it one by one
             if (failed.Count > 0)
                 await referenceData.RefreshAsync(round.Cancel);
         }
@@ -168,7 +168,7 @@ public sealed class Recounts(
 
     private sealed class Round(CancellationToken cancel)
     {
-        private const int MostNamed = 10;
+        private const int MaxNamed = 10;
 
         public CancellationToken Cancel => cancel;
         public int Recounted { get; set; }
@@ -178,7 +178,7 @@ public sealed class Recounts(
         {
             if (Faults.IsEmpty)
                 return;
-            var named = string.Join(", ", Faults.Keys.Take(MostNamed));
+            var named = string.Join(", ", Faults.Keys.Take(MaxNamed));
             throw new InvalidOperationException(
                 $"Cases whose deadlines could not be recounted ({Faults.Count}): {named}",
                 Faults.Values.First()

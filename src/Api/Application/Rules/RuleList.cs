@@ -4,8 +4,8 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>The office's rules as a workbook: what holds today, since when and by which document.</summary>
-internal sealed class RuleList(OverrideQueries own) : ITakenList
+/// <summary>The office's rules as a workbook: what is in force today, since when and by which document.</summary>
+internal sealed class RuleList(OverrideQueries overrides) : ITakenList
 {
     public string Id => "rules";
     public Text Lines { get; } = new("quy định", "rules");
@@ -17,9 +17,8 @@ internal sealed class RuleList(OverrideQueries own) : ITakenList
         CancellationToken cancel
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
-        var kinds = own.Kinds(language).ToDictionary(kind => kind.Id, kind => kind.Name);
-        var asked = new OverrideFilter(
+        var kinds = overrides.Kinds(language).ToDictionary(kind => kind.Id, kind => kind.Name);
+        var query = new OverrideFilter(
             filter["kind"],
             filter[ListFilter.Words],
             filter["state"],
@@ -30,20 +29,21 @@ internal sealed class RuleList(OverrideQueries own) : ITakenList
             new TakenList(
                 null,
                 [
-                    new(Say("Loại", "Kind"), 22),
-                    new(Say("Quy định", "Rule"), 50),
-                    new(Say("Hiện là", "Now"), 40),
-                    new(Say("Có hiệu lực từ", "In force from"), 12),
-                    new(Say("Đến", "To"), 12),
-                    new(Say("Căn cứ", "Legal basis"), 60),
-                    new(Say("Mức xác nhận", "Confidence"), 16),
-                    new(Say("Nguồn", "Written by"), 18),
-                    new(Say("Dùng ở", "Used in"), 50),
-                    new(Say("Cần rà soát theo", "To review against"), 24),
+                    new(language.Say("Loại", "Kind"), 22),
+                    new(language.Say("Quy định", "Rule"), 50),
+                    new(language.Say("Hiện là", "Now"), 40),
+                    new(language.Say("Có hiệu lực từ", "In force from"), 12),
+                    new(language.Say("Đến", "To"), 12),
+                    new(language.Say("Căn cứ", "Legal basis"), 60),
+                    new(language.Say("Mức xác nhận", "Confidence"), 16),
+                    new(language.Say("Nguồn", "Written by"), 18),
+                    new(language.Say("Dùng ở", "Used in"), 50),
+                    new(language.Say("Cần rà soát theo", "To review against"), 24),
                 ],
                 Paged
                     .AllAsync(
-                        async cursor => await own.ListAsync(viewer, asked with { Cursor = cursor }, language, cancel),
+                        async cursor =>
+                            await overrides.ListAsync(viewer, query with { Cursor = cursor }, language, cancel),
                         cancel
                     )
                     .Select<OverrideItemView, SheetValue[]>(item =>
@@ -54,8 +54,10 @@ internal sealed class RuleList(OverrideQueries own) : ITakenList
                             item.From,
                             item.To,
                             item.Basis,
-                            item.State is { } state ? StateOf(state).In(language) : null,
-                            item.Own ? Say("đơn vị tự nhập", "the office") : Say("kèm hệ thống", "the program"),
+                            item.State is { } state ? ConfidenceLabel(state).In(language) : null,
+                            item.Own
+                                ? language.Say("đơn vị tự nhập", "the office")
+                                : language.Say("kèm hệ thống", "the program"),
                             string.Join("; ", item.Uses.Select(use => use.Name)),
                             item.ReplacedBy,
                         ]
@@ -64,16 +66,16 @@ internal sealed class RuleList(OverrideQueries own) : ITakenList
             {
                 Narrowed =
                 [
-                    .. asked.Kind is { } kind ? [new Text(kinds.GetValueOrDefault(kind, kind))] : Array.Empty<Text>(),
-                    .. asked.State is { } confidence ? [StateOf(confidence)] : Array.Empty<Text>(),
-                    .. asked.Only is not null
+                    .. query.Kind is { } kind ? [new Text(kinds.GetValueOrDefault(kind, kind))] : Array.Empty<Text>(),
+                    .. query.State is { } confidence ? [ConfidenceLabel(confidence)] : Array.Empty<Text>(),
+                    .. query.Only is not null
                         ? [new Text("đơn vị tự nhập", "written by the office")]
                         : Array.Empty<Text>(),
-                    .. asked.Procedure is { } procedure
+                    .. query.Procedure is { } procedure
                         ?
                         [
                             new Text(
-                                own.Procedures(language).FirstOrDefault(entry => entry.Id == procedure).Name
+                                overrides.Procedures(language).FirstOrDefault(entry => entry.Id == procedure).Name
                                     ?? procedure
                             ),
                         ]
@@ -84,7 +86,7 @@ internal sealed class RuleList(OverrideQueries own) : ITakenList
         );
     }
 
-    private static Text StateOf(string state) =>
+    private static Text ConfidenceLabel(string state) =>
         state switch
         {
             "confirmed" => new("đã đọc văn bản", "text read"),

@@ -9,14 +9,14 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>A text in force, and the values that still rest on a text that it replaced.</summary>
-/// <param name="Text">number and date of the text in force: "208-QĐ/TW, 26-7-2026"</param>
+/// <summary>A regulation in force, and the values that still cite one that it replaced.</summary>
+/// <param name="Text">number and date of the regulation in force: "208-QĐ/TW, 26-7-2026"</param>
 public sealed record RuleReviewView(string Text, IReadOnlyList<ValueToReviewView> Values);
 
-/// <param name="Basis">the replaced text, with its article</param>
+/// <param name="Basis">the replaced regulation, with its article</param>
 public sealed record ValueToReviewView(string Kind, string Key, string Words, string Basis);
 
-/// <param name="Article">where the text in force says it; null: papers cite the text as a whole</param>
+/// <param name="Article">where the regulation in force says it; null: papers cite the text as a whole</param>
 public sealed record ReviewedValue(string? Kind, string? Key, string? Article);
 
 public sealed record ReviewRequest([Required] IReadOnlyList<ReviewedValue?>? Values);
@@ -25,8 +25,8 @@ public sealed record ReviewRequest([Required] IReadOnlyList<ReviewedValue?>? Val
 public sealed record ValuesConfirmed(int Confirmed);
 
 /// <summary>
-/// Lists the values whose text has been replaced, and lets the office confirm them.
-/// A confirmation is an ordinary override: the same content, with the text in force as its basis.
+/// Lists the values whose regulation has been replaced, and lets the office confirm them.
+/// A confirmation is an ordinary override: the same content, with the regulation in force as its basis.
 /// </summary>
 public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideCommands overrides, CaseClock clock)
 {
@@ -52,11 +52,11 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         var context = referenceData.Current.ContextOn(clock.Today);
         return
         [
-            .. from thing in OwnKinds.All.Where(kind => kind.HasBasis).SelectMany(context.All)
-            let outdated = OutdatedOf(thing, context)
+            .. from item in OwnKinds.All.Where(kind => kind.HasBasis).SelectMany(context.All)
+            let outdated = OutdatedOf(item, context)
             where outdated is not null
-            let words = thing.Kind.Words(thing.Key, outdated.Held.Content, context).In(language)
-            let value = new ValueToReviewView(thing.Kind.Id, thing.Key, words, outdated.Held.Basis!.Citation)
+            let words = item.Kind.Words(item.Key, outdated.Held.Content, context).In(language)
+            let value = new ValueToReviewView(item.Kind.Id, item.Key, words, outdated.Held.Basis!.Citation)
             group value by outdated.InForce into values
             orderby values.Count() descending
             select new RuleReviewView(values.Key.AsBasis(null).ToString(), [.. values]),
@@ -92,9 +92,9 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         var entries = new List<OwnEntry>();
         foreach (var value in chosen.DistinctBy(value => (value.Kind, value.Key)))
         {
-            if (OwnKinds.Find(value.Kind ?? "") is not { } kind || context.Find(kind, value.Key ?? "") is not { } thing)
+            if (OwnKinds.Find(value.Kind ?? "") is not { } kind || context.Find(kind, value.Key ?? "") is not { } item)
                 return (null, Refusals.NotFound);
-            if (OutdatedOf(thing, context) is { } outdated)
+            if (OutdatedOf(item, context) is { } outdated)
                 entries.Add(Confirmation(outdated, value.Article, context.Layer.Last + 1 + entries.Count, viewer));
         }
 
@@ -102,24 +102,24 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         return refusal is null ? (new(entries.Count), null) : (null, refusal);
     }
 
-    private static Outdated? OutdatedOf(OwnThing thing, OwnLook context) =>
-        thing.On(context.Today) is { } held
-        && context.Shipped.Regulations.Replacing(held.Basis, context.Today) is { } inForce
-            ? new(thing, held, inForce)
+    private static Outdated? OutdatedOf(OwnThing item, OwnLook context) =>
+        item.On(context.Today) is { } period
+        && context.Shipped.Regulations.Replacing(period.Basis, context.Today) is { } inForce
+            ? new(item, period, inForce)
             : null;
 
-    /// <summary>The entry covers the days on which both the value and the new text hold, so no day gets another value.</summary>
+    /// <summary>The entry covers the days on which both the value and the new regulation apply, so no day gets another value.</summary>
     private OwnEntry Confirmation(Outdated outdated, string? article, int number, Viewer viewer)
     {
-        var (thing, held, inForce) = outdated;
-        var from = held.From > inForce.FirstDay ? held.From.Value : inForce.FirstDay;
+        var (item, period, inForce) = outdated;
+        var from = period.From > inForce.FirstDay ? period.From.Value : inForce.FirstDay;
         var basis = inForce.AsBasis(string.IsNullOrWhiteSpace(article) ? null : article.Trim());
-        return new(number, thing.Kind.Id, thing.Key, from, held.To, held.Content)
+        return new(number, item.Kind.Id, item.Key, from, period.To, period.Content)
         {
             Basis = basis,
             State = Confidence.Confirmed,
             Reason = $"Đã đối chiếu với {basis}: giá trị không đổi.",
-            Over = thing.ShippedAsJson,
+            Over = item.ShippedAsJson,
             ByName = viewer.Name,
             At = clock.Now,
         };

@@ -18,7 +18,7 @@ public sealed class SeatCommands(
     Rerouting rerouting
 )
 {
-    private const int MostSeats = 30_000;
+    private const int MaxSeats = 30_000;
     private const int LongestReason = 500;
 
     /// <summary>Returns null if the change is stored, or if the register had it already.</summary>
@@ -45,11 +45,11 @@ public sealed class SeatCommands(
                 "invalid",
                 new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
             );
-        if (count > MostSeats)
+        if (count > MaxSeats)
             return new(
                 "too-many",
-                $"Mỗi lần ghi được tối đa {Written.Number(MostSeats)} ủy viên. Đề nghị làm theo từng đảng bộ.",
-                $"At most {MostSeats} seats can be saved at once. Take one committee at a time."
+                $"Mỗi lần ghi được tối đa {Written.Number(MaxSeats)} ủy viên. Đề nghị làm theo từng đảng bộ.",
+                $"At most {MaxSeats} seats can be saved at once. Take one committee at a time."
             );
         if (change.Reason?.Length > LongestReason)
             return Refusal.At(
@@ -86,9 +86,9 @@ public sealed class SeatCommands(
             return refusal;
         if (
             guard.Check(new GuardedSeats(change), SeatAccess.ChangeOf([.. plan.Gained], change.Reason, guard)) is
-            { } held
+            { } guardRefusal
         )
-            return held;
+            return guardRefusal;
 
         foreach (var seat in plan.Removed)
             changes.Put(seat.EndedBefore(seat.From));

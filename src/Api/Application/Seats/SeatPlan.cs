@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Seats;
 
-/// <summary>Checks a change of seats, and works out the seats that go and come. It reads and writes nothing.</summary>
+/// <summary>Checks a change of seats, and works out which seats are removed and added. It reads and writes nothing.</summary>
 /// <param name="eligible">the people who can get a seat, or a longer one</param>
 internal sealed class SeatPlan(
     OrganisationDirectory directory,
@@ -35,7 +35,7 @@ internal sealed class SeatPlan(
             if (HoldingOf(entry).After.RemoveAll(seat => seat.From == entry.From) == 0)
                 return ChangedMeanwhile;
         foreach (var entry in change.Given)
-            if (Give(entry) is { } refusal)
+            if (AddSeat(entry) is { } refusal)
                 return refusal;
 
         // the standing committee is a part of the full committee
@@ -46,14 +46,14 @@ internal sealed class SeatPlan(
         return null;
     }
 
-    private Refusal? Give(SeatEntry entry)
+    private Refusal? AddSeat(SeatEntry entry)
     {
         if (FaultOf(entry) is { } fault)
             return fault;
         var name = eligible.GetValueOrDefault(entry.Person)?.Name ?? directory.NameOf(entry.Person) ?? "";
         var seat = new BodyMember(entry.Organisation, entry.Body, entry.Person, name, entry.From, entry.To);
         if (!eligible.ContainsKey(entry.Person) && !WasHeld(seat))
-            return At(
+            return Invalid(
                 "person",
                 "Ủy viên phải là đảng viên chính thức thuộc phạm vi của đồng chí.",
                 "Only a full member of your own organisations can get a seat."
@@ -68,7 +68,7 @@ internal sealed class SeatPlan(
         if (existing.Includes(seat))
             return null;
         var since = existing.From.Print();
-        return At(
+        return Invalid(
             "from",
             $"Đồng chí {name} đã là ủy viên từ {since}. Đề nghị sửa ngày ở dòng đó.",
             $"{name} has had this seat from {since}. Correct the days of that entry."
@@ -82,24 +82,28 @@ internal sealed class SeatPlan(
         if (
             !isCorrection && SeatRules.BodiesOf(entry.Organisation, directory, today).All(body => body.Id != entry.Body)
         )
-            return At("body", $"{organisation.Name} không có tập thể này.", $"{organisation.NameEn} has no such body.");
+            return Invalid(
+                "body",
+                $"{organisation.Name} không có tập thể này.",
+                $"{organisation.NameEn} has no such body."
+            );
         if (entry.From == default)
-            return At("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.");
+            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.");
         if (!organisation.Exists(entry.From))
-            return At(
+            return Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này (thành lập ngày {organisation.Founded.Print()}).",
                 $"{organisation.NameEn} does not exist on that day (it was founded on {organisation.Founded.Print()})."
             );
         return entry.To < entry.From
-            ? At("to", "Ngày cuối không được trước ngày bắt đầu.", "The last day cannot be before the first.")
+            ? Invalid("to", "Ngày cuối không được trước ngày bắt đầu.", "The last day cannot be before the first.")
             : null;
     }
 
     /// <summary>Adds a seat in the full committee for the same days, or lengthens the one that the person has.</summary>
-    private void JoinFullCommittee(BodyMember standing)
+    private void JoinFullCommittee(BodyMember standingSeat)
     {
-        var wanted = standing with { Body = Bodies.FullCommittee };
+        var wanted = standingSeat with { Body = Bodies.FullCommittee };
         var held = HoldingOf(SeatEntry.Of(wanted)).After;
         BodyMember[] joined = [wanted, .. held.Where(wanted.Overlaps)];
         held.RemoveAll(wanted.Overlaps);
@@ -110,14 +114,14 @@ internal sealed class SeatPlan(
     {
         var entry = SeatEntry.Of(formerSeat);
         var standingSeats = HoldingOf(entry with { Body = Bodies.StandingCommittee }).After;
-        foreach (var standing in standingSeats.FindAll(formerSeat.Overlaps))
+        foreach (var standingSeat in standingSeats.FindAll(formerSeat.Overlaps))
         {
-            standingSeats.Remove(standing);
-            foreach (var full in HoldingOf(entry).After.Where(standing.Overlaps))
+            standingSeats.Remove(standingSeat);
+            foreach (var full in HoldingOf(entry).After.Where(standingSeat.Overlaps))
             {
-                BodyMember[] both = [standing, full];
+                BodyMember[] both = [standingSeat, full];
                 standingSeats.Add(
-                    standing with
+                    standingSeat with
                     {
                         From = both.Max(seat => seat.From),
                         To = both.MinBy(SeatRules.LastDay)!.To,
@@ -141,7 +145,7 @@ internal sealed class SeatPlan(
         return holdings[key] = new(stored, [.. stored]);
     }
 
-    private static Refusal At(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
+    private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
 
     /// <summary>The seats of one person in one body.</summary>
     private sealed record Holding(BodyMember[] Before, List<BodyMember> After);

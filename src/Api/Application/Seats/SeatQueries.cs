@@ -70,13 +70,13 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
     }
 
     /// <summary>
-    /// The full members whom a form offers. Without words these are the organisation's own people, its officials first. The people who are
+    /// The full members whom a form offers. Without a query these are the organisation's own people, its officials first. The people who are
     /// ticked already stay in the list.
     /// </summary>
     public async Task<Choices> CandidatesAsync(
         Viewer viewer,
         OrganisationId organisation,
-        string? words,
+        string? query,
         IEnumerable<PersonId> ticked,
         Language language
     )
@@ -87,20 +87,20 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
             fullMembers with
             {
                 Organisation = organisation,
-                Query = words,
+                Query = query,
             },
             language
         );
         // somebody may sit on a committee and belong to a cell elsewhere
-        if (found.Items.Count == 0 && words is not null)
-            found = await search.PeopleAsync(viewer, fullMembers with { Query = words }, language);
+        if (found.Items.Count == 0 && query is not null)
+            found = await search.PeopleAsync(viewer, fullMembers with { Query = query }, language);
 
         var known = new List<Choice>();
-        var people = words is null ? OfficialsOf(organisation, viewer.Today).Union(ticked) : ticked.Distinct();
-        foreach (var some in people.Chunk(PeopleAtOnce))
-            known.AddRange((await search.PeopleAsync(viewer, fullMembers with { People = some }, language)).Items);
+        var people = query is null ? OfficialsOf(organisation, viewer.Today).Union(ticked) : ticked.Distinct();
+        foreach (var batch in people.Chunk(PeopleAtOnce))
+            known.AddRange((await search.PeopleAsync(viewer, fullMembers with { People = batch }, language)).Items);
 
-        var ordered = words is null ? known.Concat(found.Items) : found.Items.Concat(known);
+        var ordered = query is null ? known.Concat(found.Items) : found.Items.Concat(known);
         Choice[] all = [.. ordered.DistinctBy(choice => choice.Id)];
         return new(all, found.IsCut ? null : all.Length);
     }
