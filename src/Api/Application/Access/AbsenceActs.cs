@@ -6,74 +6,82 @@ namespace Procedures.Api.Application.Access;
 
 public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, PersonId? Substitute) : UserAct(Person)
 {
-    private const int MostYears = 2;
+    private const int MaxYears = 2;
 
     public override string Name => UserAudit.AbsenceNoted.Code;
     public override bool IsOwn => true;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
         if (From == default)
-            return At("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
         if (To == default)
-            return At("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+            return Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
         if (To < From)
-            return At("to", "Ngày cuối không được ở trước ngày đầu.", "The last day must not be before the first.");
-        if (To < desk.Today)
-            return At(
+            return Invalid(
+                "to",
+                "Ngày cuối không được ở trước ngày đầu.",
+                "The last day must not be before the first."
+            );
+        if (To < context.Today)
+            return Invalid(
                 "to",
                 "Lần vắng mặt này đã qua, không cần ghi.",
                 "This absence is over; there is no need to note it."
             );
-        if (To > From.AddYears(MostYears))
-            return At(
+        if (To > From.AddYears(MaxYears))
+            return Invalid(
                 "to",
-                $"Mỗi lần vắng mặt nhiều nhất {MostYears} năm.",
-                $"An absence has at most {MostYears} years."
+                $"Mỗi lần vắng mặt nhiều nhất {MaxYears} năm.",
+                $"An absence has at most {MaxYears} years."
             );
         if (
-            desk.Directory.AbsencesOf(Person).FirstOrDefault(absence => absence.From <= To && From <= absence.To) is
+            context.Directory.AbsencesOf(Person).FirstOrDefault(absence => absence.From <= To && From <= absence.To) is
             { } other
         )
-            return At(
+            return Invalid(
                 "from",
-                $"Trùng với lần vắng mặt từ {Written(other.From)} đến {Written(other.To)}.",
-                $"It overlaps the absence from {Written(other.From)} to {Written(other.To)}."
+                $"Trùng với lần vắng mặt từ {other.From.Print()} đến {other.To.Print()}.",
+                $"It overlaps the absence from {other.From.Print()} to {other.To.Print()}."
             );
-        string? substitute = null;
-        if (Substitute is { } stand)
+        string? substituteName = null;
+        if (Substitute is { } substitute)
         {
-            if (stand == Person)
-                return At("substitute", "Người làm thay phải là người khác.", "The substitute must be somebody else.");
-            if (await desk.Changes.AccountAsync(stand) is not { Enabled: true } his)
-                return At(
+            if (substitute == Person)
+                return Invalid(
+                    "substitute",
+                    "Người làm thay phải là người khác.",
+                    "The substitute must be somebody else."
+                );
+            if (await context.Changes.AccountAsync(substitute) is not { Enabled: true } account)
+                return Invalid(
                     "substitute",
                     "Người này chưa có tài khoản đang mở. Đề nghị chọn người khác.",
                     "This person has no enabled account. Choose somebody else."
                 );
-            substitute = his.Name;
-            if (desk.Directory.AbsencesOf(stand).Any(absence => absence.From <= To && From <= absence.To))
-                desk.Warn(
-                    $"Đồng chí {substitute} cũng vắng mặt trong thời gian này.",
-                    $"{substitute} is away during that time too."
+            substituteName = account.Name;
+            if (context.Directory.AbsencesOf(substitute).Any(absence => absence.From <= To && From <= absence.To))
+                context.Warn(
+                    $"Đồng chí {substituteName} cũng vắng mặt trong thời gian này.",
+                    $"{substituteName} is away during that time too."
                 );
         }
         else
         {
-            desk.Warn(
+            context.Warn(
                 "Không có người làm thay: việc chuyển cho cấp phó, hoặc theo thứ tự của chức danh.",
                 "Without a substitute the work goes to the deputy, or along the order of the post."
             );
         }
-        desk.WarnOfPast(From);
-        var claimed = await desk.Changes.ClaimedAsync(Person, desk.By.Person);
+        context.WarnOfPast(From);
+        var claimed = await context.Changes.ClaimedAsync(Person, context.By.Person);
         if (claimed > 0)
-            desk.Warn(
+            context.Warn(
                 $"Đang giữ {claimed} việc đã nhận; những việc ấy không chuyển. Đề nghị trả lại trước khi vắng.",
                 $"{claimed} work items that were taken stay where they are. Give them back before."
             );
-        desk.Changes.Add(new Absence(Person, From, To, Substitute, substitute));
-        desk.Entry = new(First: From, Last: To, Other: substitute);
+        context.Changes.Add(new Absence(Person, From, To, Substitute, substituteName));
+        context.Entry = new(First: From, Last: To, Other: substituteName);
         return null;
     }
 }
@@ -84,27 +92,24 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
     public override string Name => UserAudit.AbsenceEnded.Code;
     public override bool IsOwn => true;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (
-            desk.Directory.AbsencesOf(Person).FirstOrDefault(otherAbsence => otherAbsence.From == From)
-            is not { } absence
-        )
+        if (context.Directory.AbsencesOf(Person).FirstOrDefault(candidate => candidate.From == From) is not { } absence)
             return new(Refusals.NotFound);
-        if (absence.To < desk.Today)
+        if (absence.To < context.Today)
             return new(new Refusal("already-ended", "Lần vắng mặt này đã qua.", "This absence is over."));
         if (To == default)
-            return new(At("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026."));
+            return new(Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026."));
         if (To > absence.To)
             return new(
-                At(
+                Invalid(
                     "to",
-                    $"Lần vắng mặt này đến {Written(absence.To)}; muốn dài hơn, đề nghị ghi thêm một lần.",
-                    $"This absence lasts until {Written(absence.To)}; note another to make it longer."
+                    $"Lần vắng mặt này đến {absence.To.Print()}; muốn dài hơn, đề nghị ghi thêm một lần.",
+                    $"This absence lasts until {absence.To.Print()}; note another to make it longer."
                 )
             );
-        desk.Changes.End(absence, To);
-        desk.Entry = new(First: From, Last: To);
+        context.Changes.End(absence, To);
+        context.Entry = new(First: From, Last: To);
         return default;
     }
 }

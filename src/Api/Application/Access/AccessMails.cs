@@ -4,7 +4,7 @@ using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Sends the mails that do not wait in the outbox: the trial mail, and codes, which must not be stored.</summary>
+/// <summary>Sends the emails that do not wait in the outbox: the test email, and codes, which must not be stored.</summary>
 public sealed class AccessMails(
     IMailTransport transport,
     MailAddresses addresses,
@@ -32,7 +32,7 @@ public sealed class AccessMails(
         return SendAsync(new Mailbox(message.To, message.Name), content, cancel);
     }
 
-    /// <summary>Sends one test mail.</summary>
+    /// <summary>Sends one test email.</summary>
     /// <returns>what the server answered</returns>
     public Task<RecipientResult> TryAsync(
         string address,
@@ -41,13 +41,12 @@ public sealed class AccessMails(
         CancellationToken cancel = default
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var content = new MailContent
         {
             Language = language,
-            Subject = Say("Thư thử", "A trial mail"),
-            Greeting = Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
-            Lead = Say(
+            Subject = language.Say("Thư thử", "A trial mail"),
+            Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
+            Lead = language.Say(
                 "Thư này đến nơi nghĩa là hệ thống gửi được thư nhắc việc.",
                 "That this arrives means that reminders will too."
             ),
@@ -68,11 +67,8 @@ public sealed class AccessMails(
     {
         await using var scope = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
-        return Message(to, content, await renderer.HtmlAsync(content));
-    }
-
-    private MailMessage Message(Mailbox to, MailContent content, string html) =>
-        new()
+        var html = await renderer.HtmlAsync(content);
+        return new()
         {
             MessageId = addresses.MessageId($"access.{Guid.NewGuid():N}"),
             Date = Instant.From(time.GetUtcNow()),
@@ -82,4 +78,5 @@ public sealed class AccessMails(
             TextBody = content.ToPlainText(),
             HtmlBody = html,
         };
+    }
 }

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Access;
 /// <param name="UserName">null: use the suggested name</param>
 public sealed record CreateAccount(PersonId Person, string? UserName = null) : UserAct(Person)
 {
-    internal static readonly Refusal BadUserName = At(
+    internal static readonly Refusal BadUserName = Invalid(
         "userName",
         "Tên đăng nhập gồm 3 đến 50 chữ cái không dấu, số, dấu chấm, gạch nối hoặc gạch dưới; bắt đầu bằng chữ cái.",
         "A user name has 3 to 50 plain letters, figures, dots, hyphens or underscores and begins with a letter."
@@ -17,28 +17,28 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (desk.Account is { } there)
+        if (context.Account is { } existing)
             return new(
                 "account-exists",
-                $"Đồng chí này đã có tài khoản {there.UserName}.",
-                $"This person already has the account {there.UserName}."
+                $"Đồng chí này đã có tài khoản {existing.UserName}.",
+                $"This person already has the account {existing.UserName}."
             );
-        var wanted = UserName is { Length: > 0 } typed ? AccountStore.Key(typed) : UserNames.Suggest(desk.Name);
+        var wanted = UserName is { Length: > 0 } typed ? AccountStore.Key(typed) : UserNames.Suggest(context.Name);
         if (!UserNames.IsGood(wanted))
             return BadUserName;
-        var taken = await desk.Changes.UserNamesLikeAsync(wanted);
-        if (taken.Contains(wanted) && UserName is { Length: > 0 })
-            return At(
+        var usedNames = await context.Changes.UserNamesLikeAsync(wanted);
+        if (usedNames.Contains(wanted) && UserName is { Length: > 0 })
+            return Invalid(
                 "userName",
                 $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
                 $"The user name {wanted} is taken. Choose another."
             );
-        desk.Follow($"Đồng chí {desk.Name} đã có tài khoản.", $"{desk.Name} has an account now.");
-        if (desk.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
-            desk.Changes.WorksOnPaper(Person, false);
-        return desk.PutOneTime(new(UserNames.Free(wanted, taken), null, Person, true, desk.Name));
+        context.Follow($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} has an account now.");
+        if (context.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
+            context.Changes.WorksOnPaper(Person, false);
+        return context.PutOneTime(new(UserNames.Free(wanted, usedNames), null, Person, true, context.Name));
     }
 }
 
@@ -46,13 +46,13 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
 {
     public override string Name => UserAudit.AccountDisabled.Code;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (desk.Account is not { Enabled: true } account)
-            return desk.Account is null
+        if (context.Account is not { Enabled: true } account)
+            return context.Account is null
                 ? NoAccount
                 : new("already-disabled", "Tài khoản này đã khóa.", "This account is disabled already.");
-        if (desk.By.Person == Person)
+        if (context.By.Person == Person)
             return new(
                 "own-account",
                 "Đồng chí không tự khóa được tài khoản của mình.",
@@ -63,18 +63,21 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
         if (string.IsNullOrWhiteSpace(Reason))
             return NoReason;
         if (
-            desk.Directory.AllPostsOf(Person).Any(post => post.Role == Roles.Administrator && post.To is null)
-            && !await desk.AnotherAdministratorAsync(desk.Today)
+            context.Directory.AllPostsOf(Person).Any(post => post.Role == Roles.Administrator && post.To is null)
+            && !await context.AnotherAdministratorAsync(context.Today)
         )
             return LastAdministrator;
-        if (desk.Directory.PostsOf(Person, desk.Today).Any())
-            desk.Warn(
+        if (context.Directory.PostsOf(Person, context.Today).Any())
+            context.Warn(
                 "Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.",
                 "The posts remain and work still goes to this person. End the posts, or note an absence, if that is meant."
             );
-        desk.Follow($"Tài khoản của đồng chí {desk.Name} đã khóa.", $"The account of {desk.Name} was disabled.");
-        desk.Entry = new(Reason: Reason.Trim());
-        return desk.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
+        context.Follow(
+            $"Tài khoản của đồng chí {context.Name} đã khóa.",
+            $"The account of {context.Name} was disabled."
+        );
+        context.Entry = new(Reason: Reason.Trim());
+        return context.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
     }
 }
 
@@ -82,11 +85,11 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
 {
     public override string Name => UserAudit.AccountEnabled.Code;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (desk.Account is not { Enabled: false } account)
+        if (context.Account is not { Enabled: false } account)
             return new(
-                desk.Account is null
+                context.Account is null
                     ? NoAccount
                     : new("already-enabled", "Tài khoản này đang mở.", "This account is enabled already.")
             );
@@ -94,9 +97,12 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
             return new(tooLong);
         if (string.IsNullOrWhiteSpace(Reason))
             return new(NoReason);
-        desk.Follow($"Tài khoản của đồng chí {desk.Name} đã mở lại.", $"The account of {desk.Name} was enabled again.");
-        desk.Entry = new(Reason: Reason.Trim());
-        return new(desk.Put(account with { Enabled = true }));
+        context.Follow(
+            $"Tài khoản của đồng chí {context.Name} đã mở lại.",
+            $"The account of {context.Name} was enabled again."
+        );
+        context.Entry = new(Reason: Reason.Trim());
+        return new(context.Put(account with { Enabled = true }));
     }
 }
 
@@ -106,8 +112,8 @@ public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
-        new(desk.Account is { } account ? desk.PutOneTime(account) : NoAccount);
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context) =>
+        new(context.Account is { } account ? context.PutOneTime(account) : NoAccount);
 }
 
 /// <summary>Links the account to the person's id at an identity provider. If issuer and id are both null, unlinks it.</summary>
@@ -115,37 +121,37 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
 {
     public override string Name => Sub is null ? UserAudit.SubjectUnlinked.Code : UserAudit.SubjectLinked.Code;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (desk.Account is not { } account)
+        if (context.Account is not { } account)
             return NoAccount;
         if (Sub is null && Issuer is null)
-            return desk.Put(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
+            return context.Put(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
         if (!Uri.TryCreate(Issuer, UriKind.Absolute, out var issuer) || issuer.Scheme is not ("https" or "http"))
-            return At(
+            return Invalid(
                 "issuer",
                 "Đề nghị nhập địa chỉ của hệ thống đăng nhập, ví dụ https://dangnhap.example.",
                 "Give the address of the identity provider, e.g. https://sign-in.example."
             );
         if (string.IsNullOrWhiteSpace(Sub) || Sub.Length > 255)
-            return At(
+            return Invalid(
                 "sub",
                 "Đề nghị nhập mã định danh (sub) của người dùng ở hệ thống đăng nhập.",
                 "Give the provider's own name of the person (sub)."
             );
-        if (await desk.Changes.AccountAsync(Issuer, Sub) is { } other && other.UserName != account.UserName)
-            return At(
+        if (await context.Changes.AccountAsync(Issuer, Sub) is { } other && other.UserName != account.UserName)
+            return Invalid(
                 "sub",
                 $"Mã này đã gắn với tài khoản {other.UserName}.",
                 $"This is linked to the account {other.UserName}."
             );
         if (IsOwn && account.Sub is not null && (account.Issuer, account.Sub) != (Issuer, Sub))
-            return At(
+            return Invalid(
                 "userName",
                 "Tài khoản này đã gắn với một tài khoản cơ quan khác. Đề nghị báo người quản trị.",
                 "This account is linked to another office account. Tell the administrator."
             );
-        desk.Entry = new(Other: Issuer, Reason: Sub);
+        context.Entry = new(Other: Issuer, Reason: Sub);
         var linked = account with
         {
             Issuer = Issuer,
@@ -154,12 +160,12 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
         };
         if (IsOwn && account is { Sub: null, Unconfirmed: { } locked })
             linked = linked with { Unconfirmed = locked with { HasNewLink = true } };
-        // The user has proved his identity with the one-time password, so it is used up.
-        return desk.Put(IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked);
+        // The user has proved their identity with the one-time password, so it is used up.
+        return context.Put(IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked);
     }
 }
 
-/// <summary>Links the user's own account. He has just signed in both at the provider and here, with his password.</summary>
+/// <summary>Links the user's own account. The user has just signed in both at the provider and here, with a password.</summary>
 public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : LinkSubject(Person, Issuer, Sub)
 {
     public override bool IsOwn => true;
@@ -172,23 +178,23 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
 
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (desk.Account is not { PasswordHash: not null } account)
+        if (context.Account is not { PasswordHash: not null } account)
             return new(NoAccount);
         if (!PasswordHashes.Matches(account, Old))
-            return new(At("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
-        if (Passwords.FaultOf(New, account.UserName, desk.Name) is { } fault)
+            return new(Invalid("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
+        if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
         if (Credentials.Normalized(New) == Credentials.Normalized(Old))
             return new(
-                At(
+                Invalid(
                     "new",
                     "Mật khẩu mới phải khác mật khẩu hiện tại.",
                     "The new password must differ from the present one."
                 )
             );
-        return new(desk.PutChosen(account));
+        return new(context.PutChosen(account));
     }
 }
 
@@ -197,6 +203,6 @@ public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
     public override string Name => UserAudit.SignedOutEverywhere.Code;
     public override bool IsOwn => true;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
-        new(desk.Account is { } account ? desk.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context) =>
+        new(context.Account is { } account ? context.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
 }

@@ -19,17 +19,17 @@ internal sealed class AccountList(UserQueries users) : ITakenList
     {
         if (!viewer.Administrator)
             return new((TakenList?)null);
-        string Say(string vi, string en) => language == Language.English ? en : vi;
+
         var query = new UserQuery(filter[ListFilter.Words], filter["state"]);
         return new(
             new TakenList(
                 null,
                 [
-                    new(Say("Tên đăng nhập", "User name"), 20),
-                    new(Say("Họ và tên", "Name"), 30),
-                    new(Say("Tình trạng", "State"), 22),
-                    new(Say("Chi bộ", "Cell"), 32),
-                    new(Say("Chức danh đang giữ", "Posts held"), 80),
+                    new(language.Say("Tên đăng nhập", "User name"), 20),
+                    new(language.Say("Họ và tên", "Name"), 30),
+                    new(language.Say("Tình trạng", "State"), 22),
+                    new(language.Say("Chi bộ", "Cell"), 32),
+                    new(language.Say("Chức danh đang giữ", "Posts held"), 80),
                 ],
                 Paged
                     .AllAsync(

@@ -14,7 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Gives posts and accounts to many people in one transaction, then re-routes open work once. If it is repeated, people who have not chosen
+/// Gives posts and accounts to many people in one transaction, then re-routes open tasks once. If it is repeated, people who have not chosen
 /// a password get a new one-time password, and the old one stops working. People who have chosen a password keep it.
 /// </summary>
 public sealed class AccountsInBulk(
@@ -25,10 +25,10 @@ public sealed class AccountsInBulk(
     IMailTransport transport,
     Outbox outbox,
     TwoPersonRule rule,
-    bool provider
+    bool hasIdentityProvider
 )
 {
-    private const int Most = 20_000;
+    private const int MaxRows = 20_000;
 
     /// <summary>The ways of handing out accounts that this installation supports.</summary>
     public IReadOnlyList<string> WaysHere =>
@@ -37,7 +37,7 @@ public sealed class AccountsInBulk(
                 way switch
                 {
                     Ways.Mail => transport.IsConfigured,
-                    Ways.Provider => provider,
+                    Ways.Provider => hasIdentityProvider,
                     _ => true,
                 }
             ),
@@ -66,19 +66,19 @@ public sealed class AccountsInBulk(
             return HandingOutResult.No(
                 Refusal.At("rows", "invalid", new("Đề nghị chọn ít nhất một người.", "Choose at least one person."))
             );
-        if (rows.Count > Most)
+        if (rows.Count > MaxRows)
             return HandingOutResult.No(
                 Refusal.At(
                     "rows",
                     "invalid",
                     new(
-                        $"Mỗi lần nhiều nhất {Most.ToString("#,0", Vietnamese.Culture)} người.",
-                        $"At most {Most:N0} people at a time."
+                        $"Mỗi lần nhiều nhất {MaxRows.ToString("#,0", Vietnamese.Culture)} người.",
+                        $"At most {MaxRows:N0} people at a time."
                     )
                 )
             );
-        if (rows.SelectMany(row => new ContactChange(row.Person, row.Email).Faults()).ToRefusal() is { } wrong)
-            return HandingOutResult.No(wrong);
+        if (rows.SelectMany(row => new ContactChange(row.Person, row.Email).Faults()).ToRefusal() is { } invalid)
+            return HandingOutResult.No(invalid);
         // Create the passwords before taking the lock, so that nobody has to wait for them.
         var passwords =
             way is Ways.Slip
@@ -109,29 +109,29 @@ public sealed class AccountsInBulk(
         bool keepsAnApprover
     )
     {
-        var end = OneTimePasswords.EndOf(referenceData, clock);
-        var last = end.Day.AddDays(-1);
-        if (await changes.RepeatsAsync(idempotency) is { } same)
-            return same
-                ? new HandingOutResult(null, way, [], [], clock.Today, last, Repeated: true)
+        var expiresAt = OneTimePasswords.EndOf(referenceData, clock);
+        var lastValidDate = expiresAt.Day.AddDays(-1);
+        if (await changes.RepeatsAsync(idempotency) is { } isSameRequest)
+            return isSameRequest
+                ? new HandingOutResult(null, way, [], [], clock.Today, lastValidDate, Repeated: true)
                 : HandingOutResult.No(Idempotency.KeyReused);
         var known = await changes.FindAsync(rows.Select(row => row.Person));
         var emails = rows.Where(row => !string.IsNullOrWhiteSpace(row.Email))
             .DistinctBy(row => row.Person)
             .ToDictionary(row => row.Person, row => ContactChange.ReadEmail(row.Email!));
-        var plan = new HandingOutPlan(way, known, emails, changes, guard, hashes, end);
+        var plan = new HandingOutPlan(way, known, emails, changes, guard, hashes, expiresAt);
         var approved = guard.By.Approval?.Change;
-        if (await plan.MakeAsync(approved is null ? rows : Unchanged(rows, approved, plan)) is { } refusal)
+        if (await plan.MakeAsync(approved is null ? rows : StillApprovedRows(rows, approved, plan)) is { } refusal)
             return HandingOutResult.No(refusal);
         if (plan.Given.Any(given => guard.IsOwnGrant(given.Post.Person, given.Post.Role)))
             return HandingOutResult.No(Refusal.OwnGrant);
         var change = UserAccess.ChangeOf(way, new HandOuts(plan.Given, plan.Done, plan.Addressed), guard);
         if (keepsAnApprover && guard.CheckApproverIsLeft(change) is { } unanswerable)
             return HandingOutResult.No(unanswerable);
-        if (approved is null && guard.Check(new GuardedHandOut(way, [.. rows]), change) is { } held)
-            return HandingOutResult.No(held);
+        if (approved is null && guard.Check(new GuardedHandOut(way, [.. rows]), change) is { } guardRefusal)
+            return HandingOutResult.No(guardRefusal);
         foreach (var account in plan.ToMail)
-            changes.Queue(PasswordMailFor(account, last));
+            changes.Queue(PasswordMailFor(account, lastValidDate));
         await changes.CommitAsync(guard.By.Person, guard.By.Name, idempotency);
         return new HandingOutResult(
             null,
@@ -146,7 +146,7 @@ public sealed class AccountsInBulk(
             ],
             [.. plan.Kept],
             clock.Today,
-            last
+            lastValidDate
         )
         {
             Skipped = [.. (approved?.Concerned ?? []).Except(change?.Concerned ?? []).Select(NameOf)],
@@ -155,11 +155,20 @@ public sealed class AccountsInBulk(
         string NameOf(PersonId person) => known.People.TryGetValue(person, out var found) ? found.Name : $"#{person}";
     }
 
-    /// <summary>One person who has changed since the request must not hold up thousands, so only his rows are left out.</summary>
-    private static PostHolder[] Unchanged(IEnumerable<PostHolder> rows, AccessChange approved, HandingOutPlan plan)
+    /// <summary>One person who has changed since the request must not hold up thousands, so only that person's rows are left out.</summary>
+    private static PostHolder[] StillApprovedRows(
+        IEnumerable<PostHolder> rows,
+        AccessChange approved,
+        HandingOutPlan plan
+    )
     {
         var lines = approved.Lines.ToHashSet();
-        return [.. rows.GroupBy(row => row.Person).Where(his => plan.IsStill(his, lines)).SelectMany(his => his)];
+        return
+        [
+            .. rows.GroupBy(row => row.Person)
+                .Where(personRows => plan.IsStill(personRows, lines))
+                .SelectMany(personRows => personRows),
+        ];
     }
 
     private Call PasswordMailFor(Account account, DateOnly lastDay) =>

@@ -21,18 +21,18 @@ internal sealed class AuditLogList(UserQueries users) : ITakenList
     {
         if (!viewer.Administrator)
             return new((TakenList?)null);
-        string Say(string vi, string en) => language == Language.English ? en : vi;
+
         var person = filter.Number("person") is { } id ? new PersonId(id) : (PersonId?)null;
         var act = filter["act"];
         return new(
             new TakenList(
                 null,
                 [
-                    new(Say("Số", "No."), 10),
-                    new(Say("Lúc", "At"), 17),
-                    new(Say("Ai làm", "By whom"), 28),
-                    new(Say("Việc", "What"), 90),
-                    new(Say("Lý do, mục đích", "Reason or purpose"), 50),
+                    new(language.Say("Số", "No."), 10),
+                    new(language.Say("Lúc", "At"), 17),
+                    new(language.Say("Ai làm", "By whom"), 28),
+                    new(language.Say("Việc", "What"), 90),
+                    new(language.Say("Lý do, mục đích", "Reason or purpose"), 50),
                 ],
                 Paged
                     .AllAsync(

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <param name="To">an e-mail address, or a phone number as "+84…"</param>
+/// <param name="To">an email address, or a phone number as "+84…"</param>
 /// <param name="IsForPassword">false: the code proves that the address is the owner's</param>
 public sealed record CodeMessage(string To, string Name, string Code, bool IsForPassword)
 {
@@ -24,9 +24,9 @@ public sealed class CodeSender(
     ILogger<CodeSender> log
 ) : WorkBeside
 {
-    private const int MostWaiting = 1_000;
+    private const int QueueCapacity = 1_000;
 
-    private readonly Channel<CodeMessage> waiting = Channel.CreateBounded<CodeMessage>(MostWaiting);
+    private readonly Channel<CodeMessage> queue = Channel.CreateBounded<CodeMessage>(QueueCapacity);
 
     public bool SendsMail => transport.IsConfigured;
     public bool SendsMessages => gateway.IsConfigured;
@@ -39,7 +39,7 @@ public sealed class CodeSender(
             return (phone, null);
         if (SendsMail && Mailbox.IsAddress(typed.Trim()))
             return (typed.Trim(), null);
-        Text wanted = (SendsMail, SendsMessages) switch
+        Text hint = (SendsMail, SendsMessages) switch
         {
             (true, true) => new(
                 "Đề nghị ghi địa chỉ thư hoặc số di động.",
@@ -48,14 +48,14 @@ public sealed class CodeSender(
             (true, false) => new("Đề nghị ghi địa chỉ thư điện tử.", "Give an e-mail address."),
             _ => new("Đề nghị ghi số di động có 10 chữ số.", "Give a mobile number of 10 digits."),
         };
-        return (null, Refusal.At("address", "invalid", wanted));
+        return (null, Refusal.At("address", "invalid", hint));
     }
 
-    public void Send(CodeMessage message) => waiting.Writer.TryWrite(message);
+    public void Send(CodeMessage message) => queue.Writer.TryWrite(message);
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
-        await foreach (var message in waiting.Reader.ReadAllAsync(stopping))
+        await foreach (var message in queue.Reader.ReadAllAsync(stopping))
         {
             try
             {

@@ -12,8 +12,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <param name="Code">null: the owner must choose a new password first</param>
-/// <param name="Confirmers">whom he should call, with their posts</param>
-/// <param name="Nearer">people nearer by, who can confirm once their own accounts are confirmed</param>
+/// <param name="Confirmers">whom the owner should call, with their posts</param>
+/// <param name="Nearer">people in a nearer organisation, who can confirm once their own accounts are confirmed</param>
 public sealed record ConfirmationView(string? Code, IReadOnlyList<string> Confirmers, IReadOnlyList<string> Nearer);
 
 /// <param name="HasPassword">the owner has chosen a password, and so can have a code</param>
@@ -28,13 +28,13 @@ public sealed record UnconfirmedView(
 );
 
 /// <summary>
-/// Unlocks restricted content for an unconfirmed account. The owner reads a code from his screen to a further person, who types it in.
-/// Nothing here reads a case, so it looks the same inside and outside of every circle.
+/// Unlocks restricted content for an unconfirmed account. The owner reads a code from their screen to another person, who types it in.
+/// Nothing here reads a case, so it looks the same whether or not the owner has access to a restricted case.
 /// </summary>
 public sealed class Confirmations(
     AccountStore accounts,
     ContactStore people,
-    UserCommands acts,
+    UserCommands commands,
     TwoPersonRule rule,
     Views views
 )
@@ -52,11 +52,12 @@ public sealed class Confirmations(
         var confirmers = await rule.ConfirmersAsync(account, cell);
         var nearer = viewer.Approves ? [] : await NearerAsync(account, cell, confirmers, context);
         // a password that this session did not choose may have been chosen by the person who saw the slip
-        var choseHere = unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SameVisit;
+        var wasChosenInSession =
+            unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SameVisit;
         return new(
-            choseHere || account.PasswordHash is null ? CodeOf(account) : null,
-            [.. confirmers.Select(post => $"{post.Name}, {PostWords(post, context)}")],
-            [.. nearer.Select(post => $"{post.Name}, {PostWords(post, context)}")]
+            wasChosenInSession || account.PasswordHash is null ? CodeOf(account) : null,
+            [.. confirmers.Select(post => $"{post.Name}, {PostLabel(post, context)}")],
+            [.. nearer.Select(post => $"{post.Name}, {PostLabel(post, context)}")]
         );
     }
 
@@ -87,7 +88,7 @@ public sealed class Confirmations(
                 account.Person.Value,
                 account.Name,
                 account.UserName,
-                Post: string.Join("; ", posts.Select(post => PostWords(post, context))),
+                Post: string.Join("; ", posts.Select(post => PostLabel(post, context))),
                 HasPassword: !account.OneTime,
                 Confirms: posts.Any(post => GuardedPosts.Approves(post.Role))
             );
@@ -96,28 +97,28 @@ public sealed class Confirmations(
 
     public async Task<Refusal?> ConfirmAsync(ActingUser by, string? userName, string? code) =>
         await accounts.FindAsync(userName ?? "") is { } account
-            ? (await acts.DoAsync(by, new ConfirmAccount(account.Person, code ?? ""))).Refusal
+            ? (await commands.DoAsync(by, new ConfirmAccount(account.Person, code ?? ""))).Refusal
             : ConfirmAccount.WrongCode;
 
     private async Task<Position[]> NearerAsync(
         Account account,
         OrganisationId cell,
-        Position[] able,
+        Position[] confirmers,
         ViewContext context
     )
     {
         var nearer = new Approvers(context.Organisations, context.Today)
             .Confirming(account, cell)
-            .TakeWhile(post => post.Organisation != able.FirstOrDefault()?.Organisation)
+            .TakeWhile(post => post.Organisation != confirmers.FirstOrDefault()?.Organisation)
             .Where(post => GuardedPosts.Approves(post.Role))
             .ToArray();
-        var theirs = await accounts.OfAsync([.. nearer.Select(post => post.Person)]);
+        var theirAccounts = await accounts.OfAsync([.. nearer.Select(post => post.Person)]);
         return Array.FindAll(nearer, post =>
-            theirs.GetValueOrDefault(post.Person) is { Enabled: true, Unconfirmed: not null }
+            theirAccounts.GetValueOrDefault(post.Person) is { Enabled: true, Unconfirmed: not null }
         );
     }
 
-    private static string PostWords(Position post, ViewContext context) =>
+    private static string PostLabel(Position post, ViewContext context) =>
         $"{context.RoleWithin(post.Role)}, {context.Organisation(post.Organisation).Name}";
 
     /// <summary>Six digits that change with the password.</summary>

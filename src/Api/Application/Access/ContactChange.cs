@@ -13,7 +13,7 @@ public sealed record ContactChange(PersonId Person, string? Email = null, string
     public static string PhonePath(PersonId person) => $"phone-{person}";
 
     /// <summary>Also reads what people copy from an email program, such as "Bình &lt;binh@tinhuy.example&gt;;".</summary>
-    /// <returns>null if it is no address</returns>
+    /// <returns>null if it is not an address</returns>
     internal static string? ReadEmail(string typed)
     {
         var visible = string.Concat(typed.Where(letter => char.GetUnicodeCategory(letter) != UnicodeCategory.Format));

@@ -9,17 +9,20 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Changes where emails and short messages go. No code for signing in goes there. But a one-time password may, and so does
+/// Changes where emails and text messages go. No code for signing in goes there. But a one-time password may, and so does
 /// the warning that somebody has asked for one. So another person's address needs a second person.
 /// </summary>
 public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
 {
-    private const int Most = 20_000;
+    private const int MaxRows = 20_000;
 
     private static readonly Refusal WrongRows = Refusal.At(
         "rows",
         "invalid",
-        new($"Mỗi người một dòng, nhiều nhất {Most} dòng.", $"Send one row for each person, and {Most} rows at most.")
+        new(
+            $"Mỗi người một dòng, nhiều nhất {MaxRows} dòng.",
+            $"Send one row for each person, and {MaxRows} rows at most."
+        )
     );
 
     private static readonly Text ConfirmFirst = new(
@@ -28,16 +31,16 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
     );
 
     /// <summary>Saves all changes or none.</summary>
-    public async Task<Refusal?> SetAsync(Viewer viewer, params ContactChange[] typed)
+    public async Task<Refusal?> SetAsync(Viewer viewer, params ContactChange[] requested)
     {
-        if (typed.Length == 0)
+        if (requested.Length == 0)
             return null;
-        if (typed.Length > Most || typed.DistinctBy(change => change.Person).Count() < typed.Length)
+        if (requested.Length > MaxRows || requested.DistinctBy(change => change.Person).Count() < requested.Length)
             return WrongRows;
-        if (typed.SelectMany(change => change.Faults()).ToRefusal() is { } wrong)
-            return wrong;
+        if (requested.SelectMany(change => change.Faults()).ToRefusal() is { } invalid)
+            return invalid;
         return await rule.GuardAsync(ActingUser.Of(viewer), guard =>
-            users.RunAsync(changes => WriteAsync(viewer, typed, changes, guard), guard.BeginAsync)
+            users.RunAsync(changes => WriteAsync(viewer, requested, changes, guard), guard.BeginAsync)
         );
     }
 
@@ -45,7 +48,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
     internal static bool MayKeep(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
         viewer.Person == contact.Person || viewer.Administrator || KeepsRegisterOf(viewer, contact, directory);
 
-    /// <summary>As in an import, an organisation officer keeps the addresses of members without an account alone.</summary>
+    /// <summary>As in an import, an organisation officer needs no second person for members without an account.</summary>
     internal static bool IsGuarded(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
         viewer.Person != contact.Person && (contact.HasAccount || !KeepsRegisterOf(viewer, contact, directory));
 
@@ -54,20 +57,20 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
 
     private static async Task<Refusal?> WriteAsync(
         Viewer viewer,
-        ContactChange[] typed,
+        ContactChange[] requested,
         UserChanges changes,
         AccessGuard guard
     )
     {
-        var stored = await changes.ContactsAsync(typed.Select(change => change.Person));
-        if (stored.Values.Count(contact => MayKeep(viewer, contact, changes.Directory)) < typed.Length)
+        var stored = await changes.ContactsAsync(requested.Select(change => change.Person));
+        if (stored.Values.Count(contact => MayKeep(viewer, contact, changes.Directory)) < requested.Length)
             return Refusals.NotFound;
         ContactChange[] changed =
         [
-            .. typed.Select(change => change.Against(stored[change.Person])).OfType<ContactChange>(),
+            .. requested.Select(change => change.Against(stored[change.Person])).OfType<ContactChange>(),
         ];
 
-        // whoever has seen the password must not turn the owner's emails away
+        // whoever has seen the password must not redirect the owner's emails
         var setsOwnEmail = changed.Any(change => change.Person == viewer.Person && change.Email is not null);
         if (viewer.IsUnconfirmed && setsOwnEmail && stored[viewer.Person].Email is not null)
             return Refusal.At(ContactChange.EmailPath(viewer.Person), Refusals.Unconfirmed.Code, ConfirmFirst);
@@ -77,9 +80,10 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
         if (isGuarded && viewer.Approval is null)
         {
             var request = RequestFor(changed, stored, guard);
-            var held = guard.CheckApproverIsLeft(request) ?? guard.Check(new GuardedContacts([.. changed]), request);
-            if (held is not null)
-                return held;
+            var guardRefusal = guard.CheckApproverIsLeft(request)
+                ?? guard.Check(new GuardedContacts([.. changed]), request);
+            if (guardRefusal is not null)
+                return guardRefusal;
         }
         foreach (var change in changed)
             change.WriteTo(changes, stored[change.Person].Name);

@@ -9,12 +9,12 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>A person as whom a visitor can sign in to the demo.</summary>
 /// <param name="Does">what this person can do with the product</param>
-/// <param name="Open">the number of this person's open work items</param>
+/// <param name="Open">the number of this person's open tasks</param>
 public sealed record DemoChoice(DemoAccountView Account, Text Does, int Open, int Late);
 
 /// <summary>
-/// Picks one person for each kind of post on the demo's sign-in page, from the holders in the main scene. Prefers people with open work,
-/// then those with more late work, then those in the highest organisation.
+/// Picks one person for each kind of post on the demo's sign-in page, from the holders in the main scene. Prefers people with open tasks,
+/// then those with more overdue tasks, then those in the highest organisation.
 /// </summary>
 public sealed class DemoChoices(
     AccountStore accounts,
@@ -74,22 +74,22 @@ public sealed class DemoChoices(
     /// <param name="all">the demo's accounts, in their order</param>
     public async Task<IReadOnlyList<DemoChoice>> OfAsync(IReadOnlyList<DemoAccountView> all)
     {
-        var there = all.Where(account =>
+        var candidates = all.Where(account =>
                 MainScene.Contains(account.Organisation.Id) && Kinds.Any(kind => kind.Role == account.Role)
             )
             .ToArray();
         var people = (await accounts.DemoAsync()).ToDictionary(account => account.UserName, account => account.Person);
-        var loads = await inbox.OpenAsync(there.Select(account => people[account.UserName]), clock.Today);
+        var workloads = await inbox.OpenAsync(candidates.Select(account => people[account.UserName]), clock.Today);
         return
         [
             .. Kinds.SelectMany(kind =>
-                there
+                candidates
                     .Where(account => account.Role == kind.Role)
                     .Select(account => new DemoChoice(
                         account,
                         kind.Does,
-                        loads[people[account.UserName]].Items,
-                        loads[people[account.UserName]].Late
+                        workloads[people[account.UserName]].Items,
+                        workloads[people[account.UserName]].Late
                     ))
                     .OrderByDescending(choice => choice.Open > 0)
                     .ThenByDescending(choice => choice.Late)

@@ -3,13 +3,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>How people get into the system.</summary>
+/// <summary>How people receive their accounts. The API calls such a method a "way".</summary>
 public static class Ways
 {
     /// <summary>Printed: user name and one-time password on a slip of paper.</summary>
     public const string Slip = "slip";
 
-    /// <summary>The password is mailed to the address in the register. The user name is delivered separately.</summary>
+    /// <summary>The password is emailed to the address in the register. The user name is delivered separately.</summary>
     public const string Mail = "mail";
 
     /// <summary>With the account of the office's identity provider; no password here.</summary>
@@ -32,7 +32,7 @@ public sealed record PostHolder(
     DateOnly? From = null
 )
 {
-    /// <summary>One day is entered for many posts, and no post is older than its organisation.</summary>
+    /// <summary>One date is entered for many posts, and no post is older than its organisation.</summary>
     internal DateOnly FirstDay(OrganisationDirectory directory, DateOnly today)
     {
         var wanted = From ?? today;
@@ -42,7 +42,7 @@ public sealed record PostHolder(
 }
 
 /// <summary>An account that was handed out.</summary>
-/// <param name="Password">shown only once; null if there is no password, or if it was sent by mail</param>
+/// <param name="Password">shown only once; null if there is no password, or if it was sent by email</param>
 public sealed record HandedOut(
     PersonId Person,
     string Name,

@@ -23,7 +23,7 @@ internal sealed class HandingOutPlan(
     UserChanges changes,
     AccessGuard guard,
     IReadOnlyDictionary<PersonId, string> hashes,
-    Instant end
+    Instant expiresAt
 )
 {
     private readonly OrganisationDirectory directory = changes.Directory;
@@ -35,7 +35,7 @@ internal sealed class HandingOutPlan(
     public List<(PostHolder Post, string Name)> Addressed { get; } = [];
     public List<string> Kept { get; } = [];
 
-    /// <summary>The accounts whose passwords go by mail.</summary>
+    /// <summary>The accounts whose passwords go by email.</summary>
     public List<Account> ToMail { get; } = [];
 
     /// <summary>Whether the rows of one person would still do nothing but what the second person has read.</summary>
@@ -44,41 +44,37 @@ internal sealed class HandingOutPlan(
         if (!known.People.TryGetValue(rows.Key, out var person))
             return false;
         var newPosts = rows.Where(row => !IsHeld(row)).ToList();
-        var getsAccount = !IsLeftAlone(rows.Key);
+        var getsAccount = !HasAccountToKeep(rows.Key);
         if (newPosts.Any(row => FaultOf(row) is not null))
             return false;
         if (getsAccount && way == Ways.Mail && EmailOf(rows.Key) is null)
             return false;
-        var his = new HandOuts(
+        var handOuts = new HandOuts(
             newPosts.ConvertAll(row => (row, person.Name)),
             getsAccount ? [HandedOutTo(rows.First(), userName: null)] : [],
             NewAddressOf(rows.First())
         );
-        return UserAccess.ChangeOf(way, his, guard)?.Lines.All(approved.Contains) ?? true;
+        return UserAccess.ChangeOf(way, handOuts, guard)?.Lines.All(approved.Contains) ?? true;
     }
 
     public async Task<Refusal?> MakeAsync(IReadOnlyCollection<PostHolder> rows)
     {
         if (rows.Any(row => !known.People.ContainsKey(row.Person)))
             return Refusals.NotFound;
-        if (
-            way == Ways.Mail
-            && rows.Select(row => row.Person)
-                .Distinct()
-                .Count(person => !IsLeftAlone(person) && EmailOf(person) is null)
-                is > 0
-                    and var without
-        )
+        var withoutEmail = rows.Select(row => row.Person)
+            .Distinct()
+            .Count(person => !HasAccountToKeep(person) && EmailOf(person) is null);
+        if (way == Ways.Mail && withoutEmail > 0)
             return new(
                 "no-address",
-                $"Có {without} người không có thư điện tử; chọn phiếu in cho những người này.",
-                without == 1
+                $"Có {withoutEmail} người không có thư điện tử; chọn phiếu in cho những người này.",
+                withoutEmail == 1
                     ? "One person has no e-mail address; choose a slip for him."
-                    : $"{without} people have no e-mail address; choose slips for them."
+                    : $"{withoutEmail} people have no e-mail address; choose slips for them."
             );
         foreach (var row in rows.DistinctBy(row => (row.Person, row.Role, row.Organisation)))
         {
-            if (await GiveAsync(row) is { } refusal)
+            if (await GivePostAsync(row) is { } refusal)
                 return refusal;
             if (!seen.Add(row.Person))
                 continue;
@@ -87,12 +83,12 @@ internal sealed class HandingOutPlan(
         }
         foreach (var (post, name) in Addressed)
             new ContactChange(post.Person, post.Email).WriteTo(changes, name);
-        Follow();
+        RequestRerouting();
         return null;
     }
 
     /// <summary>Whether the person has an account that is in use, or that was disabled on purpose.</summary>
-    private bool IsLeftAlone(PersonId person) =>
+    private bool HasAccountToKeep(PersonId person) =>
         known.Accounts.TryGetValue(person, out var account)
         && (!account.OneTime || !account.Enabled && !WorksOnPaper(person));
 
@@ -137,7 +133,7 @@ internal sealed class HandingOutPlan(
             ?? PostRules.FaultOf(directory, row, name, state, row.FirstDay(directory, today));
     }
 
-    private async Task<Refusal?> GiveAsync(PostHolder row)
+    private async Task<Refusal?> GivePostAsync(PostHolder row)
     {
         if (IsHeld(row))
             return null;
@@ -164,7 +160,7 @@ internal sealed class HandingOutPlan(
     private void HandOut(PostHolder row)
     {
         var name = known.People[row.Person].Name;
-        if (IsLeftAlone(row.Person))
+        if (HasAccountToKeep(row.Person))
         {
             Kept.Add(name);
             return;
@@ -184,9 +180,9 @@ internal sealed class HandingOutPlan(
             account ??= new(UserNames.Free(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name);
             account = way switch
             {
-                Ways.Provider => account.WithOneTime(hash: null, end),
-                Ways.Mail => guard.WithOneTime(account, hash: null, end, isShown: false),
-                _ => guard.WithOneTime(account, hashes[row.Person], end),
+                Ways.Provider => account.WithOneTime(hash: null, expiresAt),
+                Ways.Mail => guard.WithOneTime(account, hash: null, expiresAt, isShown: false),
+                _ => guard.WithOneTime(account, hashes[row.Person], expiresAt),
             };
             changes.Put(account with { Enabled = true });
             if (way == Ways.Mail)
@@ -199,8 +195,8 @@ internal sealed class HandingOutPlan(
         );
     }
 
-    /// <summary>Requests one re-routing of open work for all these people together.</summary>
-    private void Follow()
+    /// <summary>Requests one re-routing of open tasks for all these people together.</summary>
+    private void RequestRerouting()
     {
         // Where somebody works on paper, colleagues without an account cannot step in either. The work goes to the organisation officer.
         foreach (var place in Done.Where(_ => way == Ways.Paper).Select(handedOut => handedOut.Organisation).Distinct())

@@ -15,49 +15,41 @@ public static class OneTimePasswords
     /// <summary>The id of the rule value that says for how many days a one-time password is valid.</summary>
     public const string ValidFor = "account.one-time-valid";
 
-    private const string Mark = "once:";
+    private const string HashPrefix = "once:";
     private const int Groups = 4,
         SaltLength = 16;
 
     // Leaves out characters that are easy to confuse when they are read aloud or copied from paper.
-    private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
+    private const string Alphabet = "abcdefghjkmnpqrstuvwxyz23456789";
 
     /// <summary>Returns when a password that is given out now expires: at the end of its last day, in real time.</summary>
-    public static Instant EndOf(ReferenceDataCache referenceData, CaseClock clock) =>
-        Instant.StartOf(
-            clock.Real.Day.AddDays(
-                1
-                    + (
-                        (DurationRule)
-                            referenceData
-                                .Current.Rules.At(ValidFor, clock.Today, referenceData.Current.Province)
-                                .Content
-                    )
-                        .Duration
-                        .Amount
-            )
-        );
+    public static Instant EndOf(ReferenceDataCache referenceData, CaseClock clock)
+    {
+        var current = referenceData.Current;
+        var validity = (DurationRule)current.Rules.At(ValidFor, clock.Today, current.Province).Content;
+        return Instant.StartOf(clock.Real.Day.AddDays(1 + validity.Duration.Amount));
+    }
 
     /// <summary>Creates a password of 16 letters and digits, in groups of four.</summary>
     public static string New() =>
         string.Join(
             '-',
-            RandomNumberGenerator.GetString(Letters, 4 * Groups).Chunk(4).Select(group => new string(group))
+            RandomNumberGenerator.GetString(Alphabet, 4 * Groups).Chunk(4).Select(group => new string(group))
         );
 
     public static string Hash(string password)
     {
         var salt = RandomNumberGenerator.GetBytes(SaltLength);
-        return $"{Mark}{Convert.ToBase64String(salt)}:{Convert.ToBase64String(Digest(salt, password))}";
+        return $"{HashPrefix}{Convert.ToBase64String(salt)}:{Convert.ToBase64String(Digest(salt, password))}";
     }
 
     /// <summary>Whether this is the hash of a one-time password.</summary>
-    public static bool IsHash(string? hash) => hash?.StartsWith(Mark, StringComparison.Ordinal) == true;
+    public static bool IsHash(string? hash) => hash?.StartsWith(HashPrefix, StringComparison.Ordinal) == true;
 
     /// <summary>Ignores hyphens and letter case, because people copy the password from paper.</summary>
     public static bool Matches(string hash, string typed)
     {
-        var parts = hash[Mark.Length..].Split(':');
+        var parts = hash[HashPrefix.Length..].Split(':');
         return CryptographicOperations.FixedTimeEquals(
             Digest(Convert.FromBase64String(parts[0]), typed),
             Convert.FromBase64String(parts[1])

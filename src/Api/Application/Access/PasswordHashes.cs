@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Access;
 public static class PasswordHashes
 {
     private static readonly PasswordHasher<string> Hasher = new();
-    private static readonly string NobodysHash = Hasher.HashPassword("", Guid.NewGuid().ToString());
+    private static readonly string DummyHash = Hasher.HashPassword("", Guid.NewGuid().ToString());
 
     public static string Hash(string password) => Hasher.HashPassword("", Credentials.Normalized(password));
 
@@ -18,17 +18,15 @@ public static class PasswordHashes
     /// Returns the form of the password that matches the hash: normalised, or exactly as typed (for hashes from an earlier release).
     /// Returns null if the password is wrong.
     /// </summary>
-    public static string? FormThatFits(string hash, string password) =>
-        OneTimePasswords.IsHash(hash)
-            ? OneTimePasswords.Matches(hash, password)
-                ? password
-                : null
-            : new[] { Credentials.Normalized(password), password }
-                .Distinct(StringComparer.Ordinal)
-                .FirstOrDefault(form =>
-                    Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed
-                );
+    public static string? FormThatFits(string hash, string password)
+    {
+        if (OneTimePasswords.IsHash(hash))
+            return OneTimePasswords.Matches(hash, password) ? password : null;
+        return new[] { Credentials.Normalized(password), password }
+            .Distinct(StringComparer.Ordinal)
+            .FirstOrDefault(form => Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed);
+    }
 
     /// <summary>Checks the password against a dummy hash, so that the response time does not reveal whether an account exists.</summary>
-    public static void CheckAgainstNobody(string password) => FormThatFits(NobodysHash, password);
+    public static void CheckAgainstNobody(string password) => FormThatFits(DummyHash, password);
 }

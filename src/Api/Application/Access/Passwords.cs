@@ -9,7 +9,7 @@ internal static class Passwords
     public const int Shortest = 12,
         Longest = 200;
 
-    private static readonly FrozenSet<string> Known = Read();
+    private static readonly FrozenSet<string> CommonWords = ReadCommonWords();
 
     /// <summary>Why a password is not good enough; null when it is.</summary>
     public static Text? FaultOf(string password, string userName, string name)
@@ -27,51 +27,51 @@ internal static class Passwords
                 "Mật khẩu lặp lại vài ký tự nên dễ đoán.",
                 "The password repeats a few characters and is easy to guess."
             );
-        var core = string.Concat(Folded.Of(password).Where(char.IsAsciiLetter));
+        var letters = string.Concat(Folded.Of(password).Where(char.IsAsciiLetter));
         // digits and symbols around common words do not help
-        if (core.Length > 0 && HasOnlyKnownWords(core))
+        if (letters.Length > 0 && HasOnlyCommonWords(letters))
             return new(
                 "Mật khẩu là một từ hay dùng, thêm số hoặc ký hiệu vẫn dễ đoán.",
                 "The password is a common word; figures and signs around it do not help."
             );
-        if (core.Length < 3 && IsRow(password))
+        if (letters.Length < 3 && IsDigitSequence(password))
             return new(
                 "Mật khẩu là một dãy số liền nhau nên dễ đoán.",
                 "The password is a row of figures and easy to guess."
             );
-        var own = new[]
+        var ownNames = new[]
         {
             string.Concat(Folded.Of(userName).Where(char.IsAsciiLetter)),
             string.Concat(Folded.Of(name).Where(char.IsAsciiLetter)),
         };
-        return own.Any(word =>
+        return ownNames.Any(word =>
             word.Length > 3
-            && core.Replace(word, "", StringComparison.Ordinal).Length < 3
-            && core.Contains(word, StringComparison.Ordinal)
+            && letters.Replace(word, "", StringComparison.Ordinal).Length < 3
+            && letters.Contains(word, StringComparison.Ordinal)
         )
             ? new("Mật khẩu không được là tên của đồng chí.", "The password must not be your name.")
             : null;
     }
 
-    private static bool HasOnlyKnownWords(string letters)
+    private static bool HasOnlyCommonWords(string letters)
     {
         // the lengths of the beginnings that consist of known words
         HashSet<int> reached = [0];
         for (var end = 1; end <= letters.Length; end++)
-            if (reached.Any(start => Known.Contains(letters[start..end])))
+            if (reached.Any(start => CommonWords.Contains(letters[start..end])))
                 reached.Add(end);
         return reached.Contains(letters.Length);
     }
 
     /// <summary>Whether the digits form a sequence, such as 123456789012 or 987654321098.</summary>
-    private static bool IsRow(string password)
+    private static bool IsDigitSequence(string password)
     {
-        var figures = password.Where(char.IsAsciiDigit).Select(letter => letter - '0').ToArray();
-        var steps = figures.Zip(figures.Skip(1), (a, b) => (b - a + 10) % 10).Distinct().ToArray();
-        return figures.Length >= password.Length - 2 && steps is [0 or 1 or 9];
+        var digits = password.Where(char.IsAsciiDigit).Select(letter => letter - '0').ToArray();
+        var steps = digits.Zip(digits.Skip(1), (a, b) => (b - a + 10) % 10).Distinct().ToArray();
+        return digits.Length >= password.Length - 2 && steps is [0 or 1 or 9];
     }
 
-    private static FrozenSet<string> Read()
+    private static FrozenSet<string> ReadCommonWords()
     {
         using var stream = typeof(Passwords).Assembly.GetManifestResourceStream("known-passwords")!;
         using var reader = new StreamReader(stream);
@@ -113,11 +113,13 @@ public static class UserNames
             .ToArray();
         if (words.Length == 0)
             return "nguoidung";
-        var given = words[^1];
-        var rest = string.Concat(words[..^1].Select(word => word[0]));
-        var made = char.IsAsciiLetter(given[0]) ? given + rest : rest + given;
-        if (made.Length == 0 || !char.IsAsciiLetter(made[0]))
-            made = "nd" + made;
-        return made.Length < Shortest ? made.PadRight(Shortest, 'x') : made[..Math.Min(made.Length, Longest - 3)];
+        var givenName = words[^1];
+        var initials = string.Concat(words[..^1].Select(word => word[0]));
+        var userName = char.IsAsciiLetter(givenName[0]) ? givenName + initials : initials + givenName;
+        if (userName.Length == 0 || !char.IsAsciiLetter(userName[0]))
+            userName = "nd" + userName;
+        return userName.Length < Shortest
+            ? userName.PadRight(Shortest, 'x')
+            : userName[..Math.Min(userName.Length, Longest - 3)];
     }
 }

@@ -20,24 +20,25 @@ internal sealed class PostList(PostQueries posts) : ITakenList
     {
         if (!viewer.Administrator)
             return new((TakenList?)null);
-        string Say(string vi, string en) => language == Language.English ? en : vi;
+
         var query = new PostQuery(filter.Number("organisation"), filter["state"]);
         return new(
             new TakenList(
                 null,
                 [
-                    new(Say("Chức danh", "Post"), 30),
-                    new(Say("Tổ chức", "Organisation"), 44),
-                    new(Say("Người giữ", "Holder"), 30),
-                    new(Say("Tên đăng nhập", "User name"), 18),
-                    new(Say("Tài khoản", "Account"), 24),
+                    new(language.Say("Chức danh", "Post"), 30),
+                    new(language.Say("Tổ chức", "Organisation"), 44),
+                    new(language.Say("Người giữ", "Holder"), 30),
+                    new(language.Say("Tên đăng nhập", "User name"), 18),
+                    new(language.Say("Tài khoản", "Account"), 24),
                 ],
                 Paged
                     .AllAsync(
                         async cursor =>
-                            await posts.ListAsync(viewer, query with { Cursor = cursor }, language) is var page
-                                ? new Page<PostRowView>(page.Items, page.Next)
-                                : null,
+                        {
+                            var page = await posts.ListAsync(viewer, query with { Cursor = cursor }, language);
+                            return new Page<PostRowView>(page.Items, page.Next);
+                        },
                         cancel
                     )
                     .Select<PostRowView, SheetValue[]>(row =>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Access;
 /// <summary>A post of an organisation, with its holder or proposed holder and the state of that person's account.</summary>
 /// <param name="Committee">the organisation directly below the province to which it belongs</param>
 /// <param name="Person">null: nobody yet</param>
-/// <param name="Offered">an imported member list names this person for the post; he gets the post together with his account</param>
+/// <param name="Offered">an imported member list names this person for the post; they get the post together with their account</param>
 /// <param name="Account">none, one-time (has not chosen a password yet), enabled, disabled or paper</param>
 /// <param name="Unconfirmed">the holder has chosen a password, and waits for somebody to confirm the account</param>
 public sealed record PostRowView(
@@ -65,7 +65,7 @@ public sealed class PostQueries(
     private const int PageSize = 100;
 
     /// <summary>A cell or committee cannot work without these posts. Other posts are shown only where somebody holds them.</summary>
-    private static readonly string[] Needed =
+    private static readonly string[] RequiredRoles =
     [
         Roles.CellSecretary,
         Roles.CommitteeSecretary,
@@ -81,7 +81,7 @@ public sealed class PostQueries(
             () => RowsAsync(query.Organisation, context),
             await accounts.VersionAsync()
         );
-        var rows = Narrow(all, query.State).ToArray();
+        var rows = FilterByState(all, query.State).ToArray();
         var following = (
             TreePlace.Read(query.Cursor) is { } last
                 ? rows.SkipWhile(row => !PlaceOf(row, context).IsAfter(last))
@@ -93,13 +93,13 @@ public sealed class PostQueries(
             [.. following.Take(PageSize)],
             following.Length > PageSize ? TreePlace.Write(PlaceOf(following[PageSize - 1], context)) : null,
             rows.Length,
-            Wanting(rows).Select(row => row.Person).Distinct().Count(),
-            Narrow(all, Open).Count(),
-            Narrow(all, Waiting).Select(row => row.Person).Distinct().Count(),
+            rows.Where(IsWanting).Select(row => row.Person).Distinct().Count(),
+            FilterByState(all, Open).Count(),
+            FilterByState(all, Waiting).Select(row => row.Person).Distinct().Count(),
             all.Count,
             all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
             bulk.WaysHere,
-            Narrow(all, Unconfirmed).Select(row => row.Person).Distinct().Count()
+            FilterByState(all, Unconfirmed).Select(row => row.Person).Distinct().Count()
         );
     }
 
@@ -123,9 +123,11 @@ public sealed class PostQueries(
     /// <summary>Returns everybody who matches the filter and can be given an account.</summary>
     public async Task<IReadOnlyList<PostHolder>> HoldersAsync(Viewer viewer, PostQuery query) =>
         [
-            .. Wanting(
-                    Narrow(await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese)), query.State)
+            .. FilterByState(
+                    await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese)),
+                    query.State
                 )
+                .Where(IsWanting)
                 .Select(row => new PostHolder(new(row.Person!.Value), row.Role, new(row.Organisation.Id))),
         ];
 
@@ -134,9 +136,7 @@ public sealed class PostQueries(
 
     internal static bool IsOpen(PostRowView row) => row.Person is null || row.Offered || row.Account == "none";
 
-    private static IEnumerable<PostRowView> Wanting(IEnumerable<PostRowView> rows) => rows.Where(IsWanting);
-
-    private static IEnumerable<PostRowView> Narrow(IEnumerable<PostRowView> rows, string? state) =>
+    private static IEnumerable<PostRowView> FilterByState(IEnumerable<PostRowView> rows, string? state) =>
         state switch
         {
             Open => rows.Where(IsOpen),
@@ -152,17 +152,7 @@ public sealed class PostQueries(
         var byPerson = (await accounts.AllAsync())
             .DistinctBy(account => account.Person)
             .ToDictionary(account => account.Person);
-        // If several lists name a person, the latest one counts. A post is not offered again to somebody who held it and gave it up.
-        var offered = (await imports.OfferedPostsAsync())
-            .GroupBy(offer => offer.Person)
-            .Select(lists => lists.Last())
-            .Where(offer =>
-                offer is { Role: not null, At: not null }
-                && !directory
-                    .AllPostsOf(offer.Person)
-                    .Any(post => post.Role == offer.Role && post.Organisation == offer.At)
-            )
-            .ToLookup(offer => offer.At!.Value);
+        var offered = await OfferedPostsAsync(directory);
         var start = within is { } id && directory.Find(new(id)) is not null ? new OrganisationId(id) : directory.Root;
         var rows = new List<PostRowView>();
         foreach (
@@ -181,29 +171,28 @@ public sealed class PostQueries(
             )
             {
                 var held = directory.PostAt(place, role, today).ToArray();
-                var more = offered[place]
+                var offers = offered[place]
                     .Where(offer => offer.Role == role && held.All(post => post.Person != offer.Person))
                     .ToArray();
                 rows.AddRange(
                     held.Select(post => Row(post.Person, post.Name, post.OnPaper, isOffer: false))
-                        .Concat(more.Select(offer => Row(offer.Person, offer.Name, onPaper: false, isOffer: true)))
+                        .Concat(offers.Select(offer => Row(offer.Person, offer.Name, onPaper: false, isOffer: true)))
                         .OrderBy(row => row.Person)
                 );
-                if (held.Length + more.Length == 0 && IsNeeded(role, place))
+                if (held.Length + offers.Length == 0 && IsNeeded(role, place))
                     rows.Add(Row(null, null, false, false));
 
                 PostRowView Row(PersonId? person, string? name, bool onPaper, bool isOffer)
                 {
                     var account = person is { } known ? byPerson.GetValueOrDefault(known) : null;
-                    var state = onPaper
-                        ? "paper"
-                        : account switch
-                        {
-                            null => "none",
-                            { Enabled: false } => "disabled",
-                            { OneTime: true } => "one-time",
-                            _ => "enabled",
-                        };
+                    var state = account switch
+                    {
+                        _ when onPaper => "paper",
+                        null => "none",
+                        { Enabled: false } => "disabled",
+                        { OneTime: true } => "one-time",
+                        _ => "enabled",
+                    };
                     var isUnconfirmed = state == "enabled" && account!.Unconfirmed is not null;
                     var words = AccountWords(isUnconfirmed ? Unconfirmed : state, context);
                     return new(
@@ -226,17 +215,30 @@ public sealed class PostQueries(
         return rows;
 
         // A sectional committee only appraises. The grassroots committee above it does its organisation work.
-        bool IsNeeded(string role, OrganisationId place) =>
-            Needed.Contains(role)
-            && (
-                role != Roles.OrganisationOfficer
-                || OrganisationTypes.IsGrassroots(directory.TypeAt(place, today))
-                    && !OrganisationTypes.IsCell(directory.TypeAt(place, today))
-                || directory.TypeAt(place, today) == OrganisationTypes.DirectSuperior
-            );
+        bool IsNeeded(string role, OrganisationId place)
+        {
+            if (role != Roles.OrganisationOfficer)
+                return RequiredRoles.Contains(role);
+            var type = directory.TypeAt(place, today);
+            var isGrassrootsCommittee = OrganisationTypes.IsGrassroots(type) && !OrganisationTypes.IsCell(type);
+            return isGrassrootsCommittee || type == OrganisationTypes.DirectSuperior;
+        }
     }
 
-    private static string AccountWords(string state, ViewContext context) =>
+    /// <summary>If several lists name a person, the latest one counts. A post is not offered again to somebody who held it and gave it up.</summary>
+    private async Task<ILookup<OrganisationId, OfferedPost>> OfferedPostsAsync(OrganisationDirectory directory) =>
+        (await imports.OfferedPostsAsync())
+            .GroupBy(offer => offer.Person)
+            .Select(lists => lists.Last())
+            .Where(offer =>
+                offer is { Role: not null, At: not null }
+                && !directory
+                    .AllPostsOf(offer.Person)
+                    .Any(post => post.Role == offer.Role && post.Organisation == offer.At)
+            )
+            .ToLookup(offer => offer.At!.Value);
+
+    internal static string AccountWords(string state, ViewContext context) =>
         state switch
         {
             "none" => context.Say("Chưa có tài khoản", "No account"),

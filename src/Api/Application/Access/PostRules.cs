@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Access;
 /// <summary>Who may hold which post.</summary>
 internal static class PostRules
 {
-    /// <summary>Why a person cannot get a post from a day on; null when he can.</summary>
+    /// <summary>Why a person cannot get a post from this date; null if they can.</summary>
     public static Refusal? FaultOf(
         OrganisationDirectory directory,
         PostHolder post,
@@ -16,20 +16,20 @@ internal static class PostRules
     )
     {
         if (!directory.Roles.IsKnown(post.Role) || directory.Roles.IsCasePerson(post.Role))
-            return At("role", "Đề nghị chọn chức danh.", "Choose the post.");
+            return Invalid("role", "Đề nghị chọn chức danh.", "Choose the post.");
         if (directory.Find(post.Organisation) is not { } organisation)
-            return At("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
+            return Invalid("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         if (from == default)
-            return At("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
         if (!organisation.Exists(from))
-            return At(
+            return Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này.",
                 $"{organisation.NameEn} does not exist on that day."
             );
         var type = directory.TypeAt(post.Organisation, from);
         if (!directory.Roles.At(type).Contains(post.Role))
-            return At(
+            return Invalid(
                 "role",
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
                 $"There is no {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} at a {OrganisationTypes.LabelOf(type).En.ToLowerInvariant()}."
@@ -45,9 +45,9 @@ internal static class PostRules
             .Any(held =>
                 held.Role == post.Role && held.Organisation == post.Organisation && (held.To is null || held.To >= from)
             )
-            ? At("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} holds this post already.")
+            ? Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} holds this post already.")
             : null;
     }
 
-    private static Refusal At(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
+    private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
 }

@@ -13,8 +13,8 @@ public sealed record SetRecoveryAddress(PersonId Person, string? Address) : User
         Address is null ? UserAudit.RecoveryAddressRemoved.Code : UserAudit.RecoveryAddressSet.Code;
     public override bool IsOwn => true;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
-        new(desk.Account is { } account ? desk.Put(account with { RecoveryAddress = Address }) : NoAccount);
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context) =>
+        new(context.Account is { } account ? context.Put(account with { RecoveryAddress = Address }) : NoAccount);
 }
 
 /// <summary>Replaces a forgotten password. The caller has checked the code.</summary>
@@ -26,29 +26,29 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
 
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
-        if (desk.Account is not { Enabled: true } account || account.Stamp != Stamp)
+        if (context.Account is not { Enabled: true } account || account.Stamp != Stamp)
             return new(NoAccount);
-        if (Passwords.FaultOf(New, account.UserName, desk.Name) is { } fault)
+        if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
-        // whoever runs the mail server or the gateway could read the code, but he has no second factor
+        // whoever runs the mail server or the gateway could read the code, but has no second factor
         var unconfirmed = account.Unconfirmed ?? (account.SecondFactor is null ? new(SeenBy: null) : null);
-        return new(desk.PutChosen(account with { Unconfirmed = unconfirmed }));
+        return new(context.PutChosen(account with { Unconfirmed = unconfirmed }));
     }
 }
 
-/// <summary>A further person says that the account is in its owner's hands. This unlocks restricted content.</summary>
-/// <param name="Code">the owner has read it from his own screen</param>
+/// <summary>Another person confirms that the owner controls the account. This unlocks restricted content.</summary>
+/// <param name="Code">the owner has read it from their own screen</param>
 internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Person)
 {
-    public static readonly Refusal WrongCode = At(
+    public static readonly Refusal WrongCode = Invalid(
         "code",
         "Tên đăng nhập và mã này không khớp với tài khoản nào đang chờ xác nhận. Đề nghị hỏi lại chủ tài khoản.",
         "No account waits with this user name and code. Ask its owner again."
     );
 
-    private static readonly Refusal NotYours = new(
+    private static readonly Refusal NotAConfirmer = new(
         Refusal.NotAllowed.Code,
         "Đồng chí đã thấy mật khẩu hoặc không phụ trách tài khoản này, nên không xác nhận được. Màn hình của chủ tài khoản ghi tên người xác nhận.",
         "You have seen this account's password, or are not in charge of it. Its owner's screen says who can confirm it."
@@ -58,19 +58,19 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
 
     internal override bool MayBeDoneBy(ActingUser by) => true;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
     {
         var digits = string.Concat(Code.Where(char.IsAsciiDigit));
         if (
-            desk.Account is not { Unconfirmed: not null, OneTime: false } account
+            context.Account is not { Unconfirmed: not null, OneTime: false } account
             || digits != Confirmations.CodeOf(account)
         )
             return WrongCode;
-        var cell = (await desk.Changes.PersonAsync(Person))!.Value.Cell;
-        var confirmers = new Approvers(desk.Directory, desk.Today).Confirming(account, cell);
-        var isServer = desk.By.Person is null;
-        if (!isServer && !confirmers.Any(post => post.Person == desk.By.Person))
-            return NotYours;
-        return desk.By.IsUnconfirmed ? Refusals.Unconfirmed : desk.Put(account with { Unconfirmed = null });
+        var cell = (await context.Changes.PersonAsync(Person))!.Value.Cell;
+        var confirmers = new Approvers(context.Directory, context.Today).Confirming(account, cell);
+        var isServer = context.By.Person is null;
+        if (!isServer && !confirmers.Any(post => post.Person == context.By.Person))
+            return NotAConfirmer;
+        return context.By.IsUnconfirmed ? Refusals.Unconfirmed : context.Put(account with { Unconfirmed = null });
     }
 }

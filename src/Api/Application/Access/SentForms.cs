@@ -3,27 +3,27 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Lets the first of several equal sendings of a form act, and tells the others what became of it.</summary>
+/// <summary>Processes only the first of several identical submissions of a form. The others get its result.</summary>
 public sealed class SentForms(SentFormStore store, TextDigests digests)
 {
     /// <summary>With <see cref="Pause"/>, a repeat waits for half a minute.</summary>
-    private const int MostPauses = 150;
+    private const int MaxPauses = 150;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <param name="content">all that makes two sendings equal</param>
+    /// <param name="content">all that makes two submissions identical</param>
     /// <param name="page">differs with each rendering of the form</param>
     public FormSending SendingOf(IEnumerable<string> content, string page, Instant openedAt) =>
         new(Convert.FromHexString(digests.Of(content)), digests.Of(page), openedAt);
 
     /// <summary>
-    /// Null: this sending is the first. The caller acts, and then ends or forgets it. A repeat waits for the end of the first sending.
+    /// Returns null for the first submission: the caller processes it, and then ends or forgets it. A repeat waits for the first.
     /// </summary>
     public async Task<FirstSending?> BeginAsync(FormSending form, CancellationToken cancel)
     {
         for (var pauses = 0; !await store.TryBeginAsync(form); pauses++)
         {
             var first = await store.FindAsync(form);
-            if (first is not null && (first.HasEnded || pauses >= MostPauses))
+            if (first is not null && (first.HasEnded || pauses >= MaxPauses))
                 return first;
             await Task.Delay(Pause, cancel);
         }
@@ -33,6 +33,6 @@ public sealed class SentForms(SentFormStore store, TextDigests digests)
     /// <param name="address">where the form led; null: its answer cannot be shown again</param>
     public Task EndAsync(FormSending form, string? address) => store.EndAsync(form, address);
 
-    /// <summary>The form has not acted, so the same values may be sent again.</summary>
+    /// <summary>The submission changed nothing, so the same values may be sent again.</summary>
     public Task ForgetAsync(FormSending form) => store.ForgetAsync(form);
 }

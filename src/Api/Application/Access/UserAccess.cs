@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>
 /// Decides which acts on accounts and posts need a second person. A restricted case may name anybody, so every act that gives access to an
-/// account needs one. An exception for some people would reveal who is in no circle.
+/// account needs one. An exception for some people would reveal who has access to no such case.
 /// </summary>
 internal static class UserAccess
 {
@@ -14,7 +14,7 @@ internal static class UserAccess
         "Only the approver sees the one-time password, and hands it to the owner of the account."
     );
 
-    private static readonly Text MayPassToAsker = new(
+    private static readonly Text MayPassToRequester = new(
         "Người đề nghị giữ chức danh có thể nhận thay việc của đồng chí này.",
         "The person who asks holds a post to which this person's work may pass."
     );
@@ -44,46 +44,46 @@ internal static class UserAccess
             {
                 Place = given.Organisation,
             },
-            EndPost ended => OfEnd(ended),
+            EndPost ended => ChangeOfEnd(ended),
             _ when isOwn => null,
             CreateAccount => Change(
                 $"Tạo tài khoản cho đồng chí {name}",
                 $"Create an account for {name}",
-                Who(),
+                PostOrCell(),
                 PasswordToApprover
             ),
             GiveOneTimePassword => Change(
                 $"Cấp lại mật khẩu cho đồng chí {name}",
                 $"Give a new password to {name}",
-                Who(),
+                PostOrCell(),
                 PasswordToApprover
             ),
             EnableAccount enabled => Change(
                 $"Mở lại tài khoản của đồng chí {name}",
                 $"Enable the account of {name}",
-                Who(),
+                PostOrCell(),
                 RequestLines.Because(enabled.Reason)
             ),
             LinkSubject { Sub: not null } link => Change(
                 $"Gắn tài khoản của đồng chí {name} với tài khoản cơ quan",
                 $"Link the account of {name} to an office account",
-                Who(),
+                PostOrCell(),
                 new($"{link.Sub} ({link.Issuer})")
             ),
-            DisableAccount disabled when MayInherit(guard, place) => Change(
+            DisableAccount disabled when MayInheritTasks(guard, place) => Change(
                 $"Khóa tài khoản của đồng chí {name}",
                 $"Disable the account of {name}",
-                Who(),
+                PostOrCell(),
                 RequestLines.Because(disabled.Reason),
-                MayPassToAsker
+                MayPassToRequester
             ),
-            NoteAbsence absence when MayInherit(guard, place) => Change(
+            NoteAbsence absence when MayInheritTasks(guard, place) => Change(
                 $"Ghi đồng chí {name} vắng mặt",
                 $"Note that {name} is away",
-                Who(),
+                PostOrCell(),
                 RequestLines.From(absence.From),
                 RequestLines.Until(absence.To),
-                MayPassToAsker
+                MayPassToRequester
             ),
             _ => null,
         };
@@ -91,12 +91,12 @@ internal static class UserAccess
         AccessChange Change(string vi, string en, params Text[] lines) =>
             new(new(vi, en), [.. lines], place, [act.Person]);
 
-        Text Who() =>
+        Text PostOrCell() =>
             guard.Directory.PostsOf(act.Person, guard.Today).FirstOrDefault() is { } post
                 ? guard.NameOfPost(post.Role, post.Organisation)
                 : guard.Directory.LabelOf(cell);
 
-        AccessChange? OfEnd(EndPost ended)
+        AccessChange? ChangeOfEnd(EndPost ended)
         {
             var post = guard.Directory.AllPostsOf(act.Person).FirstOrDefault(held => held.Id == ended.Position);
             if (post is null || !guard.Posts.Contains(post.Role))
@@ -104,8 +104,12 @@ internal static class UserAccess
             Text[] lines = [guard.NameOfPost(post.Role, post.Organisation), RequestLines.Until(ended.To)];
             if (ended.To > post.To)
                 return Change($"Kéo dài chức danh của đồng chí {name}", $"Extend a post of {name}", lines);
-            return !isOwn && MayInherit(guard, post.Organisation)
-                ? Change($"Kết thúc chức danh của đồng chí {name}", $"End a post of {name}", [.. lines, MayPassToAsker])
+            return !isOwn && MayInheritTasks(guard, post.Organisation)
+                ? Change(
+                    $"Kết thúc chức danh của đồng chí {name}",
+                    $"End a post of {name}",
+                    [.. lines, MayPassToRequester]
+                )
                 : null;
         }
     }
@@ -117,7 +121,7 @@ internal static class UserAccess
             .Given.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))
             .ToArray();
         var accounts = plan
-            .Done.Where(account => way != Ways.Paper || MayInherit(guard, account.Organisation))
+            .Done.Where(account => way != Ways.Paper || MayInheritTasks(guard, account.Organisation))
             .ToArray();
         var workplaces = posts
             .Concat(plan.Addressed)
@@ -136,8 +140,8 @@ internal static class UserAccess
                 $"Give posts and accounts to {people.Length} people"
             ),
             [
-                .. posts.Select(given => OfPost(given.Post, given.Name)),
-                .. accounts.Select(OfAccount),
+                .. posts.Select(given => PostLine(given.Post, given.Name)),
+                .. accounts.Select(AccountLine),
                 .. plan.Addressed.SelectMany(row => ContactWords.Lines(new(row.Post.Person, row.Post.Email), row.Name)),
             ],
             guard.Above(places),
@@ -147,31 +151,31 @@ internal static class UserAccess
             Workplaces = [.. workplaces.Select(row => row.Organisation)],
         };
 
-        Text OfPost(PostHolder post, string name)
+        Text PostLine(PostHolder post, string name)
         {
             var line = RequestLines.NewPost(name, post.Role, post.Organisation, guard);
             var from = RequestLines.From(post.FirstDay(guard.Directory, guard.Today));
             return post.From is null ? line : new($"{line.Vi}. {from.Vi}", $"{line.En}. {from.En}");
         }
 
-        Text OfAccount(HandedOut account)
+        Text AccountLine(HandedOut account)
         {
             var post = guard.NameOfPost(account.Role, account.Organisation);
-            Text how = way switch
+            Text delivery = way switch
             {
                 Ways.Mail => new($"gửi mật khẩu đến {account.Email}", $"the password goes to {account.Email}"),
                 Ways.Slip => new("người duyệt in phiếu mật khẩu", "the approver prints the password"),
                 Ways.Paper => new("không dùng máy", "works on paper"),
                 _ => new("đăng nhập của cơ quan", "office sign-in"),
             };
-            return new($"{account.Name} ({post.Vi}): {how.Vi}", $"{account.Name} ({post.En}): {how.En}");
+            return new($"{account.Name} ({post.Vi}): {delivery.Vi}", $"{account.Name} ({post.En}): {delivery.En}");
         }
     }
 
     /// <summary>
-    /// When somebody is removed or absent, his restricted work passes to other posts. The actor must not steer it to himself this way.
+    /// When somebody is removed or absent, their restricted tasks pass to other posts. The acting user must not gain them like this.
     /// </summary>
-    private static bool MayInherit(AccessGuard guard, OrganisationId place) =>
+    private static bool MayInheritTasks(AccessGuard guard, OrganisationId place) =>
         guard.OwnPosts.Any(post =>
             guard.Posts.Contains(post.Role) && guard.Directory.IsWithin(place, post.Organisation, guard.Today)
         );

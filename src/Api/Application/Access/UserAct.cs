@@ -33,7 +33,7 @@ public abstract record UserAct(PersonId Person)
     /// <summary>The act's name in the audit log. It must never change.</summary>
     public abstract string Name { get; }
 
-    /// <summary>Whether users may do this act for themselves.</summary>
+    /// <summary>Whether users may do this act for themselves. Stored requests contain this name.</summary>
     public virtual bool IsOwn => false;
 
     internal virtual bool MayBeDoneBy(ActingUser by) => by.Administrator || IsOwn && by.Person == Person;
@@ -41,15 +41,14 @@ public abstract record UserAct(PersonId Person)
     /// <summary>Creates the password that the act sets. Hashing is slow, so this runs before the lock is taken.</summary>
     internal virtual NewPassword? MakePassword() => null;
 
-    /// <summary>Returns why the act is not allowed. If it is allowed, puts the changes on the desk and returns null.</summary>
-    internal abstract ValueTask<Refusal?> DecideAsync(UserDesk desk);
+    /// <summary>Returns why the act is not allowed. If it is allowed, adds the changes to the context and returns null.</summary>
+    internal abstract ValueTask<Refusal?> DecideAsync(UserDesk context);
 
-    private protected static Refusal At(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
+    private protected static Refusal Invalid(string path, string vi, string en) =>
+        Refusal.At(path, "invalid", new(vi, en));
 
     private protected static Refusal NoReason =>
         Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
-
-    private protected static string Written(DateOnly day) => Dates.Print(day);
 }
 
 /// <param name="Shown">the password, to be shown once; null if the user chose it</param>
@@ -57,8 +56,8 @@ internal sealed record NewPassword(string Hash, string? Shown)
 {
     public static NewPassword OneTime()
     {
-        var made = OneTimePasswords.New();
-        return new(OneTimePasswords.Hash(made), made);
+        var password = OneTimePasswords.New();
+        return new(OneTimePasswords.Hash(password), password);
     }
 }
 

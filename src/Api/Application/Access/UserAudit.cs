@@ -81,7 +81,7 @@ internal static class UserAudit
     internal static readonly AuditAct AbsenceNoted = new("absence-noted", (row, words) =>
         new(
             $"Ghi đồng chí {row.PersonName} vắng mặt từ {words.From} đến {words.To}{(row.OtherName is { } other ? $", đồng chí {other} làm thay" : ", không có người làm thay")}.",
-            $"Noted that {row.PersonName} is away from {words.From} to {words.To}{(row.OtherName is { } stand ? $"; {stand} stands in" : " without a substitute")}."
+            $"Noted that {row.PersonName} is away from {words.From} to {words.To}{(row.OtherName is { } substitute ? $"; {substitute} stands in" : " without a substitute")}."
         )
     );
 
@@ -136,8 +136,8 @@ internal static class UserAudit
                 $"Noted that {row.PersonName}, {words.Post}, works on paper."
             )
             : new(
-                $"Giao tài khoản {row.UserName} cho đồng chí {row.PersonName}, {words.Post}: {WayOf(row).Vi}.",
-                $"Handed out the account {row.UserName} to {row.PersonName}, {words.Post}: {WayOf(row).En}."
+                $"Giao tài khoản {row.UserName} cho đồng chí {row.PersonName}, {words.Post}: {HandOutMethodOf(row).Vi}.",
+                $"Handed out the account {row.UserName} to {row.PersonName}, {words.Post}: {HandOutMethodOf(row).En}."
             )
     );
 
@@ -159,7 +159,7 @@ internal static class UserAudit
             )
     );
 
-    private static Text WayOf(AuditLogRow row) =>
+    private static Text HandOutMethodOf(AuditLogRow row) =>
         row.OtherName switch
         {
             Ways.Mail => new("gửi thư", "by mail"),

@@ -14,7 +14,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Changes accounts, posts and absences. One commit stores the act, its audit log entry and a request to re-route open work. The re-routing
+/// Changes accounts, posts and absences. One commit stores the act, its audit log entry and a request to re-route open tasks. The re-routing
 /// runs afterwards.
 /// </summary>
 public sealed class UserCommands(
@@ -82,11 +82,11 @@ public sealed class UserCommands(
                 );
             await changes.FoundProvinceAsync();
             var person = await changes.AddPersonAsync(name, directory.Root);
-            var made = new Account(wanted, null, person, true, name).WithOneTime(
+            var account = new Account(wanted, null, person, true, name).WithOneTime(
                 password.Hash,
                 OneTimePasswords.EndOf(referenceData, clock)
             );
-            changes.Put(made);
+            changes.Put(account);
             changes.Set(SetupState.Setting, SetupState.Open);
             await changes.GiveAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
             changes.Log(
@@ -94,7 +94,7 @@ public sealed class UserCommands(
                 new(person, name, wanted, Roles.Administrator, directory.Root, clock.Today)
             );
             await changes.CommitAsync(null, "");
-            return new UserActResult(null, [], password.Shown, made);
+            return new UserActResult(null, [], password.Shown, account);
         });
         if (result.Refusal is null)
             await referenceData.RefreshAsync();
@@ -102,7 +102,7 @@ public sealed class UserCommands(
     }
 
     /// <summary>
-    /// Gives a new one-time password to an administrator who lost his password. It is called from the server's command line. The user name
+    /// Gives a new one-time password to an administrator who lost their password. It is called from the server's command line. The user name
     /// may be omitted if there is only one administrator.
     /// </summary>
     public async Task<UserActResult> ResetAdministratorAsync(string? userName)
@@ -111,15 +111,17 @@ public sealed class UserCommands(
             .Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))
             .Select(post => post.Person)
             .ToHashSet();
-        var all = (await accounts.AllAsync())
+        var administrators = (await accounts.AllAsync())
             .Where(account => account.Enabled && people.Contains(account.Person))
             .ToArray();
         if (
-            all.Where(account => userName is null || account.UserName == AccountStore.Key(userName)).ToArray()
+            administrators
+                .Where(account => userName is null || account.UserName == AccountStore.Key(userName))
+                .ToArray()
             is [var only]
         )
             return await DoAsync(new ActingUser(null, "", true), new GiveOneTimePassword(only.Person));
-        var names = string.Join(", ", all.Select(account => account.UserName).Order(StringComparer.Ordinal));
+        var names = string.Join(", ", administrators.Select(account => account.UserName).Order(StringComparer.Ordinal));
         return UserActResult.No(
             names.Length == 0
                 ? new(
@@ -145,13 +147,13 @@ public sealed class UserCommands(
             async changes =>
             {
                 var account = await changes.AccountAsync(act.Person);
-                if (await changes.RepeatsAsync(idempotency) is { } same)
-                    return same
+                if (await changes.RepeatsAsync(idempotency) is { } isSameRequest)
+                    return isSameRequest
                         ? new UserActResult(null, [], Account: account, Repeated: true)
                         : UserActResult.No(Idempotency.KeyReused);
                 if (await changes.PersonAsync(act.Person) is not { } person)
                     return UserActResult.No(Refusals.NotFound);
-                var desk = new UserDesk(
+                var context = new UserDesk(
                     guard,
                     act.Person,
                     person.Name,
@@ -165,7 +167,7 @@ public sealed class UserCommands(
                 {
                     RealNow = clock.Real,
                 };
-                if (await act.DecideAsync(desk) is { } refusal)
+                if (await act.DecideAsync(context) is { } refusal)
                     return UserActResult.No(refusal);
                 if (UserAccess.IsOwnGrant(act, guard))
                     return UserActResult.No(Refusal.OwnGrant);
@@ -178,22 +180,22 @@ public sealed class UserCommands(
                 if (!write)
                     return new UserActResult(
                         null,
-                        [.. desk.Warnings, .. guard.Warnings(change)],
-                        Account: desk.Account
+                        [.. context.Warnings, .. guard.Warnings(change)],
+                        Account: context.Account
                     );
-                if (guard.Check(new GuardedUserAct(act), change) is { } held)
-                    return UserActResult.No(held);
+                if (guard.Check(new GuardedUserAct(act), change) is { } guardRefusal)
+                    return UserActResult.No(guardRefusal);
                 changes.Log(
                     AuditActs.Of(act.Name),
-                    desk.Entry with
+                    context.Entry with
                     {
                         Person = act.Person,
                         PersonName = person.Name,
-                        UserName = desk.Account?.UserName,
+                        UserName = context.Account?.UserName,
                     }
                 );
                 await changes.CommitAsync(by.Person, by.Name, idempotency);
-                return new UserActResult(null, desk.Warnings, password?.Shown, desk.Account);
+                return new UserActResult(null, context.Warnings, password?.Shown, context.Account);
             },
             guard.BeginAsync
         );

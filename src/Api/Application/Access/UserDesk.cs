@@ -29,7 +29,7 @@ internal sealed class UserDesk(
     public string Name => name;
     public string State => state;
     public DateOnly Today => today;
-    public string? Hash => hash;
+
     public UserChanges Changes => changes;
     public OrganisationDirectory Directory => changes.Directory;
 
@@ -57,39 +57,39 @@ internal sealed class UserDesk(
     public void Follow(string vi, string en) => changes.Follow([person], new(vi, en));
 
     /// <returns>always null (no refusal)</returns>
-    public Refusal? Put(Account then)
+    public Refusal? Put(Account updated)
     {
-        Account = then;
-        changes.Put(then);
+        Account = updated;
+        changes.Put(updated);
         return null;
     }
 
     /// <summary>Stores the password that the owner has chosen. This ends every session.</summary>
-    public Refusal? PutChosen(Account of)
+    public Refusal? PutChosen(Account stored)
     {
-        var own = of.WithoutDoubtfulLink();
+        var cleaned = stored.WithoutDoubtfulLink();
         return Put(
-            own with
+            cleaned with
             {
                 PasswordHash = hash,
                 OneTime = false,
                 Stamp = Credentials.NewStamp(),
-                Unconfirmed = own.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
+                Unconfirmed = cleaned.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
             }
         );
     }
 
-    public Refusal? PutOneTime(Account of)
+    public Refusal? PutOneTime(Account stored)
     {
-        if (of.SecondFactor is not null)
+        if (stored.SecondFactor is not null)
         {
             Warn(
                 "Xác thực hai bước của tài khoản này cũng bị tắt.",
                 "The second factor of this account is removed too."
             );
-            changes.Log(SignInWords.FactorRemoved, new(person, name, of.UserName));
+            changes.Log(SignInWords.FactorRemoved, new(person, name, stored.UserName));
         }
-        return Put(guard.WithOneTime(of, hash, oneTimeEnd));
+        return Put(guard.WithOneTime(stored, hash, oneTimeEnd));
     }
 
     /// <summary>Whether there is another administrator from that day on, whose post has no end date and who can sign in.</summary>

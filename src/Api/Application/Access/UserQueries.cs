@@ -90,17 +90,17 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
     /// </summary>
     public async Task<IReadOnlyList<UserView>> ColleaguesAsync(
         Viewer viewer,
-        PersonId of,
+        PersonId person,
         string words,
         Language language
     )
     {
         var context = views.Context(viewer, language);
-        var units = viewer.Administrator ? null : await UnitsAsync(of, context);
+        var units = viewer.Administrator ? null : await UnitsAsync(person, context);
         return
         [
             .. (await users.AccountsAsync(new UserFilter(words, Enabled: true, units, Size: MostFound + 2)))
-                .Items.Where(row => row.Person != of)
+                .Items.Where(row => row.Person != person)
                 .Select(row => View(row, context)),
         ];
     }
@@ -148,17 +148,20 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         [
             .. viewer.Posts.Where(post => GuardedPosts.Approves(post.Role)).Select(post => post.Organisation),
         ];
-        string[] forAll = [.. AuditActs.All.Where(known => known.ConcernsAllCommittees).Select(known => known.Code)];
+        string[] commonActs =
+        [
+            .. AuditActs.All.Where(known => known.ConcernsAllCommittees).Select(known => known.Code),
+        ];
         return committees.Length == 0
             ? null
-            : await ProtocolAsync(viewer, null, cursor, language, act, part: new(committees, forAll));
+            : await ProtocolAsync(viewer, null, cursor, language, act, part: new(committees, commonActs));
     }
 
-    private async Task<string[]> UnitsAsync(PersonId of, ViewContext context)
+    private async Task<string[]> UnitsAsync(PersonId person, ViewContext context)
     {
         var directory = context.Organisations;
-        var places = directory.PostsOf(of, context.Today).Select(post => post.Organisation).ToHashSet();
-        if (await users.FindAsync(of) is { } row)
+        var places = directory.PostsOf(person, context.Today).Select(post => post.Organisation).ToHashSet();
+        if (await users.FindAsync(person) is { } row)
             places.Add(row.Cell);
         return
         [
@@ -171,6 +174,8 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                 .Select(place => directory.PathAt(place, context.Today)),
         ];
     }
+
+    private static string InactiveState(DateOnly from, DateOnly today) => from > today ? "coming" : "over";
 
     private static UserView View(UserRow row, ViewContext context)
     {
@@ -188,7 +193,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
             row.Name,
             row.UserName,
             state,
-            StateWords(state, context),
+            PostQueries.AccountWords(state, context),
             context.Organisation(row.Cell),
             row.Issuer,
             row.Sub,
@@ -206,9 +211,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                         context.OrganisationWords(post.Organisation),
                         post.From,
                         post.To,
-                        post.Covers(today) ? "held"
-                            : post.From > today ? "coming"
-                            : "over"
+                        post.Covers(today) ? "held" : InactiveState(post.From, today)
                     )),
             ],
             [
@@ -222,21 +225,10 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                         absence.Substitute is { } substitute
                             ? absence.SubstituteName ?? context.NameOf(substitute)
                             : null,
-                        absence.Covers(today) ? "away"
-                            : absence.From > today ? "coming"
-                            : "over"
+                        absence.Covers(today) ? "away" : InactiveState(absence.From, today)
                     )),
             ],
             Unconfirmed: state == "enabled" && row.IsUnconfirmed
         );
     }
-
-    private static string StateWords(string state, ViewContext context) =>
-        state switch
-        {
-            "none" => context.Say("Chưa có tài khoản", "No account"),
-            "disabled" => context.Say("Đã khóa", "Disabled"),
-            "one-time" => context.Say("Chưa đặt mật khẩu", "Password not chosen yet"),
-            _ => context.Say("Đang dùng", "Enabled"),
-        };
 }

@@ -12,17 +12,17 @@ public sealed record VacancyView(string Post, int Without, int Needed, string Ex
 /// <summary>Lists the posts that the published procedures need and nobody holds.</summary>
 public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock clock, IMemoryCache cache)
 {
-    private const int MostExamples = 3;
+    private const int MaxExamples = 3;
 
     private static readonly Text Above = new(" cấp trên", " above");
 
-    private sealed record Counted(long Version, DateOnly Day);
+    private sealed record CacheKey(long Version, DateOnly Day);
 
     public VacancyView[] All(Language language)
     {
         var current = referenceData.Current;
         var tree = current.Directory;
-        var vacant = cache.GetOrCreate(new Counted(current.Version, clock.Today), entry =>
+        var vacant = cache.GetOrCreate(new CacheKey(current.Version, clock.Today), entry =>
         {
             entry.SlidingExpiration = TimeSpan.FromHours(1);
             return VacantPost.In(current.Definitions.Published, tree, current.Competence, clock.Today);
@@ -34,12 +34,12 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
 
         VacancyView ViewOf(VacantPost post)
         {
-            var names = post.Without.Take(MostExamples).Select(place => tree.LabelOf(place).In(language));
+            var names = post.Without.Take(MaxExamples).Select(place => tree.LabelOf(place).In(language));
             return new(
                 Post: tree.Roles.LabelOf(post.Role).In(language),
                 Without: post.Without.Length,
                 Needed: post.Needed,
-                Examples: string.Join(", ", post.Without.Length > MostExamples ? names.Append("…") : names),
+                Examples: string.Join(", ", post.Without.Length > MaxExamples ? names.Append("…") : names),
                 StandIns: string.Join(", ", post.StandIns.Select(NameOf))
             );
         }

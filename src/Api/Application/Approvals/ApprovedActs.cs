@@ -26,41 +26,41 @@ public sealed class ApprovedActs(
     ImportCommands imports
 )
 {
-    public Task<ApprovalResult> RunAsync(string json, Viewer asker) =>
+    public Task<ApprovalResult> RunAsync(string json, Viewer requester) =>
         Read<Header>(json).Kind switch
         {
-            GuardedKind.User => RunAsync(Read<GuardedUserAct>(json), asker),
-            GuardedKind.HandOut => RunAsync(Read<GuardedHandOut>(json), asker),
-            GuardedKind.Contacts => RunAsync(Read<GuardedContacts>(json), asker),
-            GuardedKind.Publish => RunAsync(Read<GuardedPublication>(json), asker),
-            GuardedKind.UndoPublication => RunAsync(Read<GuardedPublicationUndo>(json), asker),
-            GuardedKind.Override => RunAsync(Read<GuardedOverride>(json), asker),
-            GuardedKind.Register => RunAsync(Read<GuardedRegisterAct>(json), asker),
-            GuardedKind.Seats => RunAsync(Read<GuardedSeats>(json), asker),
-            GuardedKind.ConfirmImport => RunAsync(Read<GuardedImport>(json), asker),
-            GuardedKind.UndoImport => RunAsync(Read<GuardedImportUndo>(json), asker),
+            GuardedKind.User => RunAsync(Read<GuardedUserAct>(json), requester),
+            GuardedKind.HandOut => RunAsync(Read<GuardedHandOut>(json), requester),
+            GuardedKind.Contacts => RunAsync(Read<GuardedContacts>(json), requester),
+            GuardedKind.Publish => RunAsync(Read<GuardedPublication>(json), requester),
+            GuardedKind.UndoPublication => RunAsync(Read<GuardedPublicationUndo>(json), requester),
+            GuardedKind.Override => RunAsync(Read<GuardedOverride>(json), requester),
+            GuardedKind.Register => RunAsync(Read<GuardedRegisterAct>(json), requester),
+            GuardedKind.Seats => RunAsync(Read<GuardedSeats>(json), requester),
+            GuardedKind.ConfirmImport => RunAsync(Read<GuardedImport>(json), requester),
+            GuardedKind.UndoImport => RunAsync(Read<GuardedImportUndo>(json), requester),
         };
 
-    private async Task<ApprovalResult> RunAsync(GuardedUserAct stored, Viewer asker)
+    private async Task<ApprovalResult> RunAsync(GuardedUserAct stored, Viewer requester)
     {
-        var result = await users.DoAsync(ActingUser.Of(asker), stored.Act);
+        var result = await users.DoAsync(ActingUser.Of(requester), stored.Act);
         if (result is not { OneTimePassword: { } password, Account: { OneTimeUntil: { } end } account })
             return new(result.Refusal);
-        var place = asker.Approval!.Change.Place;
+        var place = requester.Approval!.Change.Place;
         var slip = new HandedOut(account.Person, account.Name, "", place, account.UserName, password);
-        return new(null, new(null, Ways.Slip, [slip], [], asker.Today, end.Day.AddDays(-1)));
+        return new(null, new(null, Ways.Slip, [slip], [], requester.Today, end.Day.AddDays(-1)));
     }
 
-    private async Task<ApprovalResult> RunAsync(GuardedHandOut stored, Viewer asker)
+    private async Task<ApprovalResult> RunAsync(GuardedHandOut stored, Viewer requester)
     {
-        var result = await accounts.HandOutAsync(ActingUser.Of(asker), stored.Way, stored.Rows);
+        var result = await accounts.HandOutAsync(ActingUser.Of(requester), stored.Way, stored.Rows);
         return new(result.Refusal, result);
     }
 
-    private async Task<ApprovalResult> RunAsync(GuardedContacts stored, Viewer asker) =>
-        new(await contacts.SetAsync(asker, [.. stored.Changes]));
+    private async Task<ApprovalResult> RunAsync(GuardedContacts stored, Viewer requester) =>
+        new(await contacts.SetAsync(requester, [.. stored.Changes]));
 
-    private async Task<ApprovalResult> RunAsync(GuardedPublication stored, Viewer asker)
+    private async Task<ApprovalResult> RunAsync(GuardedPublication stored, Viewer requester)
     {
         var (procedure, revision, reason, move, mapping) = stored;
         var result = await publishing.PublishAsync(
@@ -69,29 +69,29 @@ public sealed class ApprovedActs(
             reason,
             move,
             mapping,
-            asker,
+            requester,
             Language.Vietnamese
         );
         return new(result.Refusal);
     }
 
-    private async Task<ApprovalResult> RunAsync(GuardedPublicationUndo stored, Viewer asker) =>
-        new((await publishing.UndoAsync(stored.Procedure, asker, Language.Vietnamese)).Refusal);
+    private async Task<ApprovalResult> RunAsync(GuardedPublicationUndo stored, Viewer requester) =>
+        new((await publishing.UndoAsync(stored.Procedure, requester, Language.Vietnamese)).Refusal);
 
-    private async Task<ApprovalResult> RunAsync(GuardedOverride stored, Viewer asker) =>
-        new(await overrides.AddAsync(asker, stored.Entries, stored.Seen, default));
+    private async Task<ApprovalResult> RunAsync(GuardedOverride stored, Viewer requester) =>
+        new(await overrides.AddAsync(requester, stored.Entries, stored.Seen, default));
 
-    private async Task<ApprovalResult> RunAsync(GuardedRegisterAct stored, Viewer asker) =>
-        new((await register.DoAsync(asker, stored.Act)).Refusal);
+    private async Task<ApprovalResult> RunAsync(GuardedRegisterAct stored, Viewer requester) =>
+        new((await register.DoAsync(requester, stored.Act)).Refusal);
 
-    private async Task<ApprovalResult> RunAsync(GuardedSeats stored, Viewer asker) =>
-        new(await seats.SaveAsync(asker, stored.Change));
+    private async Task<ApprovalResult> RunAsync(GuardedSeats stored, Viewer requester) =>
+        new(await seats.SaveAsync(requester, stored.Change));
 
-    private async Task<ApprovalResult> RunAsync(GuardedImport stored, Viewer asker) =>
-        new((await imports.ConfirmAsync(asker, stored.Number, stored.Version)).Refusal);
+    private async Task<ApprovalResult> RunAsync(GuardedImport stored, Viewer requester) =>
+        new((await imports.ConfirmAsync(requester, stored.Number, stored.Version)).Refusal);
 
-    private async Task<ApprovalResult> RunAsync(GuardedImportUndo stored, Viewer asker) =>
-        new((await imports.UndoAsync(asker, stored.Number)).Refusal);
+    private async Task<ApprovalResult> RunAsync(GuardedImportUndo stored, Viewer requester) =>
+        new((await imports.UndoAsync(requester, stored.Number)).Refusal);
 
     private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, CaseJson.Options)!;
 

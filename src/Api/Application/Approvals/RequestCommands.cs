@@ -22,7 +22,7 @@ public sealed class RequestCommands(
 {
     private const int LongestReason = 500;
 
-    private static readonly Refusal Answered = new(
+    private static readonly Refusal AlreadyAnswered = new(
         "already-done",
         "Đề nghị này đã được trả lời hoặc đã rút lại.",
         "This request was answered or withdrawn already."
@@ -32,7 +32,7 @@ public sealed class RequestCommands(
         "Vẫn có người duyệt được đề nghị này trên trang Duyệt quyền.",
         "Somebody can still answer this request on the page Approvals."
     );
-    private static readonly Refusal AskerIsGone = new(
+    private static readonly Refusal RequesterLostPermission = new(
         "changed-meanwhile",
         "Người đề nghị không còn quyền làm việc này. Đồng chí chọn Không đồng ý.",
         "The person who asked may no longer do this. Decline the request."
@@ -85,19 +85,24 @@ public sealed class RequestCommands(
     private async Task<ApprovalResult> ApproveAsync(AccessRequest request, ActingUser by, string? reason)
     {
         if (request.State != AccessRequest.Waiting)
-            return new(Answered);
+            return new(AlreadyAnswered);
         var storedAct = await requests.ActAsync(request.Number);
-        if (await AskerAsync(request) is not { } asker)
-            return new(AskerIsGone);
+        if (await RequesterAsync(request) is not { } requester)
+            return new(RequesterLostPermission);
 
         var record = await RecordingAsync(request with { State = AccessRequest.Approved, Reason = reason }, by);
         try
         {
-            var approved = asker with { Approval = new(request.Change, by.Person, record) };
+            var approved = requester with { Approval = new(request.Change, by.Person, record) };
             var result = await acts.RunAsync(storedAct, approved);
             if (result.Refusal is { } refusal)
                 return new(
-                    refusal == Refusal.NotAllowed ? AskerIsGone : refusal with { Errors = refusal.Errors.Clear() }
+                    refusal == Refusal.NotAllowed
+                        ? RequesterLostPermission
+                        : refusal with
+                        {
+                            Errors = refusal.Errors.Clear(),
+                        }
                 );
             // An act that finds it was done already commits nothing, so the request is still not approved.
             return await requests.FindAsync(request.Number) is { State: AccessRequest.Approved }
@@ -106,16 +111,16 @@ public sealed class RequestCommands(
         }
         catch (LostRaceException)
         {
-            return new(Answered);
+            return new(AlreadyAnswered);
         }
     }
 
     /// <summary>The person who asked, with today's posts.</summary>
-    private async Task<Viewer?> AskerAsync(AccessRequest request)
+    private async Task<Viewer?> RequesterAsync(AccessRequest request)
     {
         if (await accounts.OfAsync(request.By) is not { Enabled: true } account)
             return null;
-        var asker = Viewer.Of(
+        var requester = Viewer.Of(
             account.UserName,
             account.Person,
             account.UserName,
@@ -123,7 +128,7 @@ public sealed class RequestCommands(
             referenceData.Current.Directory,
             clock.Today
         );
-        return asker with { Now = clock.Now };
+        return requester with { Now = clock.Now };
     }
 
     private async Task<Refusal?> CloseAsync(AccessRequest answered, Viewer by)
@@ -132,10 +137,10 @@ public sealed class RequestCommands(
         try
         {
             return await database.RunAsync<Refusal?>(
-                async session =>
+                async transaction =>
                 {
-                    await record(session);
-                    await session.CommitAsync([]);
+                    await record(transaction);
+                    await transaction.CommitAsync([]);
                     return null;
                 },
                 alone: true
@@ -143,34 +148,34 @@ public sealed class RequestCommands(
         }
         catch (LostRaceException)
         {
-            return Answered;
+            return AlreadyAnswered;
         }
     }
 
-    /// <summary>Returns a function that writes an answer, its audit log entry and its mails into a transaction.</summary>
+    /// <summary>Returns a function that writes an answer, its audit log entry and its emails into a transaction.</summary>
     private async Task<Func<ITransaction, Task>> RecordingAsync(AccessRequest request, ActingUser by)
     {
         var answered = request with { AnsweredAt = clock.Now, AnsweredByName = by.Name };
-        // The approvers get a mail when the server's operator has answered in their place.
+        // The approvers get an email when the server's operator has answered in their place.
         var bypassed = by.Person is null ? rule.ApproversOf(request).Select(post => post.Person) : [];
-        var receivers = await rule.ReceiversAsync(
+        var recipients = await rule.ReceiversAsync(
             answered,
             bypassed.Append(request.By).Where(person => person != by.Person)
         );
-        return async session =>
+        return async transaction =>
         {
             await AuditLog.WriteAsync(
-                session,
+                transaction,
                 clock.Now,
                 by.Person,
                 by.Name,
                 RequestWords.ActOf(answered),
                 RequestWords.EntryOf(answered)
             );
-            if (await session.WriteAsync([AccessRequestStore.Answering(answered)]) is [0])
+            if (await transaction.WriteAsync([AccessRequestStore.Answering(answered)]) is [0])
                 throw new LostRaceException();
-            if (receivers.Count > 0)
-                await session.WriteAsync([.. rule.Mails(answered, receivers)]);
+            if (recipients.Count > 0)
+                await transaction.WriteAsync([.. rule.Mails(answered, recipients)]);
         };
     }
 }

@@ -65,20 +65,20 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     }
 
     public async Task<AccessRequestView?> FindAsync(Viewer viewer, int number, Language language) =>
-        await requests.FindAsync(number) is { } request && Sees(viewer, request)
+        await requests.FindAsync(number) is { } request && CanSee(viewer, request)
             ? await ViewAsync(request, viewer, language)
             : null;
 
     private async Task<IEnumerable<AccessRequest>> RecentAsync(Viewer viewer, int days) =>
         (await requests.RecentAsync(Instant.StartOf(viewer.Today.AddDays(-days))))
-            .Where(request => Sees(viewer, request))
+            .Where(request => CanSee(viewer, request))
             .OrderBy(request => request.State != AccessRequest.Waiting)
             .ThenByDescending(request => request.Number);
 
-    private bool Sees(Viewer viewer, AccessRequest request) =>
-        HasPartIn(viewer, request) || request.Change.Concerned.Contains(viewer.Person);
+    private bool CanSee(Viewer viewer, AccessRequest request) =>
+        IsInvolved(viewer, request) || request.Change.Concerned.Contains(viewer.Person);
 
-    private bool HasPartIn(Viewer viewer, AccessRequest request) =>
+    private bool IsInvolved(Viewer viewer, AccessRequest request) =>
         viewer.Administrator || request.By == viewer.Person || IsApprover(viewer, request);
 
     private bool IsApprover(Viewer viewer, AccessRequest request) =>
@@ -87,10 +87,10 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     private async Task<AccessRequestView> ViewAsync(AccessRequest request, Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var waits = request.State == AccessRequest.Waiting;
-        var asked = waits ? await rule.AskedAsync(request) : [];
+        var isWaiting = request.State == AccessRequest.Waiting;
+        var approvers = isWaiting ? await rule.AskedAsync(request) : [];
         // When several people are concerned, none of them sees the details about the others.
-        var lines = request.Change.Concerned.Length == 1 || HasPartIn(viewer, request) ? request.Change.Lines : [];
+        var lines = request.Change.Concerned.Length == 1 || IsInvolved(viewer, request) ? request.Change.Lines : [];
         return new()
         {
             Number = request.Number,
@@ -104,12 +104,12 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
             ForAsker = request.Change.Concerned.Contains(request.By),
             AskedOf =
             [
-                .. asked.Select(post =>
+                .. approvers.Select(post =>
                     $"{post.Name}, {context.RoleWithin(post.Role)}, {context.Organisation(post.Organisation).Name}"
                 ),
             ],
-            MayAnswer = waits && !viewer.IsUnconfirmed && IsApprover(viewer, request),
-            MayWithdraw = waits && request.By == viewer.Person,
+            MayAnswer = isWaiting && !viewer.IsUnconfirmed && IsApprover(viewer, request),
+            MayWithdraw = isWaiting && request.By == viewer.Person,
             AnsweredAt = request.AnsweredAt?.InVietnam,
             AnsweredBy = request.AnsweredByName is ""
                 ? context.Say("Người vận hành máy chủ", "The server's operator")

@@ -19,28 +19,28 @@ public enum DemoWait
 public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoSeat? Seat = null);
 
 /// <summary>Shows a visitor of the demo who acts next in a case. It names only work that the visitor may see.</summary>
-public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore wholeCases, DemoSeats seats)
+public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, DemoSeats logins)
 {
     /// <param name="isFollowed">the demo signed the viewer in for this case, so the viewer may continue even where no work is visible</param>
     /// <returns>null if there is nothing to show this viewer</returns>
     public async Task<DemoBarView?> OfAsync(Viewer viewer, CaseId id, bool isFollowed, Language language)
     {
-        var seen = (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id);
-        if (seen is not null && await VisibleAsync(viewer, seen, language) is { } visible)
+        var visibleState = (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id);
+        if (visibleState is not null && await VisibleAsync(viewer, visibleState, language) is { } visible)
             return visible;
-        if (!isFollowed || (await wholeCases.StatesAsync([id])).GetValueOrDefault(id) is not { } whole)
+        if (!isFollowed || (await openCases.StatesAsync([id])).GetValueOrDefault(id) is not { } fullState)
             return null;
-        if (await seats.OfNextWorkAsync(whole, language) is var (_, seat))
+        if (await logins.OfNextWorkAsync(fullState, language) is var (_, seat))
             return new(id, DemoWait.Circle, seat);
-        return seen is { Status: CaseStatus.Running } ? new(id, DemoWait.LaterDay) : null;
+        return visibleState is { Status: CaseStatus.Running } ? new(id, DemoWait.LaterDay) : null;
     }
 
-    private async Task<DemoBarView?> VisibleAsync(Viewer viewer, CaseState seen, Language language)
+    private async Task<DemoBarView?> VisibleAsync(Viewer viewer, CaseState visibleState, Language language)
     {
-        if (seen.IsClosed)
-            return new(seen.Id, DemoWait.Ended);
-        if (await seats.OfNextWorkAsync(seen, language, preferred: viewer.Person) is not var (_, seat))
+        if (visibleState.IsClosed)
+            return new(visibleState.Id, DemoWait.Ended);
+        if (await logins.OfNextWorkAsync(visibleState, language, preferred: viewer.Person) is not var (_, seat))
             return null;
-        return new(seen.Id, seat.UserName == viewer.UserName ? DemoWait.Viewer : DemoWait.Colleague, seat);
+        return new(visibleState.Id, seat.UserName == viewer.UserName ? DemoWait.Viewer : DemoWait.Colleague, seat);
     }
 }

@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Demo;
 
-/// <summary>The buttons of the demo's start page. The first four open a waiting case.</summary>
+/// <summary>A "door" is a button of the demo's start page. The first four open a waiting case.</summary>
 public enum DemoDoor
 {
     Admission,
@@ -42,7 +42,7 @@ public sealed record DemoDoorView(DemoDoor Door, DemoSeat? Seat)
 /// <summary>Finds the person and the page behind each door of the demo's start page.</summary>
 public sealed class DemoDoors(
     IEnumerable<DemoShowcase> showcases,
-    DemoSeats seats,
+    DemoSeats logins,
     OpenCaseStore cases,
     ReferenceDataCache referenceData,
     Views views
@@ -58,8 +58,8 @@ public sealed class DemoDoors(
 
     public async Task<DemoSeat?> SeatAsync(DemoDoor door, Language language)
     {
-        if (showcases.FirstOrDefault(showcase => showcase.Door == door) is { } behind)
-            return (await ViewAsync(behind, language)).Seat;
+        if (showcases.FirstOrDefault(showcase => showcase.Door == door) is { } match)
+            return (await ViewAsync(match, language)).Seat;
         return await (
             door switch
             {
@@ -75,7 +75,7 @@ public sealed class DemoDoors(
         );
 
         Task<DemoSeat?> AtProvinceAsync(string role, string address) =>
-            seats.OfPostAsync(role, referenceData.Current.Directory.Root, address, language);
+            logins.OfPostAsync(role, referenceData.Current.Directory.Root, address, language);
     }
 
     private async Task<DemoDoorView> ViewAsync(DemoShowcase showcase, Language language)
@@ -86,7 +86,7 @@ public sealed class DemoDoors(
             .Select(id => states[id])
             .OrderByDescending(state => state.Subject.Name == showcase.Subject);
         foreach (var state in ownFirst)
-            if (await seats.OfNextWorkAsync(state, language) is var (item, seat))
+            if (await logins.OfNextWorkAsync(state, language) is var (item, seat))
                 return Waiting(showcase.Door, state, item, seat, language);
         return new(showcase.Door, await StarterAsync(showcase, language));
     }
@@ -113,9 +113,9 @@ public sealed class DemoDoors(
         {
             var group = current.Definitions.LatestDrawn(showcase.Procedure)?.Topic;
             var address = group is null ? "/administration/rollout" : $"/administration/rollout/groups/{group.Id}";
-            return seats.OfPostAsync(Roles.Administrator, directory.Root, address, language);
+            return logins.OfPostAsync(Roles.Administrator, directory.Root, address, language);
         }
-        var place = directory.Place(who.Of!, DemoScene.MainCell, seats.Today) ?? DemoScene.MainCell;
-        return seats.OfPostAsync(role, place, $"/cases/start/{showcase.Procedure}", language);
+        var place = directory.Place(who.Of!, DemoScene.MainCell, logins.Today) ?? DemoScene.MainCell;
+        return logins.OfPostAsync(role, place, $"/cases/start/{showcase.Procedure}", language);
     }
 }

@@ -14,7 +14,7 @@ public sealed record DemoSeat(string UserName, string Name, string Post, string 
     public CaseId? Case { get; init; }
 }
 
-/// <summary>Finds the account of whoever holds a post or a piece of work.</summary>
+/// <summary>Finds the account of whoever holds a post or is assigned a task.</summary>
 public sealed class DemoSeats(AccountStore accounts, ReferenceDataCache referenceData, CaseClock clock)
 {
     internal DateOnly Today => clock.Today;
@@ -27,7 +27,7 @@ public sealed class DemoSeats(AccountStore accounts, ReferenceDataCache referenc
         return null;
     }
 
-    /// <summary>The oldest open work of a case whose holder has an account. The preferred person's own work comes first.</summary>
+    /// <summary>The oldest open task of a case whose assignee has an account. The preferred person's own work comes first.</summary>
     internal async Task<(WorkItem Item, DemoSeat Seat)?> OfNextWorkAsync(
         CaseState state,
         Language language,
@@ -50,7 +50,7 @@ public sealed class DemoSeats(AccountStore accounts, ReferenceDataCache referenc
         return null;
     }
 
-    /// <summary>Ranks assignees by the order of their posts in the drawing, because the first post usually does the step.</summary>
+    /// <summary>Ranks assignees by the order of their posts in the workflow, because the first post usually does the step.</summary>
     private int RankOf(Assignee assignee, WorkItem item, CaseState state)
     {
         var step = referenceData.Current.Definitions.Find(state.DefinitionVersion)!.Step(item.Step);

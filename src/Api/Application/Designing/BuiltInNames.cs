@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Designing;
 
 public sealed record BuiltInPath(string Path, Text Label, ImmutableArray<WordView> Options);
 
-/// <summary>Names for the ids that a drawing uses and does not define itself.</summary>
+/// <summary>Names for the ids that a workflow uses and does not define itself.</summary>
 /// <param name="Paths">by type of step: the fields and results that such steps have in published procedures</param>
 /// <param name="Values">by the name of a property: the values that the system knows for it</param>
 public sealed record BuiltInNames(

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>Something wrong with a drawing, as the designer shows it.</summary>
+/// <summary>Something wrong with a workflow, as the designer shows it.</summary>
 /// <param name="Check">id of the check; null: the file could not be read at all</param>
 /// <param name="Severity">error blocks publishing, warning does not</param>
 /// <param name="Node">the step; null: the procedure's own part</param>

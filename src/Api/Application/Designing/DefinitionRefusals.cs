@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>The reasons why a drawing is not accepted, published or deleted.</summary>
+/// <summary>The reasons why a workflow is not accepted, published or deleted.</summary>
 public static class DefinitionRefusals
 {
     public static readonly Refusal NotJson = new(
@@ -66,11 +66,6 @@ public static class DefinitionRefusals
         "Hồ sơ được mở ở trang của cán bộ, cho một người hoặc một tổ chức cụ thể; bản nháp thì chạy thử trong trang Quy trình.",
         "A case is opened on the officials' pages, for a person or an organisation; a draft is tried on the page Procedures."
     );
-    public static readonly Refusal NotPublished = new(
-        "not-published",
-        "Quy trình này không có phiên bản đang có hiệu lực.",
-        "No version of this procedure is in force."
-    );
 
     public static Refusal TooManySteps(int count, int most) =>
         new(
@@ -96,7 +91,7 @@ public static class DefinitionRefusals
             $"The file has expressions written as code ({string.Join(", ", places)}), which do not run here. Replace them by conditions and import it again."
         );
 
-    /// <summary>Errors of a drawing, each by its path.</summary>
+    /// <summary>Errors of a workflow, each by its path.</summary>
     public static Refusal Of(IEnumerable<DefinitionProblem> problems) =>
         new Refusal(
             "definition-has-errors",

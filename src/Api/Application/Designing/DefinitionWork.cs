@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>A version with its drawing.</summary>
+/// <summary>A version with its workflow.</summary>
 public sealed record StoredDefinition(DefinitionVersion Version, string Json);
 
 /// <summary>The result of an act on a definition: the resulting version, or a refusal.</summary>
@@ -17,8 +17,8 @@ public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal
 }
 
 /// <summary>
-/// Saves, publishes, retracts and deletes drawings. Studio repeats a write when the response was lost, so every act checks whether it has
-/// been done already. Nobody can overwrite a change that he has not seen.
+/// Saves, publishes, retracts and deletes workflows. Studio repeats a write when the response was lost, so every act checks whether it has
+/// been done already. Nobody can overwrite a change that they have not seen.
 /// </summary>
 public sealed class DefinitionWork(
     DefinitionVersionStore versions,
@@ -42,15 +42,15 @@ public sealed class DefinitionWork(
             cancel
         );
 
-    /// <summary>Saves the drawing as the procedure's draft.</summary>
-    /// <param name="revision">the revision that the editor has seen; null: use the version id inside the drawing</param>
-    /// <param name="over">overwrite whatever is stored, as a confirmed import does</param>
+    /// <summary>Saves the workflow as the procedure's draft.</summary>
+    /// <param name="revision">the revision that the editor has seen; null: use the version id inside the workflow</param>
+    /// <param name="overwrite">overwrite whatever is stored, as a confirmed import does</param>
     /// <param name="asDraft">create a draft even if the latest version was published and has the same content</param>
     public async Task<DefinitionResult> SaveAsync(
         IncomingDefinition incoming,
         int? revision,
         Viewer viewer,
-        bool over = false,
+        bool overwrite = false,
         bool asDraft = false,
         CancellationToken cancel = default
     )
@@ -58,16 +58,16 @@ public sealed class DefinitionWork(
         var procedure = incoming.DefinitionId is { Length: > 0 } given ? given : await FreeIdAsync(incoming, cancel);
         if (!ForeignIds.IsOurs(procedure))
             return DefinitionRefusals.BadId(procedure);
-        // A caller that gives the revision has seen the stored drawing, regardless of the version with which its page was opened.
-        var onTop = revision is null ? incoming.VersionId : null;
+        // A caller that gives the revision has seen the stored workflow, regardless of the version with which its page was opened.
+        var baseVersionId = revision is null ? incoming.VersionId : null;
         if (
             await versions.OfAsync(procedure, cancel) is [var latest, ..]
             && await versions.JsonAsync(latest.Id, cancel) is { } stored
         )
         {
-            if (over)
-                (onTop, revision) = (latest.Id, latest.Revision);
-            // The same drawing again: it was saved before, and only the answer was lost.
+            if (overwrite)
+                (baseVersionId, revision) = (latest.Id, latest.Revision);
+            // The same workflow again: it was saved before, and only the answer was lost.
             if (
                 (latest.IsDraft || !asDraft)
                 && IncomingDefinition.AreSame(stored, incoming.Write(procedure, latest.Id, latest.Version))
@@ -76,7 +76,7 @@ public sealed class DefinitionWork(
         }
         var saving = new DefinitionSaving(
             procedure,
-            onTop,
+            baseVersionId,
             revision,
             incoming.Name,
             (id, version) => incoming.Write(procedure, id, version),
@@ -97,8 +97,8 @@ public sealed class DefinitionWork(
         CancellationToken cancel = default
     )
     {
-        if (incoming.DefinitionId is { Length: > 0 } foreign && !ForeignIds.IsOurs(foreign))
-            incoming.TakeId(await IdForAsync(incoming.Name, foreign, cancel));
+        if (incoming.DefinitionId is { Length: > 0 } elsaId && !ForeignIds.IsOurs(elsaId))
+            incoming.TakeId(await IdForAsync(incoming.Name, elsaId, cancel));
         var latest = incoming.DefinitionId is { Length: > 0 } procedure
             ? (await versions.OfAsync(procedure, cancel)).FirstOrDefault()
             : null;
@@ -112,7 +112,7 @@ public sealed class DefinitionWork(
             && !IncomingDefinition.AreSame(json, incoming.Write(latest.Procedure, latest.Id, latest.Version))
         )
             return DefinitionRefusals.AlreadyThere;
-        return await SaveAsync(incoming, null, viewer, over: true, cancel: cancel);
+        return await SaveAsync(incoming, null, viewer, overwrite: true, cancel: cancel);
     }
 
     /// <summary>Publishes a procedure's draft. If the latest version is in force already, nothing changes.</summary>
@@ -136,8 +136,8 @@ public sealed class DefinitionWork(
         }
         if (Errors(latest.Json) is { IsEmpty: false } errors)
             return DefinitionRefusals.Of(errors);
-        if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), []) is { } stuck)
-            return stuck;
+        if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), []) is { } deadEnd)
+            return deadEnd;
         var act = new GuardedPublication(
             procedure,
             latest.Version.Revision,
@@ -150,7 +150,7 @@ public sealed class DefinitionWork(
         return new(await ByIdAsync(latest.Version.Id, cancel), null);
     }
 
-    /// <summary>The errors that keep a drawing from being published.</summary>
+    /// <summary>The errors that keep a workflow from being published.</summary>
     public ImmutableArray<DefinitionProblem> Errors(string json) => checks.Errors(WorkflowDocument.Parse(json));
 
     /// <summary>Retires the procedure, so that it starts no new cases. If it is retired already, nothing changes.</summary>
@@ -172,23 +172,23 @@ public sealed class DefinitionWork(
             : refusal;
     }
 
-    /// <summary>Makes the drawing of an earlier version the draft.</summary>
+    /// <summary>Makes the workflow of an earlier version the draft.</summary>
     public async Task<DefinitionResult> RevertAsync(
         string procedure,
-        Func<DefinitionVersion, bool> which,
+        Func<DefinitionVersion, bool> predicate,
         Viewer viewer,
         CancellationToken cancel = default
     )
     {
         var all = await versions.OfAsync(procedure, cancel);
         if (
-            all.FirstOrDefault(which) is not { } earlier
+            all.FirstOrDefault(predicate) is not { } earlier
             || await versions.JsonAsync(earlier.Id, cancel) is not { } json
         )
             return DefinitionRefusals.NoSuchDefinition;
-        if (!IncomingDefinition.TryRead(json, imported: false, out var drawing, out var refusal))
+        if (!IncomingDefinition.TryRead(json, imported: false, out var incoming, out var refusal))
             return refusal;
-        return await SaveAsync(drawing, null, viewer, over: true, asDraft: true, cancel);
+        return await SaveAsync(incoming, null, viewer, overwrite: true, asDraft: true, cancel);
     }
 
     /// <summary>Deletes one version; refused while it is in force or cases use it.</summary>
@@ -196,7 +196,7 @@ public sealed class DefinitionWork(
     {
         if ((await versions.AllAsync(cancel)).All(version => version.Id != versionId))
             return null;
-        if (KeepsSecrets(versionId))
+        if (HasRestrictedContent(versionId))
             return DefinitionRefusals.KeepsSecrets;
         return await versions.DeleteAsync(versionId, cancel) ? null : DefinitionRefusals.InUse;
     }
@@ -205,29 +205,29 @@ public sealed class DefinitionWork(
     public async Task<Refusal?> DeleteAsync(string procedure, Viewer viewer, CancellationToken cancel = default)
     {
         var all = await versions.OfAsync(procedure, cancel);
-        if (all.Any(version => KeepsSecrets(version.Id)))
+        if (all.Any(version => HasRestrictedContent(version.Id)))
             return DefinitionRefusals.KeepsSecrets;
         foreach (var version in all)
             if (await versions.HasCasesAsync(version.Id, cancel))
                 return DefinitionRefusals.InUse;
         if (all.Any(version => version.Published))
             await retiring.StopAsync(procedure, "Xóa quy trình", ActingUser.Of(viewer));
-        var kept = false;
+        var isAnyLeft = false;
         foreach (var version in all)
-            kept |= !await versions.DeleteAsync(version.Id, cancel);
-        return kept ? DefinitionRefusals.InUse : null;
+            isAnyLeft |= !await versions.DeleteAsync(version.Id, cancel);
+        return isAnyLeft ? DefinitionRefusals.InUse : null;
     }
 
     /// <summary>
-    /// A version with need-to-know content is never deleted. Otherwise the response would reveal whether it has cases, and the procedure
+    /// A version with restricted content is never deleted. Otherwise the response would reveal whether it has cases, and the procedure
     /// could be drawn again without its secrets and without a second person.
     /// </summary>
-    private bool KeepsSecrets(string versionId) =>
+    private bool HasRestrictedContent(string versionId) =>
         referenceData.Current.Definitions.Find(versionId) is { } published
         && (published.Class.IsNeedToKnow() || !published.SecretSteps().IsEmpty);
 
     /// <summary>
-    /// Makes an id for a new procedure from its name without diacritics. If a drawing that was just created is sent again, it gets the same
+    /// Makes an id for a new procedure from its name without diacritics. If a workflow that was just created is sent again, it gets the same
     /// id.
     /// </summary>
     private async Task<string> FreeIdAsync(IncomingDefinition incoming, CancellationToken cancel)
@@ -237,50 +237,51 @@ public sealed class DefinitionWork(
         for (var i = 1; ; i++)
         {
             var candidate = i == 1 ? id : $"{id}-{i}";
-            if (all.FirstOrDefault(version => version.Procedure == candidate) is not { } there)
+            if (all.FirstOrDefault(version => version.Procedure == candidate) is not { } existing)
                 return candidate;
             if (
-                there is { IsDraft: true, Version: 1 }
-                && await versions.JsonAsync(there.Id, cancel) is { } json
-                && IncomingDefinition.AreSame(json, incoming.Write(candidate, there.Id, 1))
+                existing is { IsDraft: true, Version: 1 }
+                && await versions.JsonAsync(existing.Id, cancel) is { } json
+                && IncomingDefinition.AreSame(json, incoming.Write(candidate, existing.Id, 1))
             )
                 return candidate;
         }
     }
 
     /// <summary>Returns our id for a procedure that has an Elsa id: the id of its earlier import, or else one made from its name.</summary>
-    private async Task<string> IdForAsync(string name, string foreign, CancellationToken cancel)
+    private async Task<string> IdForAsync(string name, string elsaId, CancellationToken cancel)
     {
-        var made = IncomingDefinition.IdOf(name);
+        var baseId = IncomingDefinition.IdOf(name);
         for (var i = 1; ; i++)
         {
-            var candidate = i == 1 ? made : $"{made}-{i}";
+            var candidate = i == 1 ? baseId : $"{baseId}-{i}";
             if (await versions.OfAsync(candidate, cancel) is not [var latest, ..])
                 return candidate;
             if (
                 await versions.JsonAsync(latest.Id, cancel) is { } json
-                && ForeignIds.IsOf(WorkflowDocument.Parse(json).Json, foreign)
+                && ForeignIds.IsOf(WorkflowDocument.Parse(json).Json, elsaId)
             )
                 return candidate;
         }
     }
 
-    /// <summary>The versions that fit, with their drawings.</summary>
+    /// <summary>The versions that fit, with their workflows.</summary>
     public async Task<IReadOnlyList<StoredDefinition>> ManyAsync(
-        Func<DefinitionVersion, bool> which,
+        Func<DefinitionVersion, bool> predicate,
         CancellationToken cancel = default
-    ) => await WithJsonAsync([.. (await versions.AllAsync(cancel)).Where(which).Take(1000)], cancel);
+    ) => await WithJsonAsync([.. (await versions.AllAsync(cancel)).Where(predicate).Take(1000)], cancel);
 
     public async Task<IReadOnlyList<StoredDefinition>> WithJsonAsync(
-        IReadOnlyList<DefinitionVersion> some,
+        IReadOnlyList<DefinitionVersion> selected,
         CancellationToken cancel = default
     )
     {
-        var drawings = await versions.JsonAsync(some.Select(version => version.Id), cancel);
+        var jsonById = await versions.JsonAsync(selected.Select(version => version.Id), cancel);
         return
         [
-            .. some.Where(version => drawings.ContainsKey(version.Id))
-                .Select(version => new StoredDefinition(version, drawings[version.Id])),
+            .. selected
+                .Where(version => jsonById.ContainsKey(version.Id))
+                .Select(version => new StoredDefinition(version, jsonById[version.Id])),
         ];
     }
 

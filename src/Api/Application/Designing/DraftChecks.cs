@@ -7,10 +7,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>Checks a drawing against the office's rules and templates, as they will be when it is published.</summary>
+/// <summary>Checks a workflow against the office's rules and templates, as they will be when it is published.</summary>
 public sealed class DraftChecks(ReferenceDataCache referenceData, Connections connections, CaseClock clock)
 {
-    /// <summary>All that the administrator can mend in the drawing.</summary>
+    /// <summary>Every problem that the administrator can fix in the workflow.</summary>
     public ImmutableArray<DefinitionProblem> Defects(WorkflowDocument document)
     {
         var pending = PendingIn(document);
@@ -18,7 +18,7 @@ public sealed class DraftChecks(ReferenceDataCache referenceData, Connections co
         return [.. ErrorsOf(pending), .. DefinitionChecks.Defects(document, facts)];
     }
 
-    /// <summary>What keeps the drawing from being published.</summary>
+    /// <summary>What keeps the workflow from being published.</summary>
     public ImmutableArray<DefinitionProblem> Errors(WorkflowDocument document)
     {
         var pending = PendingIn(document);

@@ -7,12 +7,12 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>A paper of a drawing that need not be saved yet.</summary>
+/// <summary>A paper of a workflow that need not be saved yet.</summary>
 /// <param name="Template">the office's template in force, from which a rewording starts</param>
 /// <param name="Html">the paper of a simulated case; null if its text cannot be printed</param>
 public sealed record DraftPaperView(string Template, string? Html, IReadOnlyList<TemplateFieldView> Fields);
 
-/// <summary>Previews the papers of a draft while the administrator words them. Nothing is written.</summary>
+/// <summary>Previews the papers of a draft while the administrator edits their text. Nothing is written.</summary>
 public sealed class DraftPapers(
     Simulations simulations,
     SimulatedPapers simulated,
@@ -23,7 +23,7 @@ public sealed class DraftPapers(
 {
     /// <param name="step">the step that issues the paper; null for one of the procedure's printed papers</param>
     /// <param name="index">its place among those printed papers</param>
-    /// <returns>null if the drawing has no such paper</returns>
+    /// <returns>null if the workflow has no such paper</returns>
     public async Task<DraftPaperView?> OfAsync(
         WorkflowDocument document,
         string? step,
@@ -42,37 +42,37 @@ public sealed class DraftPapers(
         var fields = PaperFields.Of([(draft, paper)], data.Rules);
 
         var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
-        var words = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;
+        var values = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;
         // the name of a congress would replace the issuer in the letterhead
-        words ??= TemplateTrials.Labelled([.. fields.Where(field => field.Path != "paper.congress")]);
-        TemplateFieldView[] views = [.. fields.Select(field => TemplateTrials.View(field, words, language))];
-        NameEmptyFields(views, text, words);
+        values ??= TemplateTrials.Labelled([.. fields.Where(field => field.Path != "paper.congress")]);
+        TemplateFieldView[] views = [.. fields.Select(field => TemplateTrials.View(field, values, language))];
+        NameEmptyFields(views, text, values);
 
         var engine = new TemplateEngine(templates.Texts.With(TemplateTexts.Plain, text));
-        var html = TemplateKind.IsPlainHtml(text) ? engine.Print(TemplateTexts.Plain, words).Html : null;
+        var html = TemplateKind.IsPlainHtml(text) ? engine.Print(TemplateTexts.Plain, values).Html : null;
         return new(inForce, html, views);
     }
 
     private static PrintedPaper? Find(Definition draft, string? step, int index)
     {
-        var issued = draft.Nodes.Values.OfType<HumanStep>().Count(issuing => issuing.Issues is not null);
+        var issuedCount = draft.Nodes.Values.OfType<HumanStep>().Count(issuing => issuing.Issues is not null);
         return step is null
-            ? draft.Papers.Skip(issued).ElementAtOrDefault(index)
-            : draft.Papers.Take(issued).FirstOrDefault(paper => paper.Of.Contains(step));
+            ? draft.Papers.Skip(issuedCount).ElementAtOrDefault(index)
+            : draft.Papers.Take(issuedCount).FirstOrDefault(paper => paper.Of.Contains(step));
     }
 
     /// <summary>
     /// The simulated case leaves optional fields empty, so they print their names. A field of a step that the case has not
     /// passed keeps its dotted line, as it will on a real paper.
     /// </summary>
-    private static void NameEmptyFields(TemplateFieldView[] fields, string text, Dictionary<string, object?> words)
+    private static void NameEmptyFields(TemplateFieldView[] fields, string text, Dictionary<string, object?> values)
     {
         foreach (var field in fields.Where(field => field.Example is null))
         {
             var isPrinted = text.Contains("{{" + field.Path + "}}", StringComparison.Ordinal);
             var isTested = text.Contains($" {field.Path}}}", StringComparison.Ordinal);
-            if (isPrinted && !isTested && words.ContainsKey(field.Path.Split('.')[0]))
-                PaperWriter.Put(words, field.Path, $"[{field.Name}]");
+            if (isPrinted && !isTested && values.ContainsKey(field.Path.Split('.')[0]))
+                PaperWriter.Put(values, field.Path, $"[{field.Name}]");
         }
     }
 }

@@ -41,7 +41,7 @@ public sealed class DraftReminders(
         "In the sample case nobody gets this reminder."
     );
 
-    /// <returns>null if the drawing has no such step or span</returns>
+    /// <returns>null if the workflow has no such step or span</returns>
     public async Task<DraftReminderView?> OfAsync(
         WorkflowDocument document,
         DraftReminder reminder,
@@ -50,33 +50,33 @@ public sealed class DraftReminders(
     )
     {
         var draft = document.ToDefinition() with { VersionId = "draft" };
-        var span = draft.Spans.FirstOrDefault(drawn => drawn.Id == reminder.Of);
+        var span = draft.Spans.FirstOrDefault(candidate => candidate.Id == reminder.Of);
         if (span is null && draft.Nodes.GetValueOrDefault(reminder.Of) is not HumanStep)
             return null;
-        if (checks.Errors(document).FirstOrDefault(error => IsInTheWay(error, reminder)) is { } fault)
+        if (checks.Errors(document).FirstOrDefault(error => BlocksPreview(error, reminder)) is { } fault)
             return None(fault.Sentence);
 
         var whyNone = NotReached;
         foreach (var (definition, steps) in PathsTo(reminder, span, draft))
         {
-            var arrived = await RunAsync(definition, steps, cancel);
-            if (arrived?.Case?.DeadlineOf(reminder.Of) is not { } deadline)
+            var runToStep = await RunAsync(definition, steps, cancel);
+            if (runToStep?.Case?.DeadlineOf(reminder.Of) is not { } deadline)
                 continue;
-            if (arrived.Province.DayOfReminder(deadline, reminder.Row) is not { } day)
+            if (runToStep.Province.DayOfReminder(deadline, reminder.Row) is not { } day)
                 return null;
-            if (day <= arrived.Province.Today)
+            if (day <= runToStep.Province.Today)
             {
                 whyNone = TooEarly;
                 continue;
             }
-            if (await RunAsync(definition, [.. steps, SampleScenario.WaitUntil(day)], cancel) is not { } waited)
+            if (await RunAsync(definition, [.. steps, SampleScenario.WaitUntil(day)], cancel) is not { } runToReminder)
                 continue;
-            var sent = waited
+            var sent = runToReminder
                 .Province.Mails.Where(mail => mail.Of == reminder.Of && mail.On == day && mail.Due == deadline.Due)
                 .ToArray();
             if (sent.Length == 0)
                 continue;
-            var writer = new SimulatedEmails(waited.Province, simulations.DataFor(draft), addresses, language);
+            var writer = new SimulatedEmails(runToReminder.Province, simulations.DataFor(draft), addresses, language);
             // sentences and leaders are named last, and they are what the author wants to see first
             var emails = sent.SelectMany(writer.Of).Reverse().ToArray();
             return emails.Length == 0 ? None(NoRecipient) : new(await RenderAsync(emails, day), null);
@@ -86,8 +86,8 @@ public sealed class DraftReminders(
         DraftReminderView None(Text why) => new([], why.In(language));
     }
 
-    /// <summary>Reminders can be designed while other steps and lines of the drawing are unfinished.</summary>
-    private static bool IsInTheWay(DefinitionProblem error, DraftReminder reminder) =>
+    /// <summary>Reminders can be designed while other steps and lines of the workflow are unfinished.</summary>
+    private static bool BlocksPreview(DefinitionProblem error, DraftReminder reminder) =>
         error.Check is "unreadable" or "endless-term"
         || error.Path.StartsWith("spans", StringComparison.Ordinal)
         || (error.Node == reminder.Of && error.Path.StartsWith("deadline", StringComparison.Ordinal));
@@ -102,12 +102,12 @@ public sealed class DraftReminders(
         var goal = span is null ? reminder.Of : span.StartsAt;
         JsonObject[] toGoal = goal is null ? [] : [SampleScenario.GoTo(goal, reminder.Outcomes)];
         JsonObject[] atGoal = span?.StartsAt is { } start ? [SampleScenario.Complete(start)] : [];
-        Definition[] drawings = [draft, draft with { Start = new StartRule([], null) }];
-        foreach (var drawing in drawings)
+        Definition[] variants = [draft, draft with { Start = new StartRule([], null) }];
+        foreach (var variant in variants)
         {
-            yield return (drawing, [.. toGoal, .. atGoal]);
-            if (goal is not null && drawing.Nodes.ContainsKey(goal))
-                yield return (drawing with { First = goal }, atGoal);
+            yield return (variant, [.. toGoal, .. atGoal]);
+            if (goal is not null && variant.Nodes.ContainsKey(goal))
+                yield return (variant with { First = goal }, atGoal);
         }
     }
 

@@ -81,6 +81,14 @@ internal static class EffectWords
         ["beyond"] = new("Ngoài số đại hội quyết định", "More than the congress decided"),
     };
 
+    private static readonly Dictionary<Type, string> FieldTypes = new()
+    {
+        [typeof(DateOnly)] = "date",
+        [typeof(OrganisationId)] = "organisation",
+        [typeof(PersonId)] = "member",
+        [typeof(JsonElement)] = "record",
+    };
+
     public static readonly ImmutableArray<EffectView> All =
     [
         .. typeof(RegisterEffect)
@@ -93,7 +101,7 @@ internal static class EffectWords
                     ?? new Text((string)derived.TypeDiscriminator!),
                 [
                     .. derived.DerivedType.GetConstructors()[0].GetParameters().Select(ValueOf),
-                    .. Beside(derived.DerivedType),
+                    .. OptionalOrganisation(derived.DerivedType),
                     .. derived.DerivedType == typeof(PostGiven)
                         ? [new("beside", "text", Values["beside"], false)]
                         : Array.Empty<EffectValueView>(),
@@ -102,7 +110,7 @@ internal static class EffectWords
     ];
 
     /// <summary>Adds the optional organisation, for an effect outside the case's own organisation.</summary>
-    private static IEnumerable<EffectValueView> Beside(Type kind) =>
+    private static IEnumerable<EffectValueView> OptionalOrganisation(Type kind) =>
         typeof(MemberEffect).IsAssignableFrom(kind)
             ? []
             : [new EffectValueView("organisation", "organisation", Values["organisation"], false)];
@@ -113,11 +121,7 @@ internal static class EffectWords
         var type = Nullable.GetUnderlyingType(parameter.ParameterType) ?? parameter.ParameterType;
         return new EffectValueView(
             name,
-            type == typeof(DateOnly) ? "date"
-                : type == typeof(OrganisationId) ? "organisation"
-                : type == typeof(PersonId) ? "member"
-                : type == typeof(JsonElement) ? "record"
-                : "text",
+            FieldTypes.GetValueOrDefault(type, "text"),
             Values.GetValueOrDefault(name) ?? new Text(name),
             !parameter.HasDefaultValue
         );

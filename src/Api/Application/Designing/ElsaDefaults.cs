@@ -10,13 +10,13 @@ internal static class ElsaDefaults
             activity["version"] ??= 1;
         foreach (var connection in (root["connections"] as JsonArray ?? []).OfType<JsonObject>())
         {
-            PutEnd(connection, "source", "Done");
-            PutEnd(connection, "target", "In");
+            NormaliseEnd(connection, "source", "Done");
+            NormaliseEnd(connection, "target", "In");
         }
     }
 
-    /// <summary>In the flat form, an end is the id of its step, and its port stands beside it.</summary>
-    private static void PutEnd(JsonObject connection, string name, string usualPort)
+    /// <summary>In the flat form, an end is the id of its step, and its port is a separate property.</summary>
+    private static void NormaliseEnd(JsonObject connection, string name, string defaultPort)
     {
         if (IncomingDefinition.Text(connection[name]) is { } step)
         {
@@ -24,6 +24,6 @@ internal static class ElsaDefaults
             connection[name] = new JsonObject { ["activity"] = step, ["port"] = port };
         }
         if (connection[name] is JsonObject end)
-            end["port"] ??= usualPort;
+            end["port"] ??= defaultPort;
     }
 }

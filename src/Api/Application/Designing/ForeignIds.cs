@@ -1,34 +1,34 @@
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// Replaces the random ids of Elsa's tools, such as "Ab3-xYzQ9kLmN0pRsTuVwA", with ids made from names, because URLs, conditions and mails
-/// contain ids. The drawing keeps Elsa's id of the procedure, so that a changed file is imported as the same procedure.
+/// Replaces the random ids of Elsa's tools, such as "Ab3-xYzQ9kLmN0pRsTuVwA", with ids made from names, because URLs, conditions and emails
+/// contain ids. The workflow keeps Elsa's id of the procedure, so that a changed file is imported as the same procedure.
 /// </summary>
 internal static class ForeignIds
 {
-    private const string OfProcedure = "elsaDefinitionId";
+    private const string ElsaIdProperty = "elsaDefinitionId";
 
-    /// <summary>Whether a drawing came from Elsa's procedure of that id.</summary>
-    public static bool IsOf(JsonObject drawing, string foreign) =>
-        IncomingDefinition.Text((drawing["customProperties"] as JsonObject)?[OfProcedure]) == foreign;
+    /// <summary>Whether a workflow came from Elsa's procedure of that id.</summary>
+    public static bool IsOf(JsonObject workflow, string elsaId) =>
+        IncomingDefinition.Text((workflow["customProperties"] as JsonObject)?[ElsaIdProperty]) == elsaId;
 
-    public static void Keep(JsonObject drawing, string foreign)
+    public static void Keep(JsonObject workflow, string elsaId)
     {
-        if (drawing["customProperties"] is not JsonObject custom)
-            drawing["customProperties"] = custom = [];
-        custom[OfProcedure] = foreign;
+        if (workflow["customProperties"] is not JsonObject custom)
+            workflow["customProperties"] = custom = [];
+        custom[ElsaIdProperty] = elsaId;
     }
 
-    /// <summary>Renames the steps of a drawing from another tool and updates their connections. Returns each step's new id and label.</summary>
-    public static ImmutableArray<(string Id, string Label)> ReplaceInSteps(JsonObject drawing)
+    /// <summary>Renames the steps of a workflow from another tool and updates their connections. Returns each step's new id and label.</summary>
+    public static ImmutableArray<(string Id, string Label)> ReplaceInSteps(JsonObject workflow)
     {
         if (
-            (drawing["customProperties"] as JsonObject)?["procedure"] is not null
-            || drawing["root"] is not JsonObject root
+            (workflow["customProperties"] as JsonObject)?["procedure"] is not null
+            || workflow["root"] is not JsonObject root
         )
             return [];
         var steps = IncomingDefinition.Activities(root).ToArray();
-        var taken = steps
+        var usedIds = steps
             .Select(step => IncomingDefinition.Text(step["id"]))
             .OfType<string>()
             .ToHashSet(StringComparer.Ordinal);
@@ -37,22 +37,22 @@ internal static class ForeignIds
         foreach (var step in steps)
         {
             if (
-                IncomingDefinition.Text(step["id"]) is not { Length: > 0 } foreign
-                || IsOurs(foreign)
-                || renamed.ContainsKey(foreign)
+                IncomingDefinition.Text(step["id"]) is not { Length: > 0 } elsaId
+                || IsOurs(elsaId)
+                || renamed.ContainsKey(elsaId)
             )
                 continue;
-            var made = IncomingDefinition.IdOf(IncomingDefinition.Label(step));
-            var id = made;
-            for (var i = 2; !taken.Add(id); i++)
-                id = $"{made}-{i}";
-            renamed[foreign] = id;
+            var baseId = IncomingDefinition.IdOf(IncomingDefinition.Label(step));
+            var id = baseId;
+            for (var i = 2; !usedIds.Add(id); i++)
+                id = $"{baseId}-{i}";
+            renamed[elsaId] = id;
             step["id"] = id;
             changed.Add((id, IncomingDefinition.Label(step)));
         }
-        foreach (var line in (root["connections"] as JsonArray ?? []).OfType<JsonObject>())
-        foreach (var end in new[] { line["source"], line["target"] }.OfType<JsonObject>())
-            if (IncomingDefinition.Text(end["activity"]) is { } at && renamed.TryGetValue(at, out var id))
+        foreach (var connection in (root["connections"] as JsonArray ?? []).OfType<JsonObject>())
+        foreach (var end in new[] { connection["source"], connection["target"] }.OfType<JsonObject>())
+            if (IncomingDefinition.Text(end["activity"]) is { } oldId && renamed.TryGetValue(oldId, out var id))
                 end["activity"] = id;
         return changed.ToImmutable();
     }

@@ -10,7 +10,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// A drawing that comes from an editor or a file. Unknown properties are kept. Properties that belong only to the server's response are
+/// A workflow that comes from an editor or a file. Unknown properties are kept. Properties that belong only to the server's response are
 /// removed. Placeholders are turned back into their original steps.
 /// </summary>
 public sealed class IncomingDefinition
@@ -18,12 +18,12 @@ public sealed class IncomingDefinition
     public const int MostBytes = 20 * 1024 * 1024;
     public const int MostSteps = 1000;
     private const int LongestName = 200;
-    private static readonly UTF8Encoding Strict = new(
+    private static readonly UTF8Encoding StrictUtf8 = new(
         encoderShouldEmitUTF8Identifier: false,
         throwOnInvalidBytes: true
     );
 
-    private static readonly string[] OfTheAnswer =
+    private static readonly string[] ResponseProperties =
     [
         "links",
         "revision",
@@ -33,7 +33,7 @@ public sealed class IncomingDefinition
         "importNotes",
         ProcedureBundle.Property,
     ];
-    private static readonly string[] OfTheVersion =
+    private static readonly string[] VersionProperties =
     [
         "id",
         "version",
@@ -43,7 +43,14 @@ public sealed class IncomingDefinition
         "toolVersion",
         "$schema",
     ];
-    private static readonly HashSet<string> RunHere = ["Literal", "Object", "Condition", "Variable", "Input"];
+    private static readonly HashSet<string> SupportedExpressions =
+    [
+        "Literal",
+        "Object",
+        "Condition",
+        "Variable",
+        "Input",
+    ];
 
     private readonly WorkflowDocument file;
 
@@ -65,29 +72,29 @@ public sealed class IncomingDefinition
         if (length > MostBytes)
             return null;
         using var buffer = new MemoryStream();
-        var piece = new byte[64 * 1024];
+        var chunk = new byte[64 * 1024];
         int read;
-        while ((read = await body.ReadAsync(piece, cancel)) > 0)
+        while ((read = await body.ReadAsync(chunk, cancel)) > 0)
         {
             if (buffer.Length + read > MostBytes)
                 return null;
-            buffer.Write(piece, 0, read);
+            buffer.Write(chunk, 0, read);
         }
         // Windows tools may write a byte order mark, or UTF-16.
         buffer.Position = 0;
-        using var text = new StreamReader(buffer, Strict, detectEncodingFromByteOrderMarks: true);
+        using var text = new StreamReader(buffer, StrictUtf8, detectEncodingFromByteOrderMarks: true);
         try
         {
             return await text.ReadToEndAsync(cancel);
         }
         catch (DecoderFallbackException)
         {
-            return ""; // letters of an old code page: no JSON
+            return ""; // text in an old code page is refused like an empty file
         }
     }
 
     /// <summary>
-    /// Reads a drawing, or returns a refusal that says what is wrong. An <paramref name="imported"/> file is checked more strictly.
+    /// Reads a workflow, or returns a refusal that says what is wrong. An <paramref name="imported"/> file is checked more strictly.
     /// </summary>
     public static bool TryRead(
         string json,
@@ -96,28 +103,29 @@ public sealed class IncomingDefinition
         [NotNullWhen(false)] out Refusal? refusal
     )
     {
-        (definition, refusal) = (null, null);
+        definition = null;
+        refusal = null;
         WorkflowDocument file;
         try
         {
             file = WorkflowDocument.Parse(json);
         }
-        catch (DefinitionException wrong)
+        catch (DefinitionException exception)
         {
             refusal =
                 json.Length == 0
                     ? DefinitionRefusals.NoLetters
                     : DefinitionRefusals.NotJson with
                     {
-                        Sentence = wrong.Problem.Sentence,
+                        Sentence = exception.Problem.Sentence,
                     };
             return false;
         }
         var document = file.Json;
         if (imported && !IsElsa3(document))
-            refusal = Naming(DefinitionRefusals.UnknownFormat, file);
+            refusal = WithElsa2Hint(DefinitionRefusals.UnknownFormat, file);
         else if (document["root"] is not JsonObject root || Text(root["type"]) is not ElsaFormat.Flowchart)
-            refusal = Naming(DefinitionRefusals.NotAFlowchart, file);
+            refusal = WithElsa2Hint(DefinitionRefusals.NotAFlowchart, file);
         else if (MemberActs.Tidy(Text(document["name"])) is not { Length: > 0 and <= LongestName } name)
             refusal = DefinitionRefusals.NameMissing;
         else if (Activities(root).Count() is > MostSteps and var steps)
@@ -140,10 +148,10 @@ public sealed class IncomingDefinition
     }
 
     /// <summary>Says so if the reason for a refusal is that Elsa 2 wrote the file.</summary>
-    private static Refusal Naming(Refusal refusal, WorkflowDocument file) =>
+    private static Refusal WithElsa2Hint(Refusal refusal, WorkflowDocument file) =>
         Elsa2.Wrote(file) ? refusal with { Sentence = Elsa2.Sentence } : refusal;
 
-    /// <summary>Gives the drawing our id, and keeps Elsa's id inside it.</summary>
+    /// <summary>Gives the workflow our id, and keeps Elsa's id inside it.</summary>
     public void TakeId(string id)
     {
         ForeignIds.Keep(Json, DefinitionId!);
@@ -159,19 +167,17 @@ public sealed class IncomingDefinition
             procedure?.Add(property, value);
     }
 
-    /// <summary>The drawing as it is stored under a version.</summary>
+    /// <summary>The workflow as it is stored under a version.</summary>
     public string Write(string definitionId, string versionId, int version)
     {
-        foreach (var name in OfTheAnswer)
+        foreach (var name in ResponseProperties)
             Json.Remove(name);
-        (Json["id"], Json["definitionId"], Json["name"], Json["version"], Json["isLatest"], Json["isPublished"]) = (
-            versionId,
-            definitionId,
-            Name,
-            version,
-            true,
-            false
-        );
+        Json["id"] = versionId;
+        Json["definitionId"] = definitionId;
+        Json["name"] = Name;
+        Json["version"] = version;
+        Json["isLatest"] = true;
+        Json["isPublished"] = false;
         Json["toolVersion"] ??= ElsaFormat.ToolVersion;
         var root = (JsonObject)Json["root"]!;
         if (Text(root["id"]) is not { Length: > 0 })
@@ -181,7 +187,7 @@ public sealed class IncomingDefinition
             root[list] ??= new JsonArray();
         NodeIds.Put(root);
         foreach (var activity in Activities(root))
-            AsDrawn(activity);
+            NormaliseStep(activity);
         Placing.Put(root, () => WorkflowDocument.Parse(ElsaFormat.Compact(Json)).ToDefinition());
         return ElsaFormat.Compact(Json);
     }
@@ -223,7 +229,7 @@ public sealed class IncomingDefinition
                 ),
         ];
 
-    /// <summary>The name without marks, in the form of an id: "Kết nạp đảng viên" → "ket-nap-dang-vien".</summary>
+    /// <summary>The name without diacritics, in the form of an id: "Kết nạp đảng viên" → "ket-nap-dang-vien".</summary>
     public static string IdOf(string name)
     {
         var id = string.Join(
@@ -233,24 +239,24 @@ public sealed class IncomingDefinition
                 StringSplitOptions.RemoveEmptyEntries
             )
         );
-        return id.Length == 0 ? "procedure"
-            : id.Length <= 60 ? id
-            : id[..60].TrimEnd('-');
+        if (id.Length == 0)
+            return "procedure";
+        return id.Length <= 60 ? id : id[..60].TrimEnd('-');
     }
 
-    /// <summary>Whether two drawings have the same content, ignoring their version data.</summary>
-    public static bool AreSame(string a, string b) => JsonNode.DeepEquals(Bare(a), Bare(b));
+    /// <summary>Whether two workflows have the same content, ignoring their version data.</summary>
+    public static bool AreSame(string a, string b) => JsonNode.DeepEquals(WithoutMetadata(a), WithoutMetadata(b));
 
-    private static JsonObject Bare(string json)
+    private static JsonObject WithoutMetadata(string json)
     {
-        var drawing = WorkflowDocument.Parse(json).Json;
-        foreach (var name in OfTheVersion.Concat(OfTheAnswer))
-            drawing.Remove(name);
-        return drawing;
+        var workflow = WorkflowDocument.Parse(json).Json;
+        foreach (var name in VersionProperties.Concat(ResponseProperties))
+            workflow.Remove(name);
+        return workflow;
     }
 
     /// <summary>Brings a step into the stored format. Studio omits a new step's defaults, wraps plain values, and writes JSON as text.</summary>
-    private static void AsDrawn(JsonObject activity)
+    private static void NormaliseStep(JsonObject activity)
     {
         if (StepKinds.Of(Text(activity["type"]) ?? "") is not { } kind)
             return;
@@ -260,50 +266,53 @@ public sealed class IncomingDefinition
             if (activity[input.Property] is { } value)
             {
                 if (input.IsWrapped)
-                    Unfold(input, value);
-                else if (Bare(input, value) is not { } bare)
+                    ParseCondition(input, value);
+                else if (Unwrap(input, value) is not { } unwrapped)
                     activity.Remove(input.Property);
-                else if (bare != value)
-                    activity[input.Property] = bare.DeepClone();
+                else if (unwrapped != value)
+                    activity[input.Property] = unwrapped.DeepClone();
             }
-            else if (input.DefaultValue is { } usual)
+            else if (input.DefaultValue is { } defaultValue)
             {
                 activity[input.Property] = new JsonObject
                 {
                     ["typeName"] = null,
-                    ["expression"] = new JsonObject { ["type"] = input.Syntax, ["value"] = usual },
+                    ["expression"] = new JsonObject { ["type"] = input.Syntax, ["value"] = defaultValue },
                 };
             }
         }
     }
 
     /// <summary>Unwraps a plain input's value from the wrapper of Studio's JSON editor; null if its field was left empty.</summary>
-    private static JsonNode? Bare(StepInput input, JsonNode value)
+    private static JsonNode? Unwrap(StepInput input, JsonNode value)
     {
         var inner =
             value is JsonObject wrapped && wrapped["expression"] is JsonObject expression ? expression["value"] : value;
         return input.TypeName switch
         {
-            "Object" when Text(inner) is { } text => string.IsNullOrWhiteSpace(text) ? null : Parsed(text) ?? inner,
-            "Boolean" when bool.TryParse(Text(inner), out var yes) => JsonValue.Create(yes),
+            "Object" when Text(inner) is { } text => string.IsNullOrWhiteSpace(text)
+                ? null
+                : ParseOrNull(text) ?? inner,
+            "Boolean" when bool.TryParse(Text(inner), out var flag) => JsonValue.Create(flag),
             _ => inner,
         };
     }
 
     /// <summary>Parses a condition that was typed as text, so that it is stored as an object.</summary>
-    private static void Unfold(StepInput input, JsonNode value)
+    private static void ParseCondition(StepInput input, JsonNode value)
     {
         if (
             input.Syntax != "Condition"
             || (value as JsonObject)?["expression"] is not JsonObject expression
             || Text(expression["value"]) is not { } text
-            || Parsed(text) is not { } condition
+            || ParseOrNull(text) is not { } condition
         )
             return;
-        (expression["type"], expression["value"]) = (input.Syntax, condition);
+        expression["type"] = input.Syntax;
+        expression["value"] = condition;
     }
 
-    private static JsonNode? Parsed(string text)
+    private static JsonNode? ParseOrNull(string text)
     {
         if (text.TrimStart() is not ['[' or '{', ..])
             return null;
@@ -331,7 +340,7 @@ public sealed class IncomingDefinition
             .SelectMany(activity =>
                 activity.SelectMany(property =>
                     Expressions(property.Value)
-                        .Where(type => !RunHere.Contains(type))
+                        .Where(type => !SupportedExpressions.Contains(type))
                         .Select(type => $"{Label(activity)}.{property.Key}: {type}")
                 )
             );
@@ -368,7 +377,7 @@ public sealed class IncomingDefinition
         node is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
 }
 
-/// <summary>Elsa's names of places in a drawing: "Workflow1:root:step". The instance APIs are keyed by them.</summary>
+/// <summary>Elsa's names of places in a workflow: "Workflow1:root:step". The instance APIs are keyed by them.</summary>
 public static class NodeIds
 {
     public static string Root(JsonObject root) => $"Workflow1:{IncomingDefinition.Text(root["id"])}";

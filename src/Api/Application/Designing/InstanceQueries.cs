@@ -10,7 +10,7 @@ public sealed class InstanceQueries(InstanceStore instances, CaseStore cases, De
     public Task<(ImmutableArray<InstanceRow> Items, int Total)> ListAsync(ReadScope scope, InstanceFilter filter) =>
         instances.ListAsync(scope, filter);
 
-    /// <summary>Returns a case with the JSON of its drawing; null if the scope does not include it.</summary>
+    /// <summary>Returns a case with the JSON of its workflow; null if the scope does not include it.</summary>
     public async Task<(FoundCase Case, string? Drawing)?> FindAsync(ReadScope scope, CaseId id) =>
         await cases.FindAsync(scope, id) is { } found
             ? (found, await versions.JsonAsync(found.State.DefinitionVersion))

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>A drawing from which a new procedure may begin.</summary>
+/// <summary>A workflow from which a new procedure may begin.</summary>
 public sealed record PatternView(string Id, JsonElement Definition);
 
 /// <summary>The patterns that come with the program: <c>workflows/patterns</c>, each a procedure that works as it is drawn.</summary>

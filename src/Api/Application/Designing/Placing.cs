@@ -4,15 +4,15 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// Positions the steps of a drawing that has no positions, such as a generated file. Steps go one below the other in reading order, with
+/// Positions the steps of a workflow that has no positions, such as a generated file. Steps go one below the other in reading order, with
 /// lettered steps to the right. The real layout runs in the designer. If any step has a position, nothing changes.
 /// </summary>
 internal static class Placing
 {
-    private const double Beside = 480;
-    private const double Below = 240;
+    private const double SidePathOffset = 480;
+    private const double RowHeight = 240;
 
-    public static void Put(JsonObject root, Func<Definition> read)
+    public static void Put(JsonObject root, Func<Definition> readDefinition)
     {
         var activities = IncomingDefinition.Activities(root).ToArray();
         if (
@@ -23,7 +23,7 @@ internal static class Placing
             )
         )
             return;
-        var spots = Of(read());
+        var spots = Of(readDefinition());
         foreach (var activity in activities)
         {
             if (IncomingDefinition.Text(activity["id"]) is not { } id || !spots.TryGetValue(id, out var spot))
@@ -45,6 +45,9 @@ internal static class Placing
         return starts
             .Concat(steps)
             .Index()
-            .ToDictionary(row => row.Item.Id, row => new Spot(row.Item.IsMain ? 0 : Beside, row.Index * Below));
+            .ToDictionary(
+                row => row.Item.Id,
+                row => new Spot(row.Item.IsMain ? 0 : SidePathOffset, row.Index * RowHeight)
+            );
     }
 }

@@ -4,8 +4,8 @@ namespace Procedures.Api.Application.Designing;
 
 /// <summary>
 /// Studio knows only the ports of a kind of step, unless the step lists its own in an input with the hint "dynamic-outcomes". So our
-/// responses add that list to steps with drawn outcomes, and steps from Studio's palette start with it. The list is not part of the drawing
-/// and is removed when a drawing comes in.
+/// responses add that list to steps with drawn outcomes, and steps from Studio's palette start with it. The list is not part of the workflow
+/// and is removed when a workflow comes in.
 /// </summary>
 public static class PortLists
 {
@@ -28,7 +28,7 @@ public static class PortLists
     /// <summary>Returns the port list for a step with these outcomes. If none are drawn, uses the outcomes of its kind.</summary>
     public static JsonObject Of(StepKind kind, JsonArray? outcomes)
     {
-        string[] drawn =
+        string[] outcomeIds =
         [
             .. (outcomes ?? [])
                 .OfType<JsonObject>()
@@ -36,7 +36,7 @@ public static class PortLists
                 .OfType<string>(),
         ];
         var ports = new JsonArray([
-            .. (drawn.Length > 0 ? drawn : kind.Outcomes.Select(outcome => outcome.Id)).Concat(
+            .. (outcomeIds.Length > 0 ? outcomeIds : kind.Outcomes.Select(outcome => outcome.Id)).Concat(
                 kind.Ports.Select(port => port.Id)
             ),
         ]);

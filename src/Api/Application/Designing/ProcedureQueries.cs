@@ -19,12 +19,12 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         var context = views.Context(viewer, language);
         return
         [
-            .. definitions.Published.Select(each => new ProcedureRowView(
-                each.Id,
-                each.Version,
-                context.Say(each.Name),
-                Starters.PlacesOf(each, context).Any(),
-                each.SubjectKind
+            .. definitions.Published.Select(definition => new ProcedureRowView(
+                definition.Id,
+                definition.Version,
+                context.Say(definition.Name),
+                Starters.PlacesOf(definition, context).Any(),
+                definition.SubjectKind
             )),
         ];
     }
@@ -39,13 +39,11 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
             return null;
         var context = views.Context(viewer, language);
         var places = Starters.PlacesOf(definition, context).ToList();
-        var at =
-            organisation is { } asked && places.Contains(new OrganisationId(asked)) ? new OrganisationId(asked)
-            : places.Count > 0 ? places[0]
-            : (OrganisationId?)null;
-        var fields = at is { } place
-            ? await FormAsync(definition, place, viewer, context)
-            : FieldViews.Of(Intake(definition)?.Fields ?? [], FormSources.None, context);
+        var place = places.FirstOrDefault(candidate => candidate.Value == organisation, places.FirstOrDefault());
+        var fields =
+            places.Count > 0
+                ? await FormAsync(definition, place, viewer, context)
+                : FieldViews.Of(FirstHumanStep(definition)?.Fields ?? [], FormSources.None, context);
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct().ToArray();
         var start = new StartView(
             roles,
@@ -84,7 +82,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
 
     public Topic TopicOf(string id) => definitions.Latest(id)?.Topic ?? Topic.Other;
 
-    /// <summary>The drawing without a case, for a page about the procedure.</summary>
+    /// <summary>The workflow without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>
         definitions.Latest(id) is { } definition
             ? Flowcharts.Flowchart.Of(definition.ForOutsiders(), views.Context(viewer, language)).ToView()
@@ -97,7 +95,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         ViewContext context
     )
     {
-        if (Intake(definition) is not { } intake)
+        if (FirstHumanStep(definition) is not { } intake)
             return [];
         var subject = new Subject(
             definition.SubjectKind,
@@ -126,18 +124,18 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
     }
 
     /// <summary>The first human step that a new case reaches.</summary>
-    private static HumanStep? Intake(Definition definition)
+    private static HumanStep? FirstHumanStep(Definition definition)
     {
         var seen = new HashSet<string>();
-        var open = new Queue<string>([definition.First]);
-        while (open.TryDequeue(out var node))
+        var queue = new Queue<string>([definition.First]);
+        while (queue.TryDequeue(out var node))
         {
             if (!seen.Add(node))
                 continue;
             if (definition.Nodes.GetValueOrDefault(node) is HumanStep step)
                 return step;
             foreach (var line in definition.Lines.Where(line => line.From == node))
-                open.Enqueue(line.To);
+                queue.Enqueue(line.To);
         }
         return null;
     }

@@ -40,7 +40,7 @@ public sealed record PreviewView(
     int Running
 )
 {
-    /// <summary>The procedure's scenarios under the new drawing. Null while the drawing has errors.</summary>
+    /// <summary>The procedure's scenarios under the new workflow. Null while the workflow has errors.</summary>
     public ScenarioReport? Scenarios { get; init; }
 }
 
@@ -62,7 +62,7 @@ public sealed record PublicationView(
 /// this can be undone until somebody acts. The request is stored with the version, so repeating it continues an interrupted move.
 /// </summary>
 public sealed class PublishingWork(
-    DefinitionWork work,
+    DefinitionWork definitions,
     DefinitionVersionStore versions,
     PublicationStore publications,
     ReferenceDataCache referenceData,
@@ -76,8 +76,8 @@ public sealed class PublishingWork(
     VersionComparison comparison
 )
 {
-    private const int Block = 200;
-    private const int AtOnce = 8;
+    private const int BatchSize = 200;
+    private const int MaxParallelism = 8;
     private const string FirstAct = "first-act";
 
     private static readonly Refusal NothingToPublish = new(
@@ -92,10 +92,10 @@ public sealed class PublishingWork(
         "There is no publication to undo."
     );
 
-    /// <summary>Previews what publishing would do. If no drawing is given, uses the stored draft.</summary>
+    /// <summary>Previews what publishing would do. If no workflow is given, uses the stored draft.</summary>
     public async Task<(PreviewView? View, Refusal? Refusal)> PreviewAsync(
         string procedure,
-        string? drawing,
+        string? draftJson,
         ImmutableSortedDictionary<string, string> mapping,
         Viewer viewer,
         Language language,
@@ -103,34 +103,34 @@ public sealed class PublishingWork(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var latest = await work.FindAsync(procedure, VersionOptions.Latest, cancel);
-        if ((drawing ?? latest?.Json) is not { } json)
+        var latest = await definitions.FindAsync(procedure, VersionOptions.Latest, cancel);
+        if ((draftJson ?? latest?.Json) is not { } json)
             return (null, DefinitionRefusals.NoSuchDefinition);
-        if (!IncomingDefinition.TryRead(json, imported: false, out _, out var unread))
-            return (null, unread);
+        if (!IncomingDefinition.TryRead(json, imported: false, out _, out var unreadable))
+            return (null, unreadable);
         var document = WorkflowDocument.Parse(json);
         var next = document.ToDefinition();
-        // A drawing from the page may still have the id of the version from which it was started.
+        // A workflow from the page may still have the id of the version from which it was started.
         if (next.Id != procedure || current.Definitions.Find(next.VersionId) is not null)
             next = next with { Id = procedure, VersionId = "draft" };
         var groups = new Dictionary<CaseGroup, (GroupView View, int Count, int Overdue)>();
         var passed = new PassedSteps(next);
         var running = 0;
         await foreach (
-            var (state, shown) in OpenStatesAsync(
+            var (state, isVisible) in OpenStatesAsync(
                 procedure,
-                latest is { Version.IsDraft: false } && drawing is null ? latest.Version.Id : null,
+                latest is { Version.IsDraft: false } && draftJson is null ? latest.Version.Id : null,
                 viewer,
                 cancel
             )
         )
         {
-            if (!shown || current.Definitions.Find(state.DefinitionVersion) is not { } from)
+            if (!isVisible || current.Definitions.Find(state.DefinitionVersion) is not { } from)
                 continue;
             running++;
             var group = GroupOf(state, from);
             var (view, count, overdue) = groups.GetValueOrDefault(group, (NewGroup(group, from, next, language), 0, 0));
-            string[] places = [.. PlacesOf(state, from).Select(place => mapping.GetValueOrDefault(place, place))];
+            string[] places = [.. CurrentStepsOf(state, from).Select(place => mapping.GetValueOrDefault(place, place))];
             foreach (var name in passed.Of(from, places).Select(step => step.Label.In(language)).Distinct())
                 view = view with { Passed = view.Passed.SetItem(name, view.Passed.GetValueOrDefault(name) + 1) };
             groups[group] = (
@@ -172,9 +172,9 @@ public sealed class PublishingWork(
         CancellationToken cancel
     )
     {
-        if (await work.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
+        if (await definitions.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
             return (null, DefinitionRefusals.NoSuchDefinition);
-        if (work.Errors(latest.Json) is { IsEmpty: false } errors)
+        if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
             return (null, DefinitionRefusals.Of(errors));
         var draft = WorkflowDocument.Parse(latest.Json).ToDefinition();
         if (group is not { } moving)
@@ -194,11 +194,11 @@ public sealed class PublishingWork(
         CancellationToken cancel
     )
     {
-        if (await work.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
+        if (await definitions.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
             return DefinitionRefusals.NoSuchDefinition;
         if (revision != latest.Version.Revision)
             return DefinitionRefusals.StaleDraft;
-        if (work.Errors(latest.Json) is { IsEmpty: false } errors)
+        if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
             return DefinitionRefusals.Of(errors);
         await scenarios.UpdateAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), files, viewer.Name, cancel);
         return null;
@@ -219,21 +219,21 @@ public sealed class PublishingWork(
             return (null, tooLong);
         if (string.IsNullOrWhiteSpace(reason))
             return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
-        if (await work.FindAsync(procedure, VersionOptions.Latest) is not { } latest)
+        if (await definitions.FindAsync(procedure, VersionOptions.Latest) is not { } latest)
             return (null, DefinitionRefusals.NoSuchDefinition);
         if (revision != latest.Version.Revision)
             return (null, DefinitionRefusals.StaleDraft);
         if (latest.Version.IsDraft)
         {
-            if (work.Errors(latest.Json) is { IsEmpty: false } errors)
+            if (definitions.Errors(latest.Json) is { IsEmpty: false } errors)
                 return (null, DefinitionRefusals.Of(errors));
             var document = WorkflowDocument.Parse(latest.Json);
             var (total, vanished) = await CountMovingAsync(procedure, move, mapping, document.ToDefinition(), viewer);
             if (vanished is not null)
                 return (null, vanished);
             var moves = await MovesAsync(procedure, move, mapping, viewer);
-            if (await rehearsals.RefusalAsync(document.ToDefinition(), moves) is { } stuck)
-                return (null, stuck);
+            if (await rehearsals.RefusalAsync(document.ToDefinition(), moves) is { } deadEnd)
+                return (null, deadEnd);
             var previous = referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId;
             var publication = new Publication(
                 latest.Version.Id,
@@ -251,8 +251,8 @@ public sealed class PublishingWork(
                 return (null, refusal);
         }
         else if (
-            await publications.LatestAsync(procedure) is not { UndoneAt: null } again
-            || again.VersionId != latest.Version.Id
+            await publications.LatestAsync(procedure) is not { UndoneAt: null } lastPublication
+            || lastPublication.VersionId != latest.Version.Id
         )
         {
             return (null, NothingToPublish);
@@ -264,25 +264,25 @@ public sealed class PublishingWork(
     /// <summary>The latest publication: how far its move has come, and whether it can be undone.</summary>
     public async Task<PublicationView?> LatestAsync(string procedure)
     {
-        if (await publications.LatestAsync(procedure) is not { } found)
+        if (await publications.LatestAsync(procedure) is not { } publication)
             return null;
         var canUndo =
-            found is { UndoneAt: null, Previous: not null }
-            && referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId == found.VersionId
-            && (await ActedAsync(found.VersionId)).Count == 0;
+            publication is { UndoneAt: null, Previous: not null }
+            && referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId == publication.VersionId
+            && (await TouchedCasesAsync(publication.VersionId)).Count == 0;
         return new PublicationView(
-            found.VersionId,
-            referenceData.Current.Definitions.Find(found.VersionId)?.Version ?? 0,
-            found.Previous,
-            found.Asked.Total,
-            found.Moved,
-            found.Failed,
+            publication.VersionId,
+            referenceData.Current.Definitions.Find(publication.VersionId)?.Version ?? 0,
+            publication.Previous,
+            publication.Asked.Total,
+            publication.Moved,
+            publication.Failed,
             canUndo ? FirstAct : null,
-            found.UndoneAt is not null
+            publication.UndoneAt is not null
         );
     }
 
-    /// <summary>Puts the previous version back into force and moves the cases back to it. The drawing becomes a draft again.</summary>
+    /// <summary>Puts the previous version back into force and moves the cases back to it. The workflow becomes a draft again.</summary>
     public async Task<(UndoneView? View, Refusal? Refusal)> UndoAsync(
         string procedure,
         Viewer viewer,
@@ -290,42 +290,43 @@ public sealed class PublishingWork(
     )
     {
         if (
-            await publications.LatestAsync(procedure) is not { UndoneAt: null, Previous: { } previous } found
-            || referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId != found.VersionId
+            await publications.LatestAsync(procedure) is not { UndoneAt: null, Previous: { } previous } publication
+            || referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId != publication.VersionId
         )
             return (null, NothingToUndo);
-        if (await ActedAsync(found.VersionId) is { Count: > 0 and var acted })
+        if (await TouchedCasesAsync(publication.VersionId) is { Count: > 0 and var touched })
             return (
                 null,
                 new Refusal(
                     "acted-since",
-                    $"Không thu hồi được: {acted} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
-                    $"It cannot be undone: {acted} cases were opened or worked on under this version."
+                    $"Không thu hồi được: {touched} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
+                    $"It cannot be undone: {touched} cases were opened or worked on under this version."
                 )
             );
-        if (await inForce.UndoAsync(found, previous, viewer) is { } refusal)
+        if (await inForce.UndoAsync(publication, previous, viewer) is { } refusal)
             return (null, refusal);
         var moved = 0;
         var stayed = ImmutableArray<StayedCase>.Empty;
-        foreach (var block in (await publications.OfVersionAsync(found.VersionId)).Chunk(Block))
+        foreach (var batch in (await publications.OfVersionAsync(publication.VersionId)).Chunk(BatchSize))
         {
-            var (back, left) = await EachAsync(
-                await publications.StatesAsync(block),
-                _ => new UndoMigration($"Thu hồi công bố: {found.Asked.Reason}") { By = ActorOf(viewer) },
+            var (movedBack, failures) = await RunOnCasesAsync(
+                await publications.StatesAsync(batch),
+                _ => new UndoMigration($"Thu hồi công bố: {publication.Asked.Reason}") { By = ActorOf(viewer) },
                 language
             );
-            (moved, stayed) = (moved + back, stayed.AddRange(left));
+            moved += movedBack;
+            stayed = stayed.AddRange(failures);
         }
-        var draft = await work.RevertAsync(procedure, version => version.Id == found.VersionId, viewer);
+        var draft = await definitions.RevertAsync(procedure, version => version.Id == publication.VersionId, viewer);
         return (new UndoneView(previous, draft.Stored?.Version.Id, moved, stayed), null);
     }
 
     private async Task MoveAsync(string procedure, Viewer viewer, Language language)
     {
         var publication = (await publications.LatestAsync(procedure))!;
-        var stayed = publication.Failed.Select(otherStayed => otherStayed.Case).ToHashSet();
+        var stayed = publication.Failed.Select(failure => failure.Case).ToHashSet();
         var failed = publication.Failed;
-        var block = new List<CaseState>(Block);
+        var batch = new List<CaseState>(BatchSize);
         await foreach (var (state, _) in OpenStatesAsync(procedure, publication.VersionId, viewer, default))
         {
             if (
@@ -333,17 +334,17 @@ public sealed class PublishingWork(
                 && referenceData.Current.Definitions.Find(state.DefinitionVersion) is { } from
                 && publication.Asked.Move.Contains(GroupOf(state, from))
             )
-                block.Add(state);
-            if (block.Count == Block)
+                batch.Add(state);
+            if (batch.Count == BatchSize)
                 await FlushAsync();
         }
-        if (block.Count > 0)
+        if (batch.Count > 0)
             await FlushAsync();
 
         async Task FlushAsync()
         {
-            var (moved, more) = await EachAsync(
-                block,
+            var (moved, failures) = await RunOnCasesAsync(
+                batch,
                 state => new MigrateCase(
                     referenceData.Current.Definitions.Find(state.DefinitionVersion)!,
                     publication.VersionId,
@@ -355,17 +356,17 @@ public sealed class PublishingWork(
                 },
                 language
             );
-            failed = failed.AddRange(more);
+            failed = failed.AddRange(failures);
             await publications.NoteAsync(publication.VersionId, moved, failed);
-            block.Clear();
+            batch.Clear();
         }
     }
 
     /// <summary>
-    /// Runs a command on many cases, several at a time, so that waiting writes share a commit. Need-to-know cases are not counted or
+    /// Runs a command on many cases, several at a time, so that waiting writes share a commit. Restricted cases are not counted or
     /// listed.
     /// </summary>
-    private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> EachAsync(
+    private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> RunOnCasesAsync(
         IReadOnlyCollection<CaseState> cases,
         Func<CaseState, Command> command,
         Language language
@@ -373,32 +374,38 @@ public sealed class PublishingWork(
     {
         var done = 0;
         var stayed = new System.Collections.Concurrent.ConcurrentBag<StayedCase>();
-        await Parallel.ForEachAsync(cases, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (state, _) =>
-        {
-            try
+        await Parallel.ForEachAsync(
+            cases,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism },
+            async (state, _) =>
             {
-                if (await runner.HandleAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused)
-                    Stay(state, refused.Refusal.Sentence);
-                else if (!state.Class.IsNeedToKnow())
-                    Interlocked.Increment(ref done);
-            }
-            catch (UnknownRule unknown)
-            {
-                Stay(
-                    state,
-                    new Text(
-                        $"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On.Print()}.",
-                        $"The rule “{unknown.RuleId}” has no value on {unknown.On.Print()}."
+                try
+                {
+                    if (
+                        await runner.HandleAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused
                     )
-                );
+                        RecordFailure(state, refused.Refusal.Sentence);
+                    else if (!state.Class.IsNeedToKnow())
+                        Interlocked.Increment(ref done);
+                }
+                catch (UnknownRule unknown)
+                {
+                    RecordFailure(
+                        state,
+                        new Text(
+                            $"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On.Print()}.",
+                            $"The rule “{unknown.RuleId}” has no value on {unknown.On.Print()}."
+                        )
+                    );
+                }
             }
-        });
-        return (done, [.. stayed.OrderBy(otherStayed => otherStayed.Case, StringComparer.Ordinal)]);
+        );
+        return (done, [.. stayed.OrderBy(failure => failure.Case, StringComparer.Ordinal)]);
 
-        void Stay(CaseState state, Text why)
+        void RecordFailure(CaseState state, Text reason)
         {
             if (!state.Class.IsNeedToKnow())
-                stayed.Add(new(state.Number, why.In(language)));
+                stayed.Add(new(state.Number, reason.In(language)));
         }
     }
 
@@ -414,15 +421,15 @@ public sealed class PublishingWork(
         var total = 0;
         var missing = new SortedDictionary<string, Text>(StringComparer.Ordinal);
         if (!move.IsEmpty)
-            await foreach (var (state, shown) in OpenStatesAsync(procedure, null, viewer, default))
+            await foreach (var (state, isVisible) in OpenStatesAsync(procedure, null, viewer, default))
             {
                 if (
                     referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from
                     || !move.Contains(GroupOf(state, from))
                 )
                     continue;
-                // A need-to-know case whose step is gone stays on its version, and the response does not reveal it.
-                if (!shown)
+                // A restricted case whose step is gone stays on its version, and the response does not reveal it.
+                if (!isVisible)
                     continue;
                 total++;
                 // Always ask for a replacement of a secret step, so that the question does not reveal whether a case is there.
@@ -432,7 +439,7 @@ public sealed class PublishingWork(
                         .Tokens.Values.Select(token => token.Node)
                         .Where(node => !secret.Contains(node))
                         .Concat(secret)
-                        .Where(node => !CanTake(next, mapping.GetValueOrDefault(node, node), secret.Contains(node)))
+                        .Where(node => !CanMoveTo(next, mapping.GetValueOrDefault(node, node), secret.Contains(node)))
                 )
                     missing[node] = from.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
             }
@@ -472,38 +479,38 @@ public sealed class PublishingWork(
         if (groups.IsEmpty)
             return [];
         var moves = new Dictionary<CaseGroup, MoveRehearsal>();
-        await foreach (var (state, shown) in OpenStatesAsync(procedure, null, viewer, default))
+        await foreach (var (state, isVisible) in OpenStatesAsync(procedure, null, viewer, default))
         {
-            if (!shown || referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from)
+            if (!isVisible || referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from)
                 continue;
             var group = GroupOf(state, from);
             if (group.Step is null || !groups.Contains(group))
                 continue;
             var move = moves.GetValueOrDefault(group) ?? new(from, group.Step, mapping, []);
-            if (move.Cases.Count < Block)
+            if (move.Cases.Count < BatchSize)
                 moves[group] = move with { Cases = [.. move.Cases, state] };
         }
         return [.. moves.Values];
     }
 
     /// <summary>Cases at a secret step may move only to another secret step.</summary>
-    private static bool CanTake(Definition next, string node, bool fromSecret) =>
+    private static bool CanMoveTo(Definition next, string node, bool fromSecret) =>
         next.Nodes.ContainsKey(node) && (!fromSecret || next.Class.IsNeedToKnow() || next.SecretSteps().Contains(node));
 
     /// <summary>
-    /// The cases that cannot go back: opened under the version, or worked on since they were carried over.
-    /// Need-to-know cases do not count. They stay on the version, so that the answer reveals none.
+    /// The cases that cannot go back: opened under the version, or worked on since they were moved to it.
+    /// Restricted cases do not count. They stay on the version, so that the answer reveals none.
     /// </summary>
-    private async Task<IReadOnlyCollection<CaseState>> ActedAsync(string version)
+    private async Task<IReadOnlyCollection<CaseState>> TouchedCasesAsync(string version)
     {
-        var acted = new List<CaseState>();
-        foreach (var block in (await publications.OfVersionAsync(version)).Chunk(Block))
-            acted.AddRange(
-                (await publications.StatesAsync(block)).Where(state =>
+        var touched = new List<CaseState>();
+        foreach (var batch in (await publications.OfVersionAsync(version)).Chunk(BatchSize))
+            touched.AddRange(
+                (await publications.StatesAsync(batch)).Where(state =>
                     state.Migration is null && !state.Class.IsNeedToKnow()
                 )
             );
-        return acted;
+        return touched;
     }
 
     private async Task<bool> BecomesOverdueAsync(
@@ -534,7 +541,7 @@ public sealed class PublishingWork(
         }
         catch (Exception unreadable) when (unreadable is UnknownRule or InvalidCastException or KeyNotFoundException)
         {
-            // The drawing still has errors. The checks beside the preview list them.
+            // The workflow still has errors. The checks beside the preview list them.
             return false;
         }
     }
@@ -542,27 +549,31 @@ public sealed class PublishingWork(
     private bool IsOverdue(Deadline deadline) =>
         deadline is { IsWait: false, Reminder: null, RestingWith: null } && deadline.Due < clock.Today;
 
-    private async IAsyncEnumerable<(CaseState State, bool Shown)> OpenStatesAsync(
+    private async IAsyncEnumerable<(CaseState State, bool IsVisible)> OpenStatesAsync(
         string procedure,
-        string? notOn,
+        string? exceptVersion,
         Viewer viewer,
         [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancel
     )
     {
-        foreach (var block in (await publications.OpenAsync(procedure, notOn, viewer.ForReads(), cancel)).Chunk(Block))
+        foreach (
+            var batch in (await publications.OpenAsync(procedure, exceptVersion, viewer.ForReads(), cancel)).Chunk(
+                BatchSize
+            )
+        )
         {
-            var shown = block.Where(row => row.Shown).Select(row => row.Id).ToHashSet();
-            foreach (var state in await publications.StatesAsync(block.Select(row => row.Id), cancel))
-                if (!state.IsClosed && state.DefinitionVersion != notOn)
-                    yield return (state, shown.Contains(state.Id));
+            var visibleIds = batch.Where(row => row.Shown).Select(row => row.Id).ToHashSet();
+            foreach (var state in await publications.StatesAsync(batch.Select(row => row.Id), cancel))
+                if (!state.IsClosed && state.DefinitionVersion != exceptVersion)
+                    yield return (state, visibleIds.Contains(state.Id));
         }
     }
 
     /// <summary>Returns the case's group: its first current step that is not secret, or else the last such step that it left.</summary>
     private static CaseGroup GroupOf(CaseState state, Definition from) =>
-        new(state.DefinitionVersion, PlacesOf(state, from).FirstOrDefault());
+        new(state.DefinitionVersion, CurrentStepsOf(state, from).FirstOrDefault());
 
-    private static IEnumerable<string> PlacesOf(CaseState state, Definition from)
+    private static IEnumerable<string> CurrentStepsOf(CaseState state, Definition from)
     {
         var secret = from.SecretSteps();
         return state
@@ -596,5 +607,5 @@ public sealed class PublishingWork(
 }
 
 /// <param name="Version">the version that is in force again</param>
-/// <param name="Draft">the drawing that was published, as a draft again</param>
+/// <param name="Draft">the workflow that was published, as a draft again</param>
 public sealed record UndoneView(string Version, string? Draft, int Moved, IReadOnlyList<StayedCase> Failed);

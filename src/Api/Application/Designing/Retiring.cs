@@ -28,7 +28,7 @@ public sealed class Retiring(
         new($"Dùng lại quy trình {row.OtherName}.", $"Took the procedure {words.ProcedureInEnglish} back into use.")
     );
 
-    private const int Longest = 500;
+    private const int MaxReasonLength = 500;
     public static readonly Refusal NotInUse = new(
         "not-in-use",
         "Quy trình này không đang dùng.",
@@ -48,16 +48,16 @@ public sealed class Retiring(
             return NotInUse;
         if (string.IsNullOrWhiteSpace(reason))
             return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
-        if (reason.Length > Longest)
+        if (reason.Length > MaxReasonLength)
             return Refusal.At(
                 "reason",
                 "too-long",
                 new(
-                    $"Lý do dài quá {Longest} chữ cái. Đề nghị viết ngắn lại.",
-                    $"The reason is longer than {Longest} letters. Shorten it."
+                    $"Lý do dài quá {MaxReasonLength} chữ cái. Đề nghị viết ngắn lại.",
+                    $"The reason is longer than {MaxReasonLength} letters. Shorten it."
                 )
             );
-        return await MoveAsync(inForce, false, by, Stopped, reason.Trim()) ? null : NotInUse;
+        return await SetInForceAsync(inForce, false, by, Stopped, reason.Trim()) ? null : NotInUse;
     }
 
     /// <summary>Puts the last used version back into force, if everything that it refers to still exists.</summary>
@@ -83,12 +83,12 @@ public sealed class Retiring(
             { IsEmpty: false } errors
         )
             return DefinitionRefusals.Of(errors);
-        await MoveAsync(last, true, by, UsedAgain, reason);
+        await SetInForceAsync(last, true, by, UsedAgain, reason);
         return null;
     }
 
     /// <summary>Returns false if somebody else has already made this change.</summary>
-    private async Task<bool> MoveAsync(
+    private async Task<bool> SetInForceAsync(
         DefinitionVersion version,
         bool inForce,
         ActingUser by,
@@ -96,18 +96,18 @@ public sealed class Retiring(
         string? reason
     )
     {
-        var moved = await database.RunAsync(
-            async session =>
+        var hasChanged = await database.RunAsync(
+            async transaction =>
             {
-                await AuditLog.LockAsync(session);
-                var stands = false;
-                await session.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => stands = found));
-                if (stands == inForce)
+                await AuditLog.LockAsync(transaction);
+                var wasInForce = false;
+                await transaction.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => wasInForce = found));
+                if (wasInForce == inForce)
                     return false;
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     DefinitionVersionStore.Setting(version.Id, inForce),
                     await AuditLog.AddingAsync(
-                        session,
+                        transaction,
                         clock.Now,
                         by.Person,
                         by.Name,
@@ -121,6 +121,6 @@ public sealed class Retiring(
             alone: true
         );
         await referenceData.RefreshAsync();
-        return moved;
+        return hasChanged;
     }
 }

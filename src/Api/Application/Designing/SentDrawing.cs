@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>A drawing that the designer sends without saving it.</summary>
+/// <summary>A workflow that the designer sends without saving it.</summary>
 public static class SentDrawing
 {
     private static readonly Refusal TooManySteps = new(
@@ -17,30 +17,30 @@ public static class SentDrawing
         "The procedure to look at is missing."
     );
 
-    private const int MostSteps = 10_000;
+    private const int MaxSteps = 10_000;
 
-    /// <summary>Reads the drawing of a request, or returns why it cannot be read.</summary>
+    /// <summary>Reads the workflow of a request, or returns why it cannot be read.</summary>
     public static Refusal? Read(JsonElement? definition, out WorkflowDocument? document)
     {
         document = null;
-        if (definition is not { ValueKind: JsonValueKind.Object } drawn)
+        if (definition is not { ValueKind: JsonValueKind.Object } json)
             return NoDefinition;
         if (
-            drawn.TryGetProperty("root", out var root)
+            json.TryGetProperty("root", out var root)
             && root.ValueKind == JsonValueKind.Object
             && root.TryGetProperty("activities", out var steps)
             && steps.ValueKind == JsonValueKind.Array
-            && steps.GetArrayLength() > MostSteps
+            && steps.GetArrayLength() > MaxSteps
         )
             return TooManySteps;
         try
         {
-            document = WorkflowDocument.Parse(drawn.GetRawText());
+            document = WorkflowDocument.Parse(json.GetRawText());
             return null;
         }
-        catch (DefinitionException unread)
+        catch (DefinitionException exception)
         {
-            return new Refusal("unreadable", unread.Problem.Sentence.Vi, unread.Problem.Sentence.En);
+            return new Refusal("unreadable", exception.Problem.Sentence.Vi, exception.Problem.Sentence.En);
         }
     }
 }

@@ -11,10 +11,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their drawings.</summary>
+/// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their workflows.</summary>
 public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, PaperPress press)
 {
-    private const int MostKept = 60;
+    private const int MaxCacheSize = 60;
 
     /// <summary>A cache, because the author of a template previews the same paper many times.</summary>
     private readonly ConcurrentDictionary<
@@ -31,9 +31,9 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     )
     {
         var key = (definition.VersionId, paper.Code, today, referenceData.Current.Version);
-        if (cache.TryGetValue(key, out var known))
-            return known;
-        if (cache.Count > MostKept)
+        if (cache.TryGetValue(key, out var cached))
+            return cached;
+        if (cache.Count > MaxCacheSize)
             cache.Clear();
         return cache[key] = await SimulateAsync(definition, paper, today, cancel);
     }
@@ -48,7 +48,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     {
         foreach (var step in paper.Of.Where(definition.Nodes.ContainsKey))
         {
-            var scenario = Story(definition, definition.Step(step), paper, today);
+            var scenario = ScenarioFor(definition, definition.Step(step), paper, today);
             var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
             if (
                 simulation is not null
@@ -60,9 +60,9 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                     )
                     .Select(printed => printed.Writer.Write())
                     .LastOrDefault()
-                    is { } words
+                    is { } values
             )
-                return words;
+                return values;
         }
         return null;
     }
@@ -119,7 +119,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             );
     }
 
-    private static Scenario Story(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)
+    private static Scenario ScenarioFor(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)
     {
         // An outcome that the step computes cannot be requested.
         var outcome = paper.Outcomes.FirstOrDefault(id => step.Outcome(id) is { Computed: false });

@@ -47,47 +47,47 @@ public sealed class TemplateTrials(
     CaseClock clock
 )
 {
-    private const int MostCases = 20,
-        MostStories = 3,
+    private const int MaxCases = 20,
+        MaxSimulations = 3,
         LongestExample = 80;
 
     /// <param name="key">null for a new template</param>
     /// <param name="text">the text that is being edited; null: the stored text</param>
-    /// <param name="on">a case that has a paper with this template; null: use a simulated case</param>
+    /// <param name="caseId">a case that has a paper with this template; null: use a simulated case</param>
     public async Task<TemplateTrialView> OfAsync(
         Viewer viewer,
         string? key,
         string? text,
-        CaseId? on,
+        CaseId? caseId,
         Language language,
         CancellationToken cancel = default
     )
     {
         var context = referenceData.Current.ContextOn(clock.Today);
-        var now = press.On(referenceData.Current.Own, clock.Today);
+        var templates = press.On(referenceData.Current.Own, clock.Today);
         var name = key ?? "";
-        text ??= now.Texts[name] ?? "";
-        var tried = now.Texts.With(name, text);
-        var uses = TemplateKind.UsesOf(name, tried, context.Drawn).ToArray();
+        text ??= templates.Texts[name] ?? "";
+        var edited = templates.Texts.With(name, text);
+        var uses = TemplateKind.UsesOf(name, edited, context.Drawn).ToArray();
         var faults = TemplateKind.Faults(name, text, TemplateEngine.Compiling(context));
-        var (paper, words, number) = await WordsAsync(viewer, uses, on, cancel);
+        var (paper, values, number) = await MergeValuesAsync(viewer, uses, caseId, cancel);
         var fields = PaperFields.Of(uses, context.Rules);
-        words ??= Labelled(fields);
+        values ??= Labelled(fields);
         // A shared part is previewed on a paper that includes it.
         var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);
-        var (html, unprinted) = faults.IsEmpty ? new TemplateEngine(tried).Print(printed, words) : default;
-        if (unprinted is not null)
-            faults = [unprinted];
+        var (html, printFault) = faults.IsEmpty ? new TemplateEngine(edited).Print(printed, values) : default;
+        if (printFault is not null)
+            faults = [printFault];
         return new(
             html,
             number,
             [.. faults.Select(fault => fault.Sentence.In(language))],
-            [.. fields.Select(field => View(field, words, language))]
+            [.. fields.Select(field => View(field, values, language))]
         );
     }
 
     /// <summary>
-    /// Returns the latest cases that may have such a paper. Need-to-know procedures are left out, because editing a template is no reason
+    /// Returns the latest cases that may have such a paper. Restricted procedures are left out, because editing a template is no reason
     /// to read their cases.
     /// </summary>
     public async Task<IReadOnlyList<TrialCaseView>> CasesAsync(
@@ -104,7 +104,7 @@ public sealed class TemplateTrials(
                 .Where(definition => !definition.Class.IsNeedToKnow())
         )
             found.AddRange(
-                (await cases.ListAsync(viewer.ForReads(), new CaseFilter(procedure.Id, Size: MostCases), cancel)).Items
+                (await cases.ListAsync(viewer.ForReads(), new CaseFilter(procedure.Id, Size: MaxCases), cancel)).Items
             );
         var states = await cases.StatesAsync(viewer.ForReads(), [.. found.Select(row => row.Id)], cancel);
         var steps = uses.SelectMany(use => use.Paper.Of).ToHashSet();
@@ -113,7 +113,7 @@ public sealed class TemplateTrials(
             .. found
                 .Where(row => states.TryGetValue(row.Id, out var state) && state.Written.Keys.Any(steps.Contains))
                 .OrderByDescending(row => row.OpenedAt.Milliseconds)
-                .Take(MostCases)
+                .Take(MaxCases)
                 .Select(row => new TrialCaseView(row.Id.ToString(), $"{row.Number} · {row.SubjectName}")),
         ];
     }
@@ -121,29 +121,29 @@ public sealed class TemplateTrials(
     /// <summary>The shared parts that templates can include.</summary>
     public IReadOnlyList<(string Key, string Name)> Parts(Language language) =>
         [
-            .. Called(referenceData.Current, clock.Today)
-                .Where(call => call.Key[0] == TemplateKind.Part)
-                .Select(call => (call.Key, call.Name.In(language))),
+            .. TemplateNames(referenceData.Current, clock.Today)
+                .Where(template => template.Key[0] == TemplateKind.Part)
+                .Select(template => (template.Key, template.Name.In(language))),
         ];
 
     /// <summary>The templates by which a paper may be printed, by their names.</summary>
     public static IEnumerable<WordView> Named(ReferenceData current, DateOnly today) =>
-        Called(current, today)
-            .Where(call => call.Key[0] != TemplateKind.Part)
-            .Select(call => new WordView(call.Key, call.Name))
+        TemplateNames(current, today)
+            .Where(template => template.Key[0] != TemplateKind.Part)
+            .Select(template => new WordView(template.Key, template.Name))
             .OrderBy(word => word.Label.Vi, StringComparer.InvariantCultureIgnoreCase);
 
-    private static IEnumerable<(string Key, Text Name)> Called(ReferenceData current, DateOnly today) =>
+    private static IEnumerable<(string Key, Text Name)> TemplateNames(ReferenceData current, DateOnly today) =>
         current
             .ContextOn(today)
             .All(Templates)
-            .Select(thing => (thing.Key, Templates.NameOf(thing.Key, thing.Shown(today).Content)));
+            .Select(item => (item.Key, Templates.NameOf(item.Key, item.Shown(today).Content)));
 
     /// <summary>What the template is called.</summary>
     public string NameOf(string key, Language language) =>
-        Called(referenceData.Current, clock.Today)
-            .Where(call => call.Key == key)
-            .Select(call => call.Name.In(language))
+        TemplateNames(referenceData.Current, clock.Today)
+            .Where(template => template.Key == key)
+            .Select(template => template.Name.In(language))
             .FirstOrDefault()
         ?? key;
 
@@ -161,51 +161,52 @@ public sealed class TemplateTrials(
             ),
         ];
 
-    private async Task<(PrintedPaper? Paper, Dictionary<string, object?>? Words, string? Number)> WordsAsync(
+    private async Task<(PrintedPaper? Paper, Dictionary<string, object?>? Words, string? Number)> MergeValuesAsync(
         Viewer viewer,
         (Definition Definition, PrintedPaper Paper)[] uses,
-        CaseId? on,
+        CaseId? caseId,
         CancellationToken cancel
     )
     {
         var codes = uses.Select(use => (use.Paper.Code, use.Paper.Template)).ToHashSet();
         if (
-            on is { } id
+            caseId is { } id
             && await papers.WordsAsync(viewer, id, paper => codes.Contains((paper.Code, paper.Template)))
-                is var (real, words, number)
+                is var (real, values, number)
         )
-            return (real, words, number);
-        foreach (var (definition, paper) in uses.Take(MostStories))
-            if (await simulated.WordsAsync(definition, paper, clock.Today, cancel) is { } invented)
-                return (paper, invented, null);
+            return (real, values, number);
+        foreach (var (definition, paper) in uses.Take(MaxSimulations))
+            if (await simulated.WordsAsync(definition, paper, clock.Today, cancel) is { } sampleValues)
+                return (paper, sampleValues, null);
         return (uses.Select(use => use.Paper).FirstOrDefault(), null, null);
     }
 
     /// <summary>If no simulation reaches the paper, each field prints its own name.</summary>
     internal static Dictionary<string, object?> Labelled(IEnumerable<PaperField> fields)
     {
-        var words = new Dictionary<string, object?>();
+        var values = new Dictionary<string, object?>();
         foreach (var field in fields)
             PaperWriter.Put(
-                words,
+                values,
                 field.Path,
-                field.IsAsked ? true
-                    : field.Columns.IsEmpty ? $"[{field.Label.Vi}]"
-                    : new List<object>
-                    {
-                        field.Columns is [{ Path: "this" } only] ? $"[{only.Label.Vi}]" : Labelled(field.Columns),
-                    }
+                field switch
+                {
+                    { IsAsked: true } => true,
+                    { Columns: [] } => $"[{field.Label.Vi}]",
+                    { Columns: [{ Path: "this" } only] } => new List<object> { $"[{only.Label.Vi}]" },
+                    _ => new List<object> { Labelled(field.Columns) },
+                }
             );
-        return words;
+        return values;
     }
 
-    internal static TemplateFieldView View(PaperField field, Dictionary<string, object?> words, Language language) =>
+    internal static TemplateFieldView View(PaperField field, Dictionary<string, object?> values, Language language) =>
         new(
             field.Path,
             field.Label.In(language),
             field.Group.In(language),
             field.Mark,
-            Example(field, words),
+            Example(field, values),
             field.Columns.IsEmpty
                 ? null
                 : field
@@ -213,14 +214,13 @@ public sealed class TemplateTrials(
                     .ToDictionary(column => column.Path, column => column.Label.In(language))
         );
 
-    private static string? Example(PaperField field, object? words)
+    private static string? Example(PaperField field, object? values)
     {
         foreach (var name in field.Path.Split('.'))
-            words = (words as Dictionary<string, object?>)?.GetValueOrDefault(name);
-        return words is null or bool or Dictionary<string, object?> or System.Collections.IList ? null
-            : Convert.ToString(words, CultureInfo.InvariantCulture) is { } said
-                ? said.Length > LongestExample ? said[..LongestExample] + "…"
-                    : said
-            : null;
+            values = (values as Dictionary<string, object?>)?.GetValueOrDefault(name);
+        if (values is null or bool or Dictionary<string, object?> or System.Collections.IList)
+            return null;
+        var text = Convert.ToString(values, CultureInfo.InvariantCulture);
+        return text?.Length > LongestExample ? text[..LongestExample] + "…" : text;
     }
 }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Designing;
 
 public sealed record ChangeView(string? Node, TextView Text);
 
-/// <summary>Says in sentences how two drawings of a procedure differ.</summary>
+/// <summary>Says in sentences how two workflows of a procedure differ.</summary>
 public sealed class VersionComparison(
     DefinitionVersionStore versions,
     ReferenceDataCache referenceData,
@@ -36,13 +36,17 @@ public sealed class VersionComparison(
             known.Any(version => version.Id == id) ? await versions.JsonAsync(id, cancel) : null;
     }
 
-    /// <summary>All that a publication changes, also outside the drawing.</summary>
+    /// <summary>All that a publication changes, also outside the workflow.</summary>
     /// <param name="inForce">null for a new procedure</param>
     public ChangeView[] OfDraft(WorkflowDocument? inForce, WorkflowDocument draft)
     {
         var pending = new PendingOverrides(draft.ToDefinition(), referenceData.Current, clock.Today);
-        var drawn = inForce is null ? [new(null, TextView.Of(NewProcedure))] : Between(inForce, draft);
-        return [.. drawn, .. pending.Sentences.Select(sentence => new ChangeView(null, TextView.Of(sentence)))];
+        var workflowChanges = inForce is null ? [new(null, TextView.Of(NewProcedure))] : Between(inForce, draft);
+        return
+        [
+            .. workflowChanges,
+            .. pending.Sentences.Select(sentence => new ChangeView(null, TextView.Of(sentence))),
+        ];
     }
 
     public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after) =>

@@ -67,13 +67,13 @@ public sealed class VersionInForce(
         StoredDefinition draft,
         GuardedPublication act,
         Viewer by,
-        params Call[] also
+        params Call[] extraCalls
     ) => rule.GuardAsync(ActingUser.Of(by), async guard =>
         {
             var name = draft.Version.Name;
-            var drawing = WorkflowDocument.Parse(draft.Json).ToDefinition();
-            var entries = new PendingOverrides(drawing, referenceData.Current, clock.Today).Entries;
-            var change = await ChangeAsync(
+            var definition = WorkflowDocument.Parse(draft.Json).ToDefinition();
+            var entries = new PendingOverrides(definition, referenceData.Current, clock.Today).Entries;
+            var change = await AccessChangeAsync(
                 new($"Công bố quy trình {name}", $"Publish the procedure {name}"),
                 act.Procedure,
                 draft.Json,
@@ -89,7 +89,17 @@ public sealed class VersionInForce(
                 Published,
                 new(Other: name, Reason: act.Reason, Detail: $"{draft.Version.Version}")
             );
-            if (!await versions.PublishAsync(draft.Version, draft.Json, act.Reason, by.Person, by.Name, record, also))
+            if (
+                !await versions.PublishAsync(
+                    draft.Version,
+                    draft.Json,
+                    act.Reason,
+                    by.Person,
+                    by.Name,
+                    record,
+                    extraCalls
+                )
+            )
                 return DefinitionRefusals.StaleDraft;
             recounts.Wake();
             return (Refusal?)null;
@@ -106,9 +116,9 @@ public sealed class VersionInForce(
                 $"Undo the publication of {undone.Name.En}"
             );
             var entries = PendingOverrides.Undoing(undone, referenceData.Current, clock.Today);
-            if (Unprintable(json, referenceData.Current.With(entries)) is { } unprintable)
+            if (CheckTemplates(json, referenceData.Current.With(entries)) is { } unprintable)
                 return unprintable;
-            var change = await ChangeAsync(title, undone.Id, json, entries, []);
+            var change = await AccessChangeAsync(title, undone.Id, json, entries, []);
             if (
                 (by.Administrator ? guard.Check(new GuardedPublicationUndo(undone.Id), change) : Refusal.NotAllowed) is
                 { } refusal
@@ -126,7 +136,7 @@ public sealed class VersionInForce(
         });
 
     /// <summary>The office may have put a field of the newer version into a template since.</summary>
-    private static Refusal? Unprintable(string previous, ReferenceData data)
+    private static Refusal? CheckTemplates(string previous, ReferenceData data)
     {
         var facts = ReferenceDataCache.CheckFacts(data, today: null);
         if (DefinitionChecks.TemplateErrors(WorkflowDocument.Parse(previous), facts) is not [var first, ..])
@@ -153,8 +163,8 @@ public sealed class VersionInForce(
         yield return RequestLines.Because(act.Reason);
     }
 
-    /// <summary>Returns null if the new drawing widens nobody's access.</summary>
-    private async Task<AccessChange?> ChangeAsync(
+    /// <summary>Returns null if the new workflow widens nobody's access.</summary>
+    private async Task<AccessChange?> AccessChangeAsync(
         Text title,
         string procedure,
         string json,
@@ -170,9 +180,9 @@ public sealed class VersionInForce(
                 ? WorkflowDocument.Parse(stored)
                 : null;
         var after = WorkflowDocument.Parse(json);
-        var ofRules = entries.Length == 0 ? null : OverrideAccess.ChangeOf(entries, current, clock.Today);
+        var ruleChange = entries.Length == 0 ? null : OverrideAccess.ChangeOf(entries, current, clock.Today);
         if (
-            ofRules is null
+            ruleChange is null
             && !GuardedDrawings.CanWiden(published, before, after)
             && !GuardedRecords.AreUsedBy(after, current.Rules)
         )
@@ -191,7 +201,7 @@ public sealed class VersionInForce(
             changes = changes.Prepend(NoLongerRestricted);
         return new(
             title,
-            [.. changes.DefaultIfEmpty(OtherChange), .. ofRules?.Lines ?? [], .. details],
+            [.. changes.DefaultIfEmpty(OtherChange), .. ruleChange?.Lines ?? [], .. details],
             current.Directory.Root,
             []
         )
@@ -207,12 +217,12 @@ public sealed class VersionInForce(
         AuditAct act,
         AuditLogEntry entry
     ) =>
-        async session =>
+        async transaction =>
         {
-            await guard.BeginAsync(session);
-            await AuditLog.WriteAsync(session, clock.Now, guard.By.Person, guard.By.Name, act, entry);
+            await guard.BeginAsync(transaction);
+            await AuditLog.WriteAsync(transaction, clock.Now, guard.By.Person, guard.By.Name, act, entry);
             if (entries.Length > 0)
-                await session.WriteAsync((await overrides.AddingAsync(session, by, entries))!);
+                await transaction.WriteAsync((await overrides.AddingAsync(transaction, by, entries))!);
         };
 }
 

@@ -86,7 +86,7 @@ public sealed record Vocabulary(
     /// <param name="published">the procedures that a step may open as sub-cases</param>
     /// <param name="templates">the templates with which papers may be printed</param>
     public static Vocabulary Of(
-        PostBook known,
+        PostBook catalogue,
         RuleBook rules,
         CompetenceTable competence,
         IEnumerable<Definition> published,
@@ -95,13 +95,15 @@ public sealed record Vocabulary(
     ) =>
         new(
             [
-                .. known
+                .. catalogue
                     .Roles.Kinds.Where(post => !post.May.Contains(PostRight.Administer))
-                    .Select(post => Known(post.Id, post.Name, post.Retired)),
+                    .Select(post => WordOf(post.Id, post.Name, post.Retired)),
             ],
             [.. Procedures.Organisations.Places.All.Select(place => new WordView(place.Id, place.Name))],
             [
-                .. known.Bodies.Kinds.Where(body => body.Drawn).Select(body => Known(body.Id, body.Name, body.Retired)),
+                .. catalogue
+                    .Bodies.Kinds.Where(body => body.Drawn)
+                    .Select(body => WordOf(body.Id, body.Name, body.Retired)),
                 new(
                     VotingBody.Proposer,
                     new("Tập thể đề nghị theo bảng thẩm quyền", "The proposing body by the competence table")
@@ -129,7 +131,7 @@ public sealed record Vocabulary(
                 .. RecordKinds.All.Select(kind => RecordView(kind)),
                 .. rules.OfficeKinds(today).Select(kind => RecordView(kind.Rule.AsKind(kind.Id), kind.Rule)),
             ],
-            SystemPaths.With(known.Roles),
+            SystemPaths.With(catalogue.Roles),
             [
                 .. Enum.GetValues<FieldType>()
                     .Select(type => new WordView(FieldKind.IdOf(type), FieldKind.Of(type).Name)),
@@ -151,8 +153,8 @@ public sealed record Vocabulary(
         return new(kind.Id, kind.Name, [.. values]);
     }
 
-    /// <summary>A retired post or body stays in the list with a mark, so that drawings that use it remain readable.</summary>
-    private static WordView Known(string id, Text name, bool retired) =>
+    /// <summary>A retired post or body stays in the list with a mark, so that workflows that use it remain readable.</summary>
+    private static WordView WordOf(string id, Text name, bool retired) =>
         new(id, retired ? new($"{name.Vi} (thôi dùng)", $"{name.En} (retired)") : name);
 
     /// <summary>The vocabulary as it is sent, with its ETag.</summary>

@@ -2,25 +2,25 @@ using Procedures.Api.Storage.Health;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>A backup is recent, and a recent one was opened and verified.</summary>
+/// <summary>Checks that the last backup is recent, and that a recent one was opened and verified.</summary>
 internal sealed class BackupChecks(HealthStore store) : IChecks
 {
     private const string Backup = "backup";
     private const string Verification = "verification";
 
     /// <summary>One night may run late, but none may be missing.</summary>
-    private static readonly TimeSpan OldestBackup = TimeSpan.FromHours(30);
-    private static readonly TimeSpan OldestVerification = TimeSpan.FromDays(35);
+    private static readonly TimeSpan MaxBackupAge = TimeSpan.FromHours(30);
+    private static readonly TimeSpan MaxVerificationAge = TimeSpan.FromDays(35);
 
     public async Task<Check[]> RunAsync() =>
         [
-            OfBackup(await store.SinceAsync(HealthStore.Backup)),
-            OfVerification(await store.SinceAsync(HealthStore.Verification)),
+            CheckBackup(await store.SinceAsync(HealthStore.Backup)),
+            CheckVerification(await store.SinceAsync(HealthStore.Verification)),
         ];
 
-    private static Check OfBackup(TimeSpan? age)
+    private static Check CheckBackup(TimeSpan? age)
     {
-        if (age <= OldestBackup)
+        if (age <= MaxBackupAge)
             return Check.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was taken within the last day");
         Text state = age is { Days: var days }
             ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {days} d old")
@@ -34,9 +34,9 @@ internal sealed class BackupChecks(HealthStore store) : IChecks
         };
     }
 
-    private static Check OfVerification(TimeSpan? age)
+    private static Check CheckVerification(TimeSpan? age)
     {
-        if (age <= OldestVerification)
+        if (age <= MaxVerificationAge)
             return Check.Fine(
                 Verification,
                 "Bản sao lưu đã được mở thử trong tháng qua",

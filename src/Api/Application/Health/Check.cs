@@ -13,10 +13,10 @@ public enum Urgency
 /// <param name="State">one line without a full stop</param>
 public sealed record Check(string Id, Urgency Urgency, Text State)
 {
-    /// <summary>What to do, in sentences. Only a bad check has it.</summary>
+    /// <summary>What to do, in sentences. Only a failed check has it.</summary>
     public Text Remedy { get; init; } = new("", "");
 
-    /// <summary>The page on which it is put right. Null if that is done at the server.</summary>
+    /// <summary>The page on which it is fixed. Null if that is done at the server.</summary>
     public string? Page { get; init; }
 
     public bool IsBad => Urgency != Urgency.Fine;

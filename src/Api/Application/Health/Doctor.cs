@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Health;
 
-/// <summary>The one list of checks. It feeds the administrator's pages, the command "doctor", the metrics and the mail.</summary>
+/// <summary>The one list of checks. It feeds the administrator's pages, the command "doctor", the metrics and the email.</summary>
 public sealed class Doctor(IEnumerable<IChecks> groups)
 {
     /// <summary>Returns every check, the most urgent first.</summary>

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Setup;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>The units have what their procedures need. The result names no person, because it goes into logs and emails.</summary>
+/// <summary>Checks that the units have what their procedures need. The result names no person, because it goes into logs and emails.</summary>
 internal sealed class GapChecks(GapQueries gaps) : IChecks
 {
     private const string Id = "gaps";
@@ -28,12 +28,12 @@ internal sealed class GapChecks(GapQueries gaps) : IChecks
         [
             new(Id, Urgency.ThisWeek, state)
             {
-                Remedy = new(ToDo(Language.Vietnamese), ToDo(Language.English)),
+                Remedy = new(RemedyIn(Language.Vietnamese), RemedyIn(Language.English)),
                 Page = "/administration/gaps",
             },
         ];
 
-        string ToDo(Language language) =>
+        string RemedyIn(Language language) =>
             string.Join(" ", counts.Select(kind => $"{kind.Key.Action.In(language)} ({kind.Value})."));
     }
 }

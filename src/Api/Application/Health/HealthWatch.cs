@@ -8,7 +8,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>Runs the checks as a job, and mails the administrators when one has turned bad.</summary>
+/// <summary>Runs the checks as a job, and emails the administrators when one starts to fail.</summary>
 public sealed class HealthWatch(
     Doctor doctor,
     HealthStore store,
@@ -25,31 +25,31 @@ public sealed class HealthWatch(
         await store.NoteAsync(HealthStore.Watch);
         await referenceData.RefreshAsync();
         var before = await store.BadChecksAsync();
-        Check[] bad = [.. (await doctor.CheckAsync()).Where(check => check.IsBad)];
-        if (before.SequenceEqual(bad.Select(KeyOf)))
+        Check[] failed = [.. (await doctor.CheckAsync()).Where(check => check.IsBad)];
+        if (before.SequenceEqual(failed.Select(KeyOf)))
             return;
-        var turned = Array.FindAll(bad, check => !before.Contains(KeyOf(check)));
-        await store.SaveAsync(bad.Select(KeyOf), turned.Length > 0 ? await MailsAsync(turned) : []);
+        var newlyFailed = Array.FindAll(failed, check => !before.Contains(KeyOf(check)));
+        await store.SaveAsync(failed.Select(KeyOf), newlyFailed.Length > 0 ? await MailsAsync(newlyFailed) : []);
     }
 
-    /// <summary>A check that becomes more urgent is news again.</summary>
+    /// <summary>A check that becomes more urgent is reported again.</summary>
     private static string KeyOf(Check check) => $"{check.Id}:{(int)check.Urgency}";
 
-    private async Task<Call[]> MailsAsync(Check[] turned)
+    private async Task<Call[]> MailsAsync(Check[] newlyFailed)
     {
         var administrators = referenceData
             .Current.Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))
             .Select(post => post.Person);
-        var receivers = (await accounts.OfAsync([.. administrators.Distinct()])).Values.Where(account =>
+        var recipients = (await accounts.OfAsync([.. administrators.Distinct()])).Values.Where(account =>
             account.Enabled
         );
-        var says = new HealthMail([.. turned.Select(check => new HealthMailLine(check.State, check.Remedy))]);
-        // the day is in the key, so a check that comes and goes sends one mail a day
-        var key = $"{MailKinds.Health}/{clock.Today:O}/{string.Join(',', turned.Select(KeyOf))}";
+        var content = new HealthMail([.. newlyFailed.Select(check => new HealthMailLine(check.State, check.Remedy))]);
+        // the day is in the key, so a check that comes and goes sends one email a day
+        var key = $"{MailKinds.Health}/{clock.Today:O}/{string.Join(',', newlyFailed.Select(KeyOf))}";
         return
         [
-            .. receivers.Select(to =>
-                outbox.Queuing($"{key}/{to.Person}", MailKinds.Health, to.Person, to.Name, says, clock.Now)
+            .. recipients.Select(to =>
+                outbox.Queuing($"{key}/{to.Person}", MailKinds.Health, to.Person, to.Name, content, clock.Now)
             ),
         ];
     }

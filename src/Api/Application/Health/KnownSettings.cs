@@ -9,13 +9,13 @@ namespace Procedures.Api.Application.Health;
 /// <param name="Nearest">the known key that is most like it</param>
 public sealed record UnknownSetting(string Key, string Nearest);
 
-/// <summary>The keys that the program reads. A misspelt key would leave encryption or the second factor off in silence.</summary>
+/// <summary>The keys that the program reads. A misspelt key would leave encryption or the second factor off without a warning.</summary>
 public static class KnownSettings
 {
     /// <summary>A key outside our sections is ours only if it is this close to a known one.</summary>
-    private const int MostTypos = 2;
+    private const int MaxTypos = 2;
 
-    private const string ReadOneByOne = """
+    private const string UnboundKeys = """
         Access:TokenKey Backup:Key Clock:Start Database:Sqlite Database:Postgres Database:Key Database:OldKey
         Demo:Enabled Demo:Full Demo:LivedIn Files:MaxBytes Health:LeastFreeMegabytes Load:AtOnce Metrics:Key
         OpenIdConnect:Authority OpenIdConnect:ClientId OpenIdConnect:ClientSecret OpenIdConnect:NameClaim
@@ -27,7 +27,7 @@ public static class KnownSettings
     /// <summary>Every key but those of connections, whose ids the operator chooses.</summary>
     public static ImmutableArray<string> All { get; } =
     [
-        .. ReadOneByOne.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries),
+        .. UnboundKeys.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries),
         .. KeysOf(typeof(AccessOptions), "Access"),
         .. KeysOf(typeof(SmtpOptions), SmtpOptions.Section),
         .. KeysOf(typeof(GatewayOptions), GatewayOptions.Section),
@@ -49,7 +49,7 @@ public static class KnownSettings
             where setting.Value is not null && key.Contains(':', StringComparison.Ordinal)
             where !known.Any(other => AnyCase.Equals(key, other) || IsWithin(key, other) || IsWithin(other, key))
             let nearest = known.MinBy(other => Typos(key, other))
-            where sections.Contains(SectionOf(key)) || Typos(key, nearest) <= MostTypos
+            where sections.Contains(SectionOf(key)) || Typos(key, nearest) <= MaxTypos
             orderby key
             select new UnknownSetting(key, nearest),
         ];

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>All work has somebody, requests have approvers, and the calendar knows the next holidays.</summary>
+/// <summary>Checks that every task has an assignee who can sign in, requests have approvers, and the calendar knows the next holidays.</summary>
 internal sealed class OfficeChecks(
     StrandedWorkStore stranded,
     TwoPersonRule rule,
@@ -17,12 +17,12 @@ internal sealed class OfficeChecks(
     private const string Approvers = "approvers";
     private const string Holidays = "holidays";
 
-    /// <summary>Limits that begin so long before a year already reach into it.</summary>
+    /// <summary>A time limit that starts this many days before a new year can end in that year.</summary>
     private const int DaysAhead = 90;
 
-    public async Task<Check[]> RunAsync() => [await OfWorkAsync(), await OfApproversAsync(), OfHolidays()];
+    public async Task<Check[]> RunAsync() => [await CheckTasksAsync(), await CheckApproversAsync(), CheckHolidays()];
 
-    private async Task<Check> OfWorkAsync()
+    private async Task<Check> CheckTasksAsync()
     {
         if (!await stranded.AnyAsync())
             return Check.Fine(Work, "Việc nào cũng có người đăng nhập được", "All work has somebody who can sign in");
@@ -37,16 +37,16 @@ internal sealed class OfficeChecks(
         };
     }
 
-    private async Task<Check> OfApproversAsync()
+    private async Task<Check> CheckApproversAsync()
     {
-        var able = (await rule.OfProvinceAsync()).Count(approver => approver.IsAble);
-        if (able >= TwoPersonRule.ApproversNeeded)
+        var active = (await rule.OfProvinceAsync()).Count(approver => approver.IsAble);
+        if (active >= TwoPersonRule.ApproversNeeded)
             return Check.Fine(Approvers, "Cấp tỉnh có đủ người duyệt quyền", "The province has its approvers");
         Text state =
-            able == 0
+            active == 0
                 ? new("Cấp tỉnh không có ai duyệt quyền được", "Nobody at the province can approve")
                 : new("Cấp tỉnh chỉ có một người duyệt quyền", "The province has only one approver");
-        return new(Approvers, able == 0 ? Urgency.Now : Urgency.ThisWeek, state)
+        return new(Approvers, active == 0 ? Urgency.Now : Urgency.ThisWeek, state)
         {
             Remedy = new(
                 "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh đều cần có tài khoản, tự đặt mật khẩu và được xác nhận.",
@@ -56,7 +56,7 @@ internal sealed class OfficeChecks(
         };
     }
 
-    private Check OfHolidays()
+    private Check CheckHolidays()
     {
         var calendar = referenceData.Current.Calendars.Province;
         var provisional = Enumerable

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>Where there is a standby, it has every commit that was reported.</summary>
+/// <summary>Checks that the standby, if there is one, has every commit that was reported.</summary>
 internal sealed class ReplicationChecks(IDatabase database) : IChecks
 {
     private const string Id = "replication";

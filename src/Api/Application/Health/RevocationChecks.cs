@@ -2,14 +2,14 @@ using Procedures.Api.Application.Signing;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>The revocation lists are current. Otherwise a signature with a newly revoked certificate is accepted.</summary>
+/// <summary>Checks that the revocation lists are current. Otherwise a signature with a newly revoked certificate is accepted.</summary>
 internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : IChecks
 {
     private const string Revocation = "revocation";
 
-    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([OfLists()]);
+    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([CheckLists()]);
 
-    private Check OfLists()
+    private Check CheckLists()
     {
         if (!roots.ChecksRevocation)
             return Check.Fine(Revocation, "Không dùng danh sách thu hồi chứng thư", "No revocation lists are in use");
@@ -22,7 +22,7 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
             .Select(series => series.MaxBy(found => found.List.ExpiresAt))
             .ToArray();
         if (newest is [])
-            return Bad(new("Không đọc được danh sách thu hồi chứng thư nào", "No revocation list can be read"));
+            return Failure(new("Không đọc được danh sách thu hồi chứng thư nào", "No revocation list can be read"));
 
         var expired = newest
             .Where(found => found.List.ExpiresAt < time.GetUtcNow())
@@ -32,7 +32,7 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
         if (expired is [])
             return Check.Fine(Revocation, "Danh sách thu hồi chứng thư còn hạn", "The revocation lists are current");
         var files = string.Join(", ", expired);
-        return Bad(new($"Danh sách thu hồi chứng thư đã hết hạn: {files}", $"Expired revocation lists: {files}"));
+        return Failure(new($"Danh sách thu hồi chứng thư đã hết hạn: {files}", $"Expired revocation lists: {files}"));
     }
 
     private static string Describe(string file, DateTimeOffset expiresAt)
@@ -41,7 +41,7 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
         return $"{Path.GetFileName(file)} ({day})";
     }
 
-    private static Check Bad(Text state) =>
+    private static Check Failure(Text state) =>
         new(Revocation, Urgency.Now, state)
         {
             Remedy = new(

@@ -7,9 +7,9 @@ internal sealed class RuntimeChecks : IChecks
 {
     private const string Runtime = "runtime";
 
-    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([OfRuntime()]);
+    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([CheckRuntime()]);
 
-    private static Check OfRuntime()
+    private static Check CheckRuntime()
     {
         var version = RuntimeInformation.FrameworkDescription;
         var isIncluded = RuntimeEnvironment.GetRuntimeDirectory() == AppContext.BaseDirectory;

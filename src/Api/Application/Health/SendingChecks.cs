@@ -9,7 +9,7 @@ using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>Mails, short messages and webhooks leave.</summary>
+/// <summary>Checks that emails, text messages and webhooks are being sent.</summary>
 internal sealed class SendingChecks(
     HealthStore store,
     ContactStore contacts,
@@ -26,7 +26,7 @@ internal sealed class SendingChecks(
     private const string Webhooks = "webhooks";
     private const string WaitingPage = "/administration/outbox?state=queued";
 
-    /// <summary>A province's morning mails may take this long to leave.</summary>
+    /// <summary>A province's morning emails may take this long to send.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(2);
 
     public async Task<Check[]> RunAsync()
@@ -34,10 +34,10 @@ internal sealed class SendingChecks(
         var unaddressed = await store.CountUnaddressedAsync(clock.Now + TimeSpan.FromDays(-NewAddresses.RecentDays));
         return
         [
-            await OfMailAsync(unaddressed.ToUsers),
-            await OfAddressesAsync(unaddressed.All),
-            await OfGatewayAsync(),
-            await OfWebhooksAsync(),
+            await CheckEmailAsync(unaddressed.ToUsers),
+            await CheckAddressesAsync(unaddressed.All),
+            await CheckGatewayAsync(),
+            await CheckWebhooksAsync(),
         ];
     }
 
@@ -59,7 +59,7 @@ internal sealed class SendingChecks(
         };
 
     /// <summary>No morning email is even written for a user without an address, so the outbox alone would not show the gap.</summary>
-    private async Task<Check> OfAddressesAsync(long unaddressed)
+    private async Task<Check> CheckAddressesAsync(long unaddressed)
     {
         var users = (await contacts.UsersWithoutEmailAsync()).Count;
         if (users > 0)
@@ -79,7 +79,7 @@ internal sealed class SendingChecks(
             : Check.Fine(Addresses, "Người dùng nào cũng có địa chỉ thư", "Every user has an email address");
     }
 
-    private async Task<Check> OfMailAsync(long unaddressed)
+    private async Task<Check> CheckEmailAsync(long unaddressed)
     {
         if (!transport.IsConfigured)
         {
@@ -91,7 +91,7 @@ internal sealed class SendingChecks(
                 ),
             };
         }
-        // one mail that waits for a full mailbox is no fault of the server
+        // one email that waits for a full mailbox is no fault of the server
         var isRefusing = (await mailServer.ReadAsync()).Fault is not null;
         var stuck = await store.CountStuckAsync(messages: false, clock.Now + -LongestWait, orRefused: isRefusing);
         if (stuck == 0 && unaddressed > 0)
@@ -112,7 +112,7 @@ internal sealed class SendingChecks(
         };
     }
 
-    private async Task<Check> OfGatewayAsync()
+    private async Task<Check> CheckGatewayAsync()
     {
         if (!gateway.IsConfigured)
             return Check.Fine(Gateway, "Không dùng cổng tin nhắn", "No gateway is in use");
@@ -129,7 +129,7 @@ internal sealed class SendingChecks(
         };
     }
 
-    private async Task<Check> OfWebhooksAsync()
+    private async Task<Check> CheckWebhooksAsync()
     {
         if (await webhooks.InTroubleAsync(most: 1) is [])
             return Check.Fine(

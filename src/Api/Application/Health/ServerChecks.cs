@@ -4,27 +4,27 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Health;
 
-/// <summary>The disk has room, the timers run, and every setting is understood.</summary>
+/// <summary>Checks that the disk has free space, the timers run, and every setting is understood.</summary>
 public sealed class ServerChecks(IDatabase database, HealthStore store, CaseClock clock, IConfiguration configuration)
     : IChecks
 {
     private const string Disk = "disk";
     private const string Timers = "timers";
     private const string Settings = "settings";
-    private const int UsualLeastFreeMegabytes = 100;
+    private const int DefaultLeastFreeMegabytes = 100;
 
     /// <summary>The check warns while there is still time: at this multiple of the space at which the host stops.</summary>
-    private const int EarlyWarning = 20;
+    private const int WarningFactor = 20;
 
-    private static readonly TimeSpan OldestWatch = 3 * HealthWatch.Interval;
+    private static readonly TimeSpan MaxWatchAge = 3 * HealthWatch.Interval;
 
     /// <summary>With less free space, a host on SQLite reports that it is not ready.</summary>
     public static long LeastFreeMegabytes(IConfiguration configuration) =>
-        configuration.GetValue<long>("Health:LeastFreeMegabytes", UsualLeastFreeMegabytes);
+        configuration.GetValue<long>("Health:LeastFreeMegabytes", DefaultLeastFreeMegabytes);
 
-    public async Task<Check[]> RunAsync() => [OfDisk(), await OfTimersAsync(), OfSettings()];
+    public async Task<Check[]> RunAsync() => [CheckDisk(), await CheckTimersAsync(), CheckSettings()];
 
-    private Check OfDisk()
+    private Check CheckDisk()
     {
         if (database.FreeBytes >> 20 is not { } megabytes)
             return Check.Fine(
@@ -33,7 +33,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
                 "PostgreSQL's disk cannot be seen from here"
             );
         var least = LeastFreeMegabytes(configuration);
-        if (megabytes >= EarlyWarning * least)
+        if (megabytes >= WarningFactor * least)
             return Check.Fine(Disk, "Ổ đĩa còn đủ chỗ", "The disk has room");
         var state = new Text($"Ổ đĩa chỉ còn {megabytes} MB", $"The disk has only {megabytes} MB left");
         return new(Disk, megabytes < least ? Urgency.Now : Urgency.ThisWeek, state)
@@ -45,10 +45,10 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
         };
     }
 
-    private async Task<Check> OfTimersAsync()
+    private async Task<Check> CheckTimersAsync()
     {
-        // nothing ticks in a demo, whose visitor moves the clock
-        if (clock.IsMovable || await store.SinceAsync(HealthStore.Watch) <= OldestWatch)
+        // no timer runs in a demo, whose visitor moves the clock
+        if (clock.IsMovable || await store.SinceAsync(HealthStore.Watch) <= MaxWatchAge)
             return Check.Fine(Timers, "Nhắc hạn đang chạy", "The timers run");
         return new(Timers, Urgency.Now, new("Nhắc hạn và gửi thư đang dừng", "Deadlines and mails have stopped"))
         {
@@ -59,12 +59,12 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
         };
     }
 
-    private Check OfSettings()
+    private Check CheckSettings()
     {
         if (KnownSettings.UnknownIn(configuration) is not [_, ..] unknown)
             return Check.Fine(Settings, "Cấu hình không có mục lạ", "Every setting is understood");
         var keys = string.Join(", ", unknown.Select(setting => setting.Key));
-        var mends = string.Join("; ", unknown.Select(setting => $"{setting.Key} → {setting.Nearest}"));
+        var suggestions = string.Join("; ", unknown.Select(setting => $"{setting.Key} → {setting.Nearest}"));
         return new(
             Settings,
             Urgency.Now,
@@ -72,8 +72,8 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
         )
         {
             Remedy = new(
-                $"Sửa tên hoặc xóa đi, rồi khởi động lại. Tên gần nhất: {mends}.",
-                $"Correct or remove them, then restart. The nearest names: {mends}."
+                $"Sửa tên hoặc xóa đi, rồi khởi động lại. Tên gần nhất: {suggestions}.",
+                $"Correct or remove them, then restart. The nearest names: {suggestions}."
             ),
         };
     }

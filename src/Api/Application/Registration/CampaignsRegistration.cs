@@ -17,7 +17,7 @@ internal static class CampaignsRegistration
         services.AddSingleton<CampaignQueries>().AddSingleton<UnitTableQueries>().AddSingleton<PlanQueries>();
         services
             .AddSingleton<CampaignCaseList>()
-            .AddSingleton<ITakenList>(it => it.GetRequiredService<CampaignCaseList>())
+            .AddSingleton<ITakenList>(provider => provider.GetRequiredService<CampaignCaseList>())
             .AddSingleton<ITakenList, BoardList>();
         services.AddSingleton<ScopeProposals>();
         services.AddSingleton<CampaignPreview>();

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Registration;
 
 public static class DesigningRegistration
 {
-    /// <summary>Procedures: drawing, trying and publishing them.</summary>
+    /// <summary>Registers the services that design, simulate and publish procedures.</summary>
     public static IServiceCollection AddDesigning(this IServiceCollection services) =>
         services
             .AddSingleton<ProcedureQueries>()

@@ -10,19 +10,19 @@ internal static class ImportsRegistration
     /// <summary>Lists from files: reading, preview, confirming, undoing. Needs storage and timers.</summary>
     public static IServiceCollection AddImports(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddSingleton(it => new PersonNumbers(
-            it.GetRequiredService<SettingStore>(),
+        services.AddSingleton(provider => new PersonNumbers(
+            provider.GetRequiredService<SettingStore>(),
             configuration["Register:NumberKey"]
         ));
         services.AddSingleton<OrganisationPreview>();
         services.AddSingleton<ImportReader>();
         services.AddSingleton<ImportService>();
-        services.AddHostedService(it => it.GetRequiredService<ImportService>());
+        services.AddHostedService(provider => provider.GetRequiredService<ImportService>());
         services.AddSingleton<ImportCommands>();
         services.AddSingleton<ImportQueries>();
         services.AddSingleton<DamagedNames>();
         services.AddSingleton<MemberList>();
-        services.AddSingleton<ITakenList>(it => it.GetRequiredService<MemberList>());
+        services.AddSingleton<ITakenList>(provider => provider.GetRequiredService<MemberList>());
         return services;
     }
 }

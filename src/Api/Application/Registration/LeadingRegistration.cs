@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Registration;
 
 internal static class LeadingRegistration
 {
-    /// <summary>Late work, urging, the pages of units and the weekly brief. Needs the cases and the campaigns.</summary>
+    /// <summary>Registers overdue tasks, follow-ups, the pages of units and the weekly brief. Needs the cases and the campaigns.</summary>
     public static IServiceCollection AddLeading(this IServiceCollection services) =>
         services
             .AddSingleton<LateQueries>()

@@ -14,12 +14,14 @@ public static class MailRegistration
     {
         services.AddOptions<SmtpOptions>().Bind(configuration.GetSection(SmtpOptions.Section)).ValidateOnStart();
         services.AddSingleton<IValidateOptions<SmtpOptions>, SmtpOptionsCheck>();
-        services.AddSingleton<IMailTransport>(it =>
-            it.GetRequiredService<IOptions<SmtpOptions>>().Value is { IsConfigured: true } smtp
-                ? new SmtpTransport(smtp, it.GetService<TimeProvider>() ?? TimeProvider.System)
+        services.AddSingleton<IMailTransport>(provider =>
+            provider.GetRequiredService<IOptions<SmtpOptions>>().Value is { IsConfigured: true } smtp
+                ? new SmtpTransport(smtp, provider.GetService<TimeProvider>() ?? TimeProvider.System)
                 : new NoMailServer()
         );
-        services.AddSingleton(it => new MailAddresses(configuration, () => it.GetService<IListeningAddress>()?.First));
+        services.AddSingleton(provider => new MailAddresses(configuration, () =>
+            provider.GetService<IListeningAddress>()?.First
+        ));
         services.AddSingleton<MailWriter>();
         services.AddSingleton<OutboxQueries>();
         services.AddSingleton<OutboxCommands>();

@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Registration;
 
 public static class MeetingsRegistration
 {
-    /// <summary>How cells keep their meetings.</summary>
+    /// <summary>Registers the figures and the export of cell meetings.</summary>
     public static IServiceCollection AddMeetings(this IServiceCollection services) =>
         services.AddSingleton<MeetingFigures>().AddSingleton<ITakenList, MeetingList>();
 }

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Registration;
 
 internal static class OrganisationsRegistration
 {
-    /// <summary>Reads the register, and changes it by hand. Needs timers: open work follows.</summary>
+    /// <summary>Reads the register, and changes it by hand. Needs the timers, which re-route open tasks.</summary>
     public static IServiceCollection AddOrganisations(this IServiceCollection services)
     {
         services.AddSingleton<OrganisationQueries>();

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Registration;
 
 public static class SetupRegistration
 {
-    /// <summary>The first day of an office.</summary>
+    /// <summary>Registers the initial setup of an office.</summary>
     public static IServiceCollection AddSetup(this IServiceCollection services) =>
         services
             .AddSingleton<SetupQueries>()

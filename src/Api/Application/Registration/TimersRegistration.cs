@@ -23,7 +23,7 @@ public static class TimersRegistration
         services.AddSingleton<DueWork>();
         services.AddSingleton<ClockStops>();
         services.AddSingleton<IClockAdvance, ClockAdvance>();
-        services.AddSingleton<IWorkRouter>(it => it.GetRequiredService<Rerouting>());
+        services.AddSingleton<IWorkRouter>(provider => provider.GetRequiredService<Rerouting>());
         return services;
     }
 }

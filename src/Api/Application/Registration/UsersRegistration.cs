@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Registration;
 
 internal static class UsersRegistration
 {
-    /// <summary>Registers the acts on accounts, posts and absences. Needs the timers, which re-route open work.</summary>
+    /// <summary>Registers the acts on accounts, posts and absences. Needs the timers, which re-route open tasks.</summary>
     public static IServiceCollection AddUsers(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton<Logins>().AddSingleton<DemoChoices>();
@@ -26,15 +26,15 @@ internal static class UsersRegistration
             .AddSingleton<ITakenList, PostList>();
         services.AddSingleton<UserCommands>();
         services.AddSingleton<AccessMails>().AddSingleton<Confirmations>();
-        services.AddSingleton<CodeSender>().AddHostedService(it => it.GetRequiredService<CodeSender>());
-        services.AddSingleton(it => new AccountsInBulk(
-            it.GetRequiredService<UserTransactions>(),
-            it.GetRequiredService<ReferenceDataCache>(),
-            it.GetRequiredService<CaseClock>(),
-            it.GetRequiredService<Rerouting>(),
-            it.GetRequiredService<IMailTransport>(),
-            it.GetRequiredService<Outbox>(),
-            it.GetRequiredService<TwoPersonRule>(),
+        services.AddSingleton<CodeSender>().AddHostedService(provider => provider.GetRequiredService<CodeSender>());
+        services.AddSingleton(provider => new AccountsInBulk(
+            provider.GetRequiredService<UserTransactions>(),
+            provider.GetRequiredService<ReferenceDataCache>(),
+            provider.GetRequiredService<CaseClock>(),
+            provider.GetRequiredService<Rerouting>(),
+            provider.GetRequiredService<IMailTransport>(),
+            provider.GetRequiredService<Outbox>(),
+            provider.GetRequiredService<TwoPersonRule>(),
             configuration.NamesIdentityProvider()
         ));
         services.AddSingleton<ContactQueries>().AddSingleton<ContactCommands>();

@@ -9,7 +9,7 @@ internal static class WorkingDaysRegistration
     {
         services.AddSingleton<Recounts>();
         services.AddSingleton<RecountService>();
-        services.AddHostedService(it => it.GetRequiredService<RecountService>());
+        services.AddHostedService(provider => provider.GetRequiredService<RecountService>());
         services.AddSingleton<CalendarCommands>();
         services.AddSingleton<CalendarYears>();
         return services;

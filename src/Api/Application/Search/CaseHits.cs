@@ -14,11 +14,11 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
     internal string[] NumbersOf(TypedCaseNumber typed)
     {
         string[] prefixes = [.. referenceData.Current.Definitions.Drawn.Select(procedure => procedure.Prefix)];
-        var meant =
+        var matching =
             typed.Prefix.Length == 0
                 ? prefixes
                 : prefixes.Where(prefix => Folded.Of(prefix) == Folded.Of(typed.Prefix));
-        return [.. meant.Append(typed.Prefix).Select(prefix => $"{prefix} {typed.Rest}")];
+        return [.. matching.Append(typed.Prefix).Select(prefix => $"{prefix} {typed.Rest}")];
     }
 
     /// <summary>First the cases that belong to the period, then those that were opened in it.</summary>
@@ -44,7 +44,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
     }
 
     /// <summary>Returns the cases that any of the filters finds, in the order of the filters.</summary>
-    internal async Task<HitGroup> FindAsync(IEnumerable<CaseFilter> filters, int shown, ViewContext context)
+    internal async Task<HitGroup> FindAsync(IEnumerable<CaseFilter> filters, int limit, ViewContext context)
     {
         CaseListRow[] found = [];
         foreach (var filter in filters.TakeWhile(_ => found.Length <= HitGroup.Most))
@@ -53,22 +53,22 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
             var page = await cases.ListWithoutStepsAsync(context.Viewer.ForReads(), limited);
             found = [.. found.UnionBy(page.Items, row => row.Id)];
         }
-        var first = await cases.WithStepsAsync([.. found.Take(shown)]);
+        var first = await cases.WithStepsAsync([.. found.Take(limit)]);
         // the assignees of a secret step are secret too
         var waiting = first.Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
-        var holders = await inbox.AssigneesAsync(waiting.Select(row => (row.Id, row.Waits!.Item)), default);
-        var hits = first.Select(row => HitOf(row, holders[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
+        var assignees = await inbox.AssigneesAsync(waiting.Select(row => (row.Id, row.Waits!.Item)), default);
+        var hits = first.Select(row => HitOf(row, assignees[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
         return new(HitKind.Case, found.Length, [.. hits]) { Cases = [.. found.Select(row => row.Id)] };
     }
 
-    private SearchHit HitOf(CaseListRow row, InboxAssignee? holder, ViewContext context)
+    private SearchHit HitOf(CaseListRow row, InboxAssignee? assignee, ViewContext context)
     {
         var view = queries.Row(row, context);
         var state = view.Outcome ?? (view.State == "running" ? view.Waits : null) ?? view.StateWords;
         if (row.ClosedAt is { } closed)
             state += $", {closed.Day.Print()}";
-        else if (holder is not null)
-            state += $", {context.Say("chờ", "with")} {context.RoleWithin(holder.Role)} {holder.Name}";
+        else if (assignee is not null)
+            state += $", {context.Say("chờ", "with")} {context.RoleWithin(assignee.Role)} {assignee.Name}";
         var place = view.Subject.Name.StartsWith(view.Organisation.Label, StringComparison.Ordinal)
             ? null
             : view.Organisation.Label;

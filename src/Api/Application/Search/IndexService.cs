@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Application.Search;
 
-/// <summary>Keeps the search index up to date. It is no job of Quartz, because it also runs beside a movable clock.</summary>
+/// <summary>Keeps the search index up to date. It is not a Quartz job, because it must also run with a movable clock.</summary>
 internal sealed class IndexService(
     SearchIndexer indexer,
     FrozenPapers papers,

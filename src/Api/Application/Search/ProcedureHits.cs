@@ -5,7 +5,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Search;
 
-/// <summary>Finds procedures by their names and by the situations in their drawings.</summary>
+/// <summary>Finds procedures by their names and by the situations in their workflows.</summary>
 internal static class ProcedureHits
 {
     /// <summary>Those that have the words in their own name come first, and among them those that the viewer may start.</summary>
@@ -15,14 +15,14 @@ internal static class ProcedureHits
         ViewContext context
     ) =>
         from procedure in procedures
-        from situation in Fitting(procedure, reading)
-        where context.Uses(drawing => drawing.Id == procedure.Id)
+        from situation in MatchingSituations(procedure, reading)
+        where context.Uses(definition => definition.Id == procedure.Id)
         let hit = HitOf(procedure, situation, reading, context)
         orderby reading.IsIn(hit.Title) descending, hit.IsAct descending, hit.Title.Length
         select (procedure.Id, hit);
 
     /// <summary>Returns the matching situations. A null item means the procedure itself.</summary>
-    private static Situation?[] Fitting(Definition procedure, Reading reading)
+    private static Situation?[] MatchingSituations(Definition procedure, Reading reading)
     {
         Situation[] situations =
         [

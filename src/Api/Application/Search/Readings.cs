@@ -7,18 +7,18 @@ namespace Procedures.Api.Application.Search;
 internal static class Readings
 {
     /// <summary>Each reading that is tried costs some queries.</summary>
-    private const int Most = 3;
+    private const int MaxReadings = 3;
 
     /// <summary>Returns the readings with a place at the end or at the beginning. The one with the longest place comes first.</summary>
     public static IEnumerable<Reading> WithPlace(string typed, OrganisationId[] among, ViewContext context)
     {
         var words = typed.Split(' ');
         var lengths = Enumerable.Range(1, words.Length - 1).ToArray();
-        var atEnd = Growing(lengths.Select(length => (words[..^length], words[^length..])));
-        var atBeginning = Growing(lengths.Select(length => (words[length..], words[..length])));
-        return atEnd.Concat(atBeginning).OrderBy(reading => reading.What.Count(' ')).Take(Most);
+        var atEnd = WhilePlaceMatches(lengths.Select(length => (words[..^length], words[^length..])));
+        var atBeginning = WhilePlaceMatches(lengths.Select(length => (words[length..], words[..length])));
+        return atEnd.Concat(atBeginning).OrderBy(reading => reading.What.Count(' ')).Take(MaxReadings);
 
-        IEnumerable<Reading> Growing(IEnumerable<(string[] What, string[] Where)> splits)
+        IEnumerable<Reading> WhilePlaceMatches(IEnumerable<(string[] What, string[] Where)> splits)
         {
             var places = among;
             foreach (var (what, where) in splits.Where(split => char.IsLetter(split.Where[0][0])))

@@ -19,7 +19,7 @@ public sealed class SearchQueries(
     Views views
 )
 {
-    private const int Shown = 3;
+    private const int ShownPerGroup = 3;
 
     /// <summary>Namesakes are common, and each should be one tap away.</summary>
     private const int ShownMembers = 10;
@@ -27,7 +27,7 @@ public sealed class SearchQueries(
     public async Task<SearchView> FindAsync(Viewer viewer, SearchRequest request, Language language)
     {
         var context = views.Context(viewer, language);
-        var search = new Asked(request, SearchText.Parse(request.Typed, context.Today), context);
+        var search = new ParsedSearch(request, SearchText.Parse(request.Typed, context.Today), context);
         var plain = new Reading(search.Text.Words, null, search.FilteredUnits);
         if (search.Text.Case is { } number)
         {
@@ -53,11 +53,14 @@ public sealed class SearchQueries(
         var namesPlace =
             hasNumber && (onlyPlace is not null || withPlace.Value.Any(reading => reading.Where!.Any(char.IsDigit)));
         findingMembers ??= namesPlace ? Task.FromResult<NamedMember[]>([]) : MembersAsync(plain, context);
-        var found = await ReadAsync(plain, search, findingMembers, onlyPlace);
+        var found = await FindByReadingAsync(plain, search, findingMembers, onlyPlace);
         if (found.Groups.Count == 0)
             foreach (var reading in withPlace.Value)
-                if (await ReadAsync(reading, search, MembersAsync(reading, context)) is { Groups.Count: > 0 } there)
-                    return await WithTextsAsync(there, [reading], search);
+                if (
+                    await FindByReadingAsync(reading, search, MembersAsync(reading, context)) is
+                    { Groups.Count: > 0 } atPlace
+                )
+                    return await WithTextsAsync(atPlace, [reading], search);
 
         if (namesPlace && found.What.Length > 0)
             return await WithTextsAsync(found, [.. withPlace.Value, plain], search);
@@ -65,7 +68,7 @@ public sealed class SearchQueries(
     }
 
     /// <summary>Adds the forms and papers that have the words, by the first reading that finds any.</summary>
-    private async Task<SearchView> WithTextsAsync(SearchView found, Reading[] readings, Asked search)
+    private async Task<SearchView> WithTextsAsync(SearchView found, Reading[] readings, ParsedSearch search)
     {
         // without accents, a given name is a syllable of many words: "Hòa" would find every "nhà văn hóa"
         var isGivenName = found.Has(HitKind.Member) && !found.What.Contains(' ', StringComparison.Ordinal);
@@ -74,24 +77,24 @@ public sealed class SearchQueries(
             return found;
         foreach (var reading in readings)
         {
-            var quoted = await texts.FindAsync(
+            var textHits = await texts.FindAsync(
                 search.InForms(reading),
                 found,
                 search.ShownOf(HitKind.Text),
                 search.Context
             );
-            if (quoted.Count == 0)
+            if (textHits.Count == 0)
                 continue;
             var understood = found.Groups.Count > 0 ? found : search.View(reading, []);
-            return understood with { Groups = [.. found.Groups, quoted] };
+            return understood with { Groups = [.. found.Groups, textHits] };
         }
         return found with { IsIndexBehind = found.Groups.Count == 0 && await texts.IsBehindAsync() };
     }
 
     /// <param name="onlyPlace">the same words read as the name of organisations; null if they name none</param>
-    private async Task<SearchView> ReadAsync(
+    private async Task<SearchView> FindByReadingAsync(
         Reading reading,
-        Asked search,
+        ParsedSearch search,
         Task<NamedMember[]> findingMembers,
         Reading? onlyPlace = null
     )
@@ -138,7 +141,7 @@ public sealed class SearchQueries(
         return search.View(reading, groups.OrderByDescending(group => wantsCases && group.Kind == HitKind.Case));
     }
 
-    private async Task<SearchView> PapersAsync(TypedPaperNumber number, Reading reading, Asked search)
+    private async Task<SearchView> PapersAsync(TypedPaperNumber number, Reading reading, ParsedSearch search)
     {
         var hits = await papers.FindAsync(number, reading.Places, search.IsInTime, search.Context);
         var what = $"số {number.Serial}-{number.Series}".TrimEnd('-');
@@ -166,7 +169,7 @@ public sealed class SearchQueries(
         ];
     }
 
-    private async Task<HitGroup> MemberHitsAsync(NamedMember[] members, Asked search)
+    private async Task<HitGroup> MemberHitsAsync(NamedMember[] members, ParsedSearch search)
     {
         var context = search.Context;
         await reads.NoteAsync(
@@ -189,7 +192,7 @@ public sealed class SearchQueries(
         }
     }
 
-    private async Task<HitGroup> OrganisationHitsAsync(OrganisationId[] units, Asked search)
+    private async Task<HitGroup> OrganisationHitsAsync(OrganisationId[] units, ParsedSearch search)
     {
         var shown = await choices.DescribeAsync([.. units.Take(search.ShownOf(HitKind.Organisation))], search.Context);
         var hits = shown.Select(unit => new SearchHit(unit.Name, $"/organisations/{unit.Id}", unit.Parent, unit.Note));
@@ -201,26 +204,26 @@ public sealed class SearchQueries(
         Reading reading,
         NamedMember[] members,
         IEnumerable<string> procedures,
-        Asked search
+        ParsedSearch search
     )
     {
-        var there = new CaseSearch { Places = reading.PathsIn(search.Context) };
+        var atPlace = new CaseSearch { Places = reading.PathsIn(search.Context) };
         var all = new CaseFilter
         {
             From = search.Request.From,
             To = search.Request.To,
-            Search = there,
+            Search = atPlace,
         };
         if (reading.What.Length == 0)
             return [all];
         var filters = new List<CaseFilter>();
         if (members.Length > 0)
-            filters.Add(all with { Search = there with { Subjects = [.. members.Select(member => member.Id)] } });
+            filters.Add(all with { Search = atPlace with { Subjects = [.. members.Select(member => member.Id)] } });
         filters.AddRange(procedures.Distinct().Select(procedure => all with { Procedure = procedure }));
-        return [.. filters, all with { Search = there with { Words = reading.What } }];
+        return [.. filters, all with { Search = atPlace with { Words = reading.What } }];
     }
 
-    private static IEnumerable<SearchHit> PagesOf(HitKind kind, Reading reading, Asked search)
+    private static IEnumerable<SearchHit> PagesOf(HitKind kind, Reading reading, ParsedSearch search)
     {
         var phrase = Folded.Of(reading.What);
         var isPhrase = phrase.Contains(' ', StringComparison.Ordinal);
@@ -233,7 +236,7 @@ public sealed class SearchQueries(
     }
 
     /// <summary>One request with its words taken apart.</summary>
-    private sealed record Asked(SearchRequest Request, SearchText Text, ViewContext Context)
+    private sealed record ParsedSearch(SearchRequest Request, SearchText Text, ViewContext Context)
     {
         /// <summary>The organisations that the filter selects; null if there is no such filter.</summary>
         public OrganisationId[]? FilteredUnits { get; } =
@@ -250,7 +253,7 @@ public sealed class SearchQueries(
         {
             if (kind == Request.Only)
                 return HitGroup.Most;
-            return kind == HitKind.Member ? ShownMembers : Shown;
+            return kind == HitKind.Member ? ShownMembers : ShownPerGroup;
         }
 
         public bool IsInTime(DateOnly day) =>

@@ -38,12 +38,12 @@ public sealed partial record SearchText(string Words)
     public static SearchText Parse(string? typed, DateOnly today)
     {
         var plain = Dash().Replace(Spelling.Figures(string.Concat((typed ?? "").Take(MostLetters))), "-");
-        var rest = NoWord().Replace(FullStop().Replace(plain, " "), " ");
-        var @case = Take(CaseNumber(), CaseOf);
-        var when = Take(Day(), DayOf)
-            ?? Take(DayInWords(), DayInWordsOf)
-            ?? Take(Months(), match => PeriodOf(match, today));
-        var paper = Take(PaperNumber(), match => new TypedPaperNumber(
+        var rest = NonWordCharacters().Replace(FullStop().Replace(plain, " "), " ");
+        var @case = Extract(CaseNumber(), CaseOf);
+        var when = Extract(Day(), DayOf)
+            ?? Extract(DayInWords(), DayInWordsOf)
+            ?? Extract(Months(), match => PeriodOf(match, today));
+        var paper = Extract(PaperNumber(), match => new TypedPaperNumber(
             Number(match, "serial"),
             match.Groups["series"].Value
         ));
@@ -59,7 +59,7 @@ public sealed partial record SearchText(string Words)
             When = when,
         };
 
-        T? Take<T>(Regex pattern, Func<Match, T?> read)
+        T? Extract<T>(Regex pattern, Func<Match, T?> read)
             where T : class
         {
             if (pattern.Match(rest) is not { Success: true } match || read(match) is not { } part)
@@ -105,7 +105,7 @@ public sealed partial record SearchText(string Words)
         int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(@"[^\p{L}\p{M}0-9/.'’-]+")]
-    private static partial Regex NoWord();
+    private static partial Regex NonWordCharacters();
 
     /// <summary>Word puts these in place of a hyphen.</summary>
     [GeneratedRegex(@"\p{Pd}")]

@@ -12,17 +12,17 @@ namespace Procedures.Api.Application.Search;
 /// <summary>Finds words in the forms and papers of the ordinary cases of the viewer's units, and quotes the place.</summary>
 public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceDataCache referenceData)
 {
-    private const int MostCandidates = 100;
+    private const int MaxCandidates = 100;
     private const int QuotedWords = 24;
     private const int WordsBeforeMatch = 6;
 
-    /// <param name="IsPhrase">the words stand side by side, in their typed order</param>
+    /// <param name="IsPhrase">the words are next to each other, in their typed order</param>
     private sealed record Hit(CaseState Case, CasePassage Passage, bool IsPhrase);
 
     internal Task<bool> IsBehindAsync() => texts.IsBehindAsync();
 
     /// <param name="found">what the search has found otherwise. Its cases are not listed again</param>
-    internal async Task<HitGroup> FindAsync(IndexQuery query, SearchView found, int shown, ViewContext context)
+    internal async Task<HitGroup> FindAsync(IndexQuery query, SearchView found, int limit, ViewContext context)
     {
         query = query with { Organisations = query.Organisations ?? InReach(context) };
         var listed = found.Groups.SelectMany(group => group.Cases);
@@ -34,14 +34,14 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
             hits = [.. hits, .. await HitsAsync(query with { Kind = TextKind.Paper }, listed, context)];
         }
         var words = SearchWords.Split(query.Words);
-        var best = hits.OrderByDescending(hit => hit.IsPhrase).Take(shown);
+        var best = hits.OrderByDescending(hit => hit.IsPhrase).Take(limit);
         return new(HitKind.Text, hits.Length, [.. best.Select(hit => Describe(hit, words, context))]);
     }
 
-    /// <summary>The index knows only that a case has the words somewhere. The case itself shows whether they stand together.</summary>
+    /// <summary>The index knows only that a case has the words somewhere. The case itself shows whether they are in one passage.</summary>
     private async Task<Hit[]> HitsAsync(IndexQuery query, IEnumerable<CaseId> listed, ViewContext context)
     {
-        CaseId[] candidates = [.. (await texts.FindAsync(query, MostCandidates)).Except(listed)];
+        CaseId[] candidates = [.. (await texts.FindAsync(query, MaxCandidates)).Except(listed)];
         if (candidates.Length == 0)
             return [];
         var seen = await cases.SeenAsync(context.Viewer.ForReads() with { IsOpenOnly = true }, candidates);
@@ -50,8 +50,8 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var blocks = candidates.Intersect(seen.Visible).Chunk(HitGroup.Most + 1);
         foreach (var block in blocks.TakeWhile(_ => hits.Count <= HitGroup.Most))
         {
-            var read = await texts.ReadAsync(block, withPapers: query.Kind == TextKind.Paper);
-            hits.AddRange(read.Select(@case => BestIn(@case, words)).OfType<Hit>());
+            var withTexts = await texts.ReadAsync(block, withPapers: query.Kind == TextKind.Paper);
+            hits.AddRange(withTexts.Select(@case => BestIn(@case, words)).OfType<Hit>());
         }
         return [.. hits];
     }
@@ -102,7 +102,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var folded = Array.ConvertAll(all, SearchWords.Split);
         var match = Enumerable
             .Range(0, all.Length)
-            .MaxBy(at => Closeness([.. folded.Skip(at).Take(words.Length).SelectMany(parts => parts)], words));
+            .MaxBy(index => Closeness([.. folded.Skip(index).Take(words.Length).SelectMany(parts => parts)], words));
         var start = Math.Clamp(match - WordsBeforeMatch, 0, all.Length - QuotedWords);
         var before = start > 0 ? "… " : "";
         var after = start + QuotedWords < all.Length ? " …" : "";

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>The steps of the first day in which people get their posts, seats and accounts.</summary>
+/// <summary>The steps of the initial setup in which people get their posts, seats and accounts.</summary>
 public sealed class AccountSteps(
     PostQueries posts,
     TwoPersonRule rule,
@@ -20,13 +20,13 @@ public sealed class AccountSteps(
     internal async Task<SetupStepView> ApproversAsync(ViewContext context)
     {
         var approvers = await rule.OfProvinceAsync();
-        string[] able = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
-        var isDone = able.Length >= TwoPersonRule.ApproversNeeded;
+        string[] activeNames = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
+        var isDone = activeNames.Length >= TwoPersonRule.ApproversNeeded;
         return new(
             "approvers",
             context.Say("Hai người duyệt quyền", "The two approvers"),
             isDone
-                ? string.Join(", ", able)
+                ? string.Join(", ", activeNames)
                 : context.Say(
                     "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh: cấp tài khoản cho cả hai cùng lúc, rồi mỗi người đặt mật khẩu",
                     "The province's secretary and inspection head: give both an account at once, and let each choose a password"
@@ -40,9 +40,9 @@ public sealed class AccountSteps(
 
     internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)
     {
-        var held = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
-        var ready = Written.Number(held.All - held.Open);
-        var all = Written.Number(held.All);
+        var page = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
+        var ready = Written.Number(page.All - page.Open);
+        var all = Written.Number(page.All);
         return new(
             "posts",
             context.Say("Chức danh, tài khoản", "Posts and accounts"),
@@ -55,7 +55,7 @@ public sealed class AccountSteps(
                     $"{ready}/{all} chức danh đã có người và tài khoản",
                     $"{ready} of {all} posts have a holder and an account"
                 ),
-            hasMembers && held.Open == 0,
+            hasMembers && page.Open == 0,
             "/administration/posts/unit",
             context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
             "8–60"

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>What an administrator chooses beside the day.</summary>
+/// <summary>What an administrator chooses in addition to the date.</summary>
 /// <param name="Pilots">the ids of organisations; empty: the whole province</param>
 public sealed record FirstDayChoice(bool FromNextPeriod, IReadOnlyList<int> Pilots)
 {

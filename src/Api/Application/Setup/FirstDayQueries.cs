@@ -8,8 +8,8 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>From which day on a procedure opens cases by itself, and how many it would open that morning.</summary>
-/// <param name="FirstDay">null: it opens nothing by itself</param>
+/// <summary>From which day on a procedure opens cases automatically, and how many it would open that morning.</summary>
+/// <param name="FirstDay">null: it opens nothing automatically</param>
 /// <param name="On">the day of the preview</param>
 /// <param name="Opens">how many cases it would open on the morning of <paramref name="On"/>, as the register stands now</param>
 public sealed record FirstDayView(string Procedure, string Name, DateOnly? FirstDay, DateOnly On, int Opens)
@@ -33,7 +33,7 @@ public sealed class FirstDayQueries(
     DefinitionStore definitions
 )
 {
-    /// <summary>Null for a procedure that is not in force or opens nothing by itself.</summary>
+    /// <summary>Null for a procedure that is not in force or opens nothing automatically.</summary>
     /// <param name="on">the day of the preview; by default the first day if it is in the future, otherwise tomorrow</param>
     /// <param name="choice">the choice with which that morning's cases are counted; by default the stored one</param>
     public async Task<FirstDayView?> PreviewAsync(
@@ -47,10 +47,10 @@ public sealed class FirstDayQueries(
         if (current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
             return null;
         var stored = current.FirstDays.GetValueOrDefault(procedure);
-        var asSet = FirstDayChoice.Of(stored);
+        var storedChoice = FirstDayChoice.Of(stored);
         var tomorrow = clock.Today.AddDays(1);
         var day = on ?? (stored?.Day > tomorrow ? stored.Day : tomorrow);
-        var firstDay = (choice ?? asSet).ToFirstDay(procedure, day, current, clock.Today);
+        var firstDay = (choice ?? storedChoice).ToFirstDay(procedure, day, current, clock.Today);
         var previewed = current with { FirstDays = current.FirstDays.SetItem(procedure, firstDay) };
         var opens = 0;
         if (previewed.InUse.FirstDayOf(procedure, day) is { } inUse)
@@ -60,8 +60,8 @@ public sealed class FirstDayQueries(
         return new FirstDayView(procedure, definition.Name.In(language), stored?.Day, day, opens)
         {
             HasPeriods = ProcedureUse.IsRecurring(definition),
-            FromNextPeriod = asSet.FromNextPeriod,
-            Pilots = asSet.Pilots,
+            FromNextPeriod = storedChoice.FromNextPeriod,
+            Pilots = storedChoice.Pilots,
         };
     }
 
@@ -74,8 +74,8 @@ public sealed class FirstDayQueries(
         var found = new Dictionary<string, RuleValue[]>();
         foreach (var procedure in definitions.Published.Where(procedure => procedure.Topic == group))
         {
-            var drawing = await definitions.JsonAsync(procedure.VersionId) ?? "";
-            var named = assumed.Where(rule => drawing.Contains($"\"{rule.Id}\"", StringComparison.Ordinal));
+            var json = await definitions.JsonAsync(procedure.VersionId) ?? "";
+            var named = assumed.Where(rule => json.Contains($"\"{rule.Id}\"", StringComparison.Ordinal));
             found[procedure.Id] = [.. named];
         }
         return found;

@@ -5,7 +5,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>Compares what procedures need with what the office has entered.</summary>
-/// <param name="hasEmail">has everybody with an enabled account</param>
+/// <param name="hasEmail">for each person with an enabled account, whether they have an email address</param>
 internal sealed class GapFinder(
     UnitNeeds needs,
     ReferenceData office,
@@ -13,7 +13,7 @@ internal sealed class GapFinder(
     DateOnly day
 )
 {
-    private const int MostNames = 3;
+    private const int MaxNames = 3;
 
     private readonly OrganisationDirectory directory = office.Directory;
 
@@ -83,10 +83,10 @@ internal sealed class GapFinder(
 
     private IEnumerable<Gap> Accounts(NeededPost[] posts)
     {
-        var stranded = posts.Where(post => !post.Holders.Any(holder => hasEmail.ContainsKey(holder.Person)));
+        var withoutAccount = posts.Where(post => !post.Holders.Any(holder => hasEmail.ContainsKey(holder.Person)));
         return ByUnit(
             GapKind.Account,
-            stranded.SelectMany(post => post.Holders),
+            withoutAccount.SelectMany(post => post.Holders),
             new("Sẽ nhận việc nhưng chưa có tài khoản đang mở", "Will get work without an enabled account"),
             unit => $"/administration/posts?organisation={unit}"
         );
@@ -97,7 +97,7 @@ internal sealed class GapFinder(
             GapKind.Address,
             posts
                 .SelectMany(post => post.Holders)
-                .Where(holder => hasEmail.TryGetValue(holder.Person, out var hasOne) && !hasOne),
+                .Where(holder => hasEmail.TryGetValue(holder.Person, out var hasAddress) && !hasAddress),
             new("Chưa có địa chỉ thư để nhận nhắc việc", "No email address for reminders"),
             unit => $"/administration/contacts?organisation={unit}&state=missing"
         );
@@ -105,19 +105,19 @@ internal sealed class GapFinder(
     private IEnumerable<Gap> ByUnit(
         GapKind kind,
         IEnumerable<Holder> people,
-        Text lack,
+        Text problem,
         Func<OrganisationId, string> pageOf
     )
     {
         foreach (var unit in people.DistinctBy(holder => holder.Person).GroupBy(holder => UnitOf(holder.Organisation)))
         {
-            var names = string.Join(", ", unit.Take(MostNames).Select(holder => holder.Name));
-            var more = unit.Count() - MostNames;
+            var names = string.Join(", ", unit.Take(MaxNames).Select(holder => holder.Name));
+            var more = unit.Count() - MaxNames;
             Text rest = more > 0 ? new($" và {more} đồng chí khác", $" and {more} more") : new("", "");
             yield return new(
                 kind,
                 unit.Key,
-                new($"{lack.Vi}: {names}{rest.Vi}.", $"{lack.En}: {names}{rest.En}."),
+                new($"{problem.Vi}: {names}{rest.Vi}.", $"{problem.En}: {names}{rest.En}."),
                 pageOf(unit.Key)
             );
         }

@@ -8,7 +8,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>Says what is missing before a case meets it. It reads no case, so it reveals none.</summary>
+/// <summary>Lists what is missing, before it stops a case. It reads no case, so it reveals none.</summary>
 public sealed class GapQueries(
     ReferenceDataCache referenceData,
     AccountStore accounts,
@@ -20,7 +20,7 @@ public sealed class GapQueries(
         (_, day, office) =>
         {
             var inUse = office.InUse;
-            return NeedsOf((drawing, place) => inUse.At(drawing.Id, place, day), office, day);
+            return NeedsOf((definition, place) => inUse.At(definition.Id, place, day), office, day);
         }
     );
 

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Setup;
 /// <param name="Answer">the mail server's own words</param>
 public sealed record MailTrialView(string Address, bool Sent, string Answer);
 
-/// <summary>One mail to the administrator's own address, to see whether mails go out.</summary>
+/// <summary>Sends a test email to the administrator's own address.</summary>
 public sealed class MailTrial(
     AccessMails mails,
     IMailTransport transport,

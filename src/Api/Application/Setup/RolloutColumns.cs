@@ -16,13 +16,16 @@ internal sealed class RolloutColumns(
     public RolloutColumnView[] Of(IReadOnlyList<RolloutUnit> units, IReadOnlyCollection<int> apart)
     {
         var below = units.Skip(1).ToLookup(unit => apart.Contains(unit.Id));
-        var others = Alike(below[false]).OrderBy(column => column.Units.Count).ToList();
-        if (others.FindLastIndex(IsUsual) is >= 0 and var usual)
-            others[usual] = AsTheRest(others[usual], isAll: others[usual].Units.Count == units.Count - 1);
-        return [.. Alike([units[0]]), .. Alike(below[true]), .. others];
+        var others = GroupIntoColumns(below[false]).OrderBy(column => column.Units.Count).ToList();
+        if (others.FindLastIndex(HasDefaultSwitches) is >= 0 and var defaultIndex)
+            others[defaultIndex] = AsDefaultColumn(
+                others[defaultIndex],
+                isAll: others[defaultIndex].Units.Count == units.Count - 1
+            );
+        return [.. GroupIntoColumns([units[0]]), .. GroupIntoColumns(below[true]), .. others];
     }
 
-    private IEnumerable<RolloutColumnView> Alike(IEnumerable<RolloutUnit> units) =>
+    private IEnumerable<RolloutColumnView> GroupIntoColumns(IEnumerable<RolloutUnit> units) =>
         from unit in units
         let cells = groups.Select(@group => CellOf(@group, new OrganisationId(unit.Id))).ToArray()
         group (Unit: unit, Cells: cells) by string.Join(' ', cells.AsEnumerable()) into alike
@@ -36,23 +39,28 @@ internal sealed class RolloutColumns(
 
     private RolloutCellView CellOf(RolloutGroupView group, OrganisationId unit)
     {
-        var set = SwitchesOf(group).Of(unit).AsOf(today);
-        if (!set.IsOn)
+        var unitSwitch = SwitchesOf(group).Of(unit).AsOf(today);
+        if (!unitSwitch.IsOn)
             return new(group.Id, RolloutStates.Off, From: null, LacksFirstDay: false);
         var opening = group.Procedures.Where(procedure => procedure is { OpensByItself: true, AwaitsOrder: false });
         var lacksFirstDay = opening.Any(procedure =>
-            !current.InUse.FirstDayHasCome(procedure.Id, unit, set.From ?? today)
+            !current.InUse.FirstDayHasCome(procedure.Id, unit, unitSwitch.From ?? today)
         );
-        return new(group.Id, set.From is null ? RolloutStates.On : RolloutStates.From, set.From, lacksFirstDay);
+        return new(
+            group.Id,
+            unitSwitch.From is null ? RolloutStates.On : RolloutStates.From,
+            unitSwitch.From,
+            lacksFirstDay
+        );
     }
 
     /// <summary>Whether the column has the switches that a newly founded unit gets.</summary>
-    private bool IsUsual(RolloutColumnView column) =>
+    private bool HasDefaultSwitches(RolloutColumnView column) =>
         groups
             .Select(SwitchesOf)
             .All(switches => switches.Of(new(column.Units[0])).AsOf(today) == switches.Usual.AsOf(today));
 
-    private RolloutColumnView AsTheRest(RolloutColumnView column, bool isAll)
+    private RolloutColumnView AsDefaultColumn(RolloutColumnView column, bool isAll)
     {
         if (column.Units.Count == 1)
             return column with { LaterUnits = true };

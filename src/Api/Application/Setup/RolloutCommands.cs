@@ -70,13 +70,13 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         if (change.Check(current.Directory, now.Day) is { } refusal)
             return refusal;
 
-        await database.RunAsync(session => WriteAsync(session, by, change, current, now), alone: true);
+        await database.RunAsync(transaction => WriteAsync(transaction, by, change, current, now), alone: true);
         await referenceData.RefreshAsync();
         return null;
     }
 
     /// <summary>Sets the first day of one procedure, and leaves the switchboard as it is.</summary>
-    /// <param name="day">null: it opens nothing by itself any more</param>
+    /// <param name="day">null: it opens nothing automatically any more</param>
     public async Task<Refusal?> SetFirstDayAsync(ActingUser by, string procedure, DateOnly? day, FirstDayChoice choice)
     {
         if (!by.Administrator)
@@ -94,13 +94,13 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
                 return UnknownPilot;
         }
         await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     .. FirstDayStore.Setting(procedure, firstDay),
                     ReferenceDataCache.Invalidating(),
                     await AuditLog.AddingAsync(
-                        session,
+                        transaction,
                         clock.Now,
                         by.Person,
                         by.Name,
@@ -132,7 +132,7 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
 
     /// <returns>whether anything was written</returns>
     private static async Task<bool> WriteAsync(
-        ITransaction session,
+        ITransaction transaction,
         ActingUser by,
         RolloutChange change,
         ReferenceData current,
@@ -140,11 +140,11 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
     )
     {
         // Another administrator may be changing the switchboard. Wait for them, and then read it.
-        await AuditLog.LockAsync(session);
+        await AuditLog.LockAsync(transaction);
         var board = Switchboard.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();
         var suggested = new List<SuggestionPlace>();
-        await session.ReadAsync(
+        await transaction.ReadAsync(
             Switchboard.Reading(found => board = found),
             FirstDayStore.Reading(firstDays),
             SuggestionStore.ReadingPlaces(suggested.Add)
@@ -157,11 +157,11 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         var after = plan.After;
         var withdrawn = suggested.Where(place => !after.At(place.Procedure, place.Organisation, now.Day));
         var entries = plan.Moves.Select(move => (Act, EntryOf(move, current.Directory, now.Day)));
-        await session.CommitAsync([
+        await transaction.CommitAsync([
             after.Board.Storing(),
             .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
             .. SuggestionStore.Dropping(withdrawn),
-            .. await AuditLog.AddingAsync(session, now, by.Person, by.Name, [.. entries]),
+            .. await AuditLog.AddingAsync(transaction, now, by.Person, by.Name, [.. entries]),
             ReferenceDataCache.Invalidating(),
         ]);
         return true;

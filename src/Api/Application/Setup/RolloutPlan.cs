@@ -29,13 +29,13 @@ internal sealed class RolloutPlan
         firstDays = before.FirstDays;
         allUnits = Switchboard.UnitsOn(today, before.Directory);
         foreach (var move in MovesOf(change))
-            Make(move);
+            Apply(move);
     }
 
     /// <summary>The moves that change something.</summary>
     public IReadOnlyList<GroupMove> Moves => moves;
 
-    /// <summary>The first days that change, by procedure. Null: it opens nothing by itself any more.</summary>
+    /// <summary>The first days that change, by procedure. Null: it opens nothing automatically any more.</summary>
     public IReadOnlyDictionary<string, FirstDay?> ChangedFirstDays => changedFirstDays;
 
     /// <summary>The units in which each procedure begins to open cases.</summary>
@@ -45,7 +45,7 @@ internal sealed class RolloutPlan
 
     /// <summary>The groups that have a procedure, in the order in which lists show them.</summary>
     public static IEnumerable<Topic> GroupsOf(DefinitionBook definitions) =>
-        Topic.All.Intersect(definitions.Drawn.Select(drawing => drawing.Topic));
+        Topic.All.Intersect(definitions.Drawn.Select(definition => definition.Topic));
 
     private IEnumerable<GroupMove> MovesOf(RolloutChange change)
     {
@@ -66,46 +66,46 @@ internal sealed class RolloutPlan
         }
     }
 
-    private void Make(GroupMove move)
+    private void Apply(GroupMove move)
     {
         var switches = board.Of(move.Group);
-        var movesUsual = move.LaterUnits && switches.Usual.AsOf(today) != move.To;
-        var changes = movesUsual || move.Units.Any(unit => switches.Of(unit).AsOf(today) != move.To);
-        foreach (var drawing in before.Definitions.Published.Where(drawing => drawing.Topic == move.Group))
-            changes |= MoveFirstDay(drawing, move);
-        if (!changes)
+        var changesDefault = move.LaterUnits && switches.Usual.AsOf(today) != move.To;
+        var hasChanged = changesDefault || move.Units.Any(unit => switches.Of(unit).AsOf(today) != move.To);
+        foreach (var definition in before.Definitions.Published.Where(definition => definition.Topic == move.Group))
+            hasChanged |= MoveFirstDay(definition, move);
+        if (!hasChanged)
             return;
 
-        if (movesUsual)
+        if (changesDefault)
             switches = switches.WithUsual(move.To, allUnits);
         board = board.With(move.Group, switches.With(move.Units, move.To));
         moves.Add(move);
     }
 
     /// <returns>whether the procedure's first days have changed</returns>
-    private bool MoveFirstDay(Definition drawing, GroupMove move)
+    private bool MoveFirstDay(Definition definition, GroupMove move)
     {
-        var old = firstDays.GetValueOrDefault(drawing.Id);
-        OrganisationId[] units = [.. move.Units.Where(unit => !GoesOn(unit))];
+        var old = firstDays.GetValueOrDefault(definition.Id);
+        OrganisationId[] units = [.. move.Units.Where(unit => !IsAlreadyOpening(unit))];
         if (units.Length == 0)
             return false;
 
         var moved = old?.Without(units, before.Directory, today);
         if (move.To.IsOn)
         {
-            joining[drawing.Id] = FirstDayOf(units, move);
-            moved = joining[drawing.Id].Beside(moved);
+            joining[definition.Id] = FirstDayOf(units, move);
+            moved = joining[definition.Id].Beside(moved);
         }
         if (JsonSerializer.Serialize(moved) == JsonSerializer.Serialize(old))
             return false;
-        changedFirstDays[drawing.Id] = moved;
-        firstDays = moved is null ? firstDays.Remove(drawing.Id) : firstDays.SetItem(drawing.Id, moved);
+        changedFirstDays[definition.Id] = moved;
+        firstDays = moved is null ? firstDays.Remove(definition.Id) : firstDays.SetItem(definition.Id, moved);
         return true;
 
         // A unit that already opens these cases keeps its first day, and so keeps the running period.
-        bool GoesOn(OrganisationId unit) =>
+        bool IsAlreadyOpening(OrganisationId unit) =>
             move.To == UnitSwitch.On
-            && before.InUse.At(drawing.Id, unit, today)
+            && before.InUse.At(definition.Id, unit, today)
             && old?.Opens(unit, period: null, before.Directory, today) == true;
     }
 

@@ -45,8 +45,8 @@ public sealed class RolloutPreviews(
         var morning = firstDay ?? today.AddDays(1);
         OrganisationId[] units = [.. moves.SelectMany(move => move.Units).Distinct()];
         var byAwaitsOrder = current
-            .Definitions.Drawn.Where(drawing => moves.Any(move => move.Group == drawing.Topic))
-            .ToLookup(drawing => current.Definitions.IsOff(drawing.Id));
+            .Definitions.Drawn.Where(definition => moves.Any(move => move.Group == definition.Topic))
+            .ToLookup(definition => current.Definitions.IsOff(definition.Id));
         var beginning = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));
         return new(
@@ -56,31 +56,35 @@ public sealed class RolloutPreviews(
             morning,
             Opens: await OpeningsAsync(plan, byAwaitsOrder[false], morning, language),
             Officials: CountOfficials(units, directory, day),
-            AwaitOrder: [.. byAwaitsOrder[true].Select(drawing => drawing.Name.In(language))],
+            AwaitOrder: [.. byAwaitsOrder[true].Select(definition => definition.Name.In(language))],
             WithoutOfficer: [.. withoutOfficer.Select(unit => RolloutQueries.NameOf(unit, directory, language))],
-            Gaps: await gaps.PreviewAsync(Begins, day, language)
+            Gaps: await gaps.PreviewAsync(IsStarting, day, language)
         );
 
-        bool Begins(Definition drawing, OrganisationId place) =>
-            beginning.Contains((drawing.Topic, Switchboard.UnitOf(place, directory, day)))
-            && !current.Definitions.IsOff(drawing.Id);
+        bool IsStarting(Definition definition, OrganisationId place) =>
+            beginning.Contains((definition.Topic, Switchboard.UnitOf(place, directory, day)))
+            && !current.Definitions.IsOff(definition.Id);
     }
 
     private async Task<List<RolloutOpeningView>> OpeningsAsync(
         RolloutPlan plan,
-        IEnumerable<Definition> drawings,
+        IEnumerable<Definition> definitions,
         DateOnly morning,
         Language language
     )
     {
         var found = new List<RolloutOpeningView>();
-        foreach (var drawing in drawings.Where(drawing => drawing.Start.OpensByItself && !drawing.Class.IsNeedToKnow()))
+        foreach (
+            var definition in definitions.Where(definition =>
+                definition.Start.OpensByItself && !definition.Class.IsNeedToKnow()
+            )
+        )
         {
-            if (!plan.Joining.TryGetValue(drawing.Id, out var joining))
+            if (!plan.Joining.TryGetValue(definition.Id, out var joining))
                 continue;
-            var cases = await openings.ForecastAsync(drawing, morning, joining);
+            var cases = await openings.ForecastAsync(definition, morning, joining);
             if (cases > 0)
-                found.Add(new(drawing.Id, drawing.Name.In(language), cases));
+                found.Add(new(definition.Id, definition.Name.In(language), cases));
         }
         return found;
     }
@@ -91,10 +95,10 @@ public sealed class RolloutPreviews(
         var after = plan.After;
         var units = Switchboard.UnitsOn(today, current.Directory);
         var stopping = (
-            from drawing in current.Definitions.Published
+            from definition in current.Definitions.Published
             from unit in units
-            where Stops(drawing.Id, unit)
-            select (Procedure: drawing.Id, Unit: unit)
+            where IsStopping(definition.Id, unit)
+            select (Procedure: definition.Id, Unit: unit)
         ).ToArray();
         if (stopping.Length == 0)
             return null;
@@ -102,10 +106,10 @@ public sealed class RolloutPreviews(
         return new(
             Procedures: stopping.DistinctBy(stop => stop.Procedure).Count(),
             Units: stopping.DistinctBy(stop => stop.Unit).Count(),
-            Running: open.Where(count => Stops(count.Procedure, count.Organisation)).Sum(count => count.Cases)
+            Running: open.Where(count => IsStopping(count.Procedure, count.Organisation)).Sum(count => count.Cases)
         );
 
-        bool Stops(string procedure, OrganisationId place) =>
+        bool IsStopping(string procedure, OrganisationId place) =>
             before.At(procedure, place, today) && !after.At(procedure, place, today);
     }
 

@@ -42,13 +42,13 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
     private static RolloutGroupView GroupOf(Topic group, DefinitionBook definitions, Language language)
     {
         var procedures =
-            from drawing in definitions.Drawn
-            where drawing.Topic == @group
+            from definition in definitions.Drawn
+            where definition.Topic == @group
             select new RolloutProcedureView(
-                drawing.Id,
-                drawing.Name.In(language),
-                drawing.Start.OpensByItself,
-                definitions.IsOff(drawing.Id)
+                definition.Id,
+                definition.Name.In(language),
+                definition.Start.OpensByItself,
+                definitions.IsOff(definition.Id)
             );
         return new(group.Id, group.Name.In(language), group.IsInFirstSet, [.. procedures]);
     }

@@ -30,7 +30,7 @@ public sealed record RolloutColumnView(
 );
 
 /// <param name="State">off, from or on</param>
-/// <param name="LacksFirstDay">a procedure of the group could open cases by itself, but has no first day here yet</param>
+/// <param name="LacksFirstDay">a procedure of the group could open cases automatically, but has no first day here yet</param>
 public sealed record RolloutCellView(string Group, string State, DateOnly? From, bool LacksFirstDay);
 
 /// <summary>A unit that has its own switches.</summary>
@@ -42,9 +42,9 @@ public sealed record RolloutUnit(int Id, string Name);
 /// <param name="Stops">what is in use today and would no longer be; null: nothing stops</param>
 public sealed record RolloutPreviewView(bool Changes, RolloutStartView? Starts, RolloutStopView? Stops);
 
-/// <param name="Morning">the first morning on which cases can open by themselves</param>
+/// <param name="Morning">the first morning on which cases can open automatically</param>
 /// <param name="Opens">the cases that would open on that morning, as the register stands now</param>
-/// <param name="Officials">the people who hold a post in these units, and so can get mail about work</param>
+/// <param name="Officials">the people who hold a post in these units, and so can get email about work</param>
 /// <param name="AwaitOrder">the names of procedures that stay off until an order comes</param>
 /// <param name="WithoutOfficer">the names of units that have no organisation officer to take the work</param>
 /// <param name="Gaps">what these procedures need in these units, and the office has not entered</param>

@@ -9,7 +9,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>A step of an office's first day.</summary>
+/// <summary>A step of an office's initial setup.</summary>
 /// <param name="State">its progress, according to the register</param>
 /// <param name="Address">the page where it is done; null: nothing is left to do there</param>
 /// <param name="Minutes">how long it takes a commune, and a province</param>
@@ -58,9 +58,9 @@ public sealed class SetupQueries(
         var grassroots = below.Count(organisation =>
             OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))
         );
-        var counted = await members.CountAsync(directory.Root);
-        string N(int number) => Written.Number(number);
-        SetupStepView[] lines =
+        var memberCount = await members.CountAsync(directory.Root);
+
+        SetupStepView[] steps =
         [
             new(
                 "server",
@@ -100,8 +100,8 @@ public sealed class SetupQueries(
                 below.Length == 0
                     ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
                     : context.Say(
-                        $"{N(directlyBelow)} đảng bộ trực thuộc, {N(grassroots)} tổ chức cơ sở đảng",
-                        $"{N(directlyBelow)} directly below, {N(grassroots)} grassroots organisations"
+                        $"{Written.Number(directlyBelow)} đảng bộ trực thuộc, {Written.Number(grassroots)} tổ chức cơ sở đảng",
+                        $"{Written.Number(directlyBelow)} directly below, {Written.Number(grassroots)} grassroots organisations"
                     ),
                 below.Length > 0,
                 Pages.Organisations,
@@ -111,16 +111,16 @@ public sealed class SetupQueries(
             new(
                 "members",
                 context.Say("Đảng viên", "Members"),
-                counted == 0
+                memberCount == 0
                     ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From the export of the member database")
-                    : context.Say($"{N(counted)} đảng viên", $"{N(counted)} members"),
-                counted > 0,
+                    : context.Say($"{Written.Number(memberCount)} đảng viên", $"{Written.Number(memberCount)} members"),
+                memberCount > 0,
                 Pages.Members,
                 context.Say("Nhập đảng viên", "Take in the members"),
                 "5–20"
             ),
             await accountSteps.ApproversAsync(context),
-            await accountSteps.PostsAsync(context, hasMembers: counted > 0),
+            await accountSteps.PostsAsync(context, hasMembers: memberCount > 0),
             new(
                 "papers",
                 context.Say("Sổ văn bản", "Numbers of papers"),
@@ -131,12 +131,12 @@ public sealed class SetupQueries(
                 "3"
             ),
             await ProceduresAsync(viewer, context),
-            await accountSteps.GapsAsync(context, hasMembers: counted > 0),
+            await accountSteps.GapsAsync(context, hasMembers: memberCount > 0),
             .. await accountSteps.FollowUpsAsync(context),
         ];
-        if (lines.All(line => line.Done) && await LeadsAsync())
+        if (steps.All(step => step.Done) && await LeadsAsync())
             await settings.SetAsync(SetupState.Setting, SetupState.Finished);
-        return lines;
+        return steps;
     }
 
     private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)

@@ -37,7 +37,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
                 faults.Add(($"name-{entry.Key}", sentence));
             if (post.Email is { } email && ContactChange.ReadEmail(email) is null)
                 faults.Add(($"email-{entry.Key}", ContactWords.WrongEmail));
-            else if (fault is null && rows.Any(earlier => Contradict(earlier, post)))
+            else if (fault is null && rows.Any(earlier => HaveConflictingEmails(earlier, post)))
                 faults.Add(($"email-{entry.Key}", TwoAddresses));
             rows.Add(post with { From = from });
         }
@@ -57,11 +57,11 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
     {
         if (Folded.Of(name).Length == 0)
             return (Choices.None, false);
-        var near = await search.PeopleAsync(viewer, new(place, name), language);
-        if (near.Items.Count == 0)
+        var local = await search.PeopleAsync(viewer, new(place, name), language);
+        if (local.Items.Count == 0)
             return (await search.PeopleAsync(viewer, new(Query: name), language), false);
-        Choice[] exact = [.. near.Items.Where(member => IsSameName(name, member.Name))];
-        return exact.Length == 1 && !near.IsCut ? (new Choices(exact, 1), true) : (near, false);
+        Choice[] exact = [.. local.Items.Where(member => IsSameName(name, member.Name))];
+        return exact.Length == 1 && !local.IsCut ? (new Choices(exact, 1), true) : (local, false);
     }
 
     private async Task<(PostHolder Post, Text? Fault)> ResolveAsync(Viewer viewer, StaffingEntry entry)
@@ -80,8 +80,8 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
                 new Text($"“{name}” là ai? Đề nghị chọn đúng người.", $"Who is “{name}”? Choose the person.")
             );
 
-        var giving = new GivePost(post.Person, post.Role, post.Organisation, viewer.Today);
-        var preview = await users.PreviewAsync(ActingUser.Of(viewer), giving);
+        var act = new GivePost(post.Person, post.Role, post.Organisation, viewer.Today);
+        var preview = await users.PreviewAsync(ActingUser.Of(viewer), act);
         return (post, preview.Refusal?.Sentence);
     }
 
@@ -99,7 +99,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
             ? Folded.Of(typed) == Folded.Of(name)
             : typed.Equals(name, StringComparison.OrdinalIgnoreCase);
 
-    private static bool Contradict(PostHolder first, PostHolder second) =>
+    private static bool HaveConflictingEmails(PostHolder first, PostHolder second) =>
         first.Person == second.Person
         && first.Email is not null
         && second.Email is not null

@@ -87,30 +87,30 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
         var listed = await posts.RowsAsync(unit.Value, context);
         if (unit == directory.Root)
             listed.RemoveAll(row => row.Organisation.Id != unit.Value);
-        var known = await contacts.OfAsync(listed.Select(row => new PersonId(row.Person ?? 0)));
+        var contactOf = await contacts.OfAsync(listed.Select(row => new PersonId(row.Person ?? 0)));
 
         var groups = new List<StaffingGroup>();
-        foreach (var there in listed.GroupBy(row => new OrganisationId(row.Organisation.Id)))
+        foreach (var place in listed.GroupBy(row => new OrganisationId(row.Organisation.Id)))
         {
-            var roles = directory.Roles.At(directory.TypeAt(there.Key, viewer.Today)).Remove(Roles.Administrator);
-            StaffingRow[] rows = [.. roles.SelectMany(role => RowsOf(role, there))];
+            var roles = directory.Roles.At(directory.TypeAt(place.Key, viewer.Today)).Remove(Roles.Administrator);
+            StaffingRow[] rows = [.. roles.SelectMany(role => RowsOf(role, place))];
             var needsNames = rows.Any(row => row is { Holder: null, IsOptional: false });
-            var members = needsNames ? await search.PeopleAsync(viewer, new(there.Key), language) : Choices.None;
-            groups.Add(new(there.Key, there.First().Organisation.Name, rows, members.IsCut ? [] : members.Items));
+            var members = needsNames ? await search.PeopleAsync(viewer, new(place.Key), language) : Choices.None;
+            groups.Add(new(place.Key, place.First().Organisation.Name, rows, members.IsCut ? [] : members.Items));
         }
         return groups;
 
-        IEnumerable<StaffingRow> RowsOf(string role, IGrouping<OrganisationId, PostRowView> there)
+        IEnumerable<StaffingRow> RowsOf(string role, IGrouping<OrganisationId, PostRowView> place)
         {
-            var isOptional = there.Key != unit && there.All(row => row.Role != role);
-            var vacant = new StaffingRow(there.Key, role, context.Role(role), Holder: null, Email: null, isOptional);
-            return there
+            var isOptional = place.Key != unit && place.All(row => row.Role != role);
+            var vacant = new StaffingRow(place.Key, role, context.Role(role), Holder: null, Email: null, isOptional);
+            return place
                 .Where(row => row.Role == role && row.Person is not null)
                 .Select(row =>
                     vacant with
                     {
                         Holder = row,
-                        Email = known.GetValueOrDefault(new(row.Person!.Value))?.Email,
+                        Email = contactOf.GetValueOrDefault(new(row.Person!.Value))?.Email,
                     }
                 )
                 .DefaultIfEmpty(vacant);

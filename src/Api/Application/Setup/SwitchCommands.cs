@@ -18,7 +18,13 @@ namespace Procedures.Api.Application.Setup;
 public sealed record SwitchView(string Procedure, string Name, string? Number, DateOnly? Date, string? About);
 
 /// <summary>Switches on procedures that are shipped switched off. The order is recorded in the audit log.</summary>
-public sealed class SwitchCommands
+public sealed class SwitchCommands(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    BackupKey key,
+    DemoMode demo
+)
 {
     private static readonly AuditAct SwitchedOn = new("procedure-switched-on", (row, words) =>
         new(
@@ -27,47 +33,32 @@ public sealed class SwitchCommands
         )
     );
 
-    private const int Longest = 60;
+    private const int MaxNumberLength = 60;
     private static readonly Refusal NoKey = new(
         "no-backup-key",
         "Máy chủ chưa có khóa mã hóa bản sao lưu (Backup:Key) nên chưa bật được quy trình có hồ sơ hạn chế. Đề nghị người quản trị máy chủ đặt khóa trước.",
         "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Set the key first."
     );
 
-    private readonly IDatabase database;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-    private readonly bool lacksBackupKey;
-
-    public SwitchCommands(
-        IDatabase database,
-        ReferenceDataCache register,
-        CaseClock clock,
-        BackupKey key,
-        DemoMode demo
-    )
-    {
-        (this.database, this.register, this.clock) = (database, register, clock);
-        // a demo has no secrets, and no nightly backup that would fail
-        lacksBackupKey = !key.IsSet && !demo.On;
-    }
+    // a demo has no secrets, and no nightly backup that would fail
+    private readonly bool lacksBackupKey = !key.IsSet && !demo.On;
 
     /// <summary>Lists the procedures that need an order, each with its order if there is one.</summary>
     public IReadOnlyList<SwitchView> List(Language language)
     {
-        var definitions = register.Current.Definitions;
+        var definitions = referenceData.Current.Definitions;
         return
         [
-            .. definitions
-                .Drawn.Where(definition => definitions.Switches.ContainsKey(definition.Id))
-                .Select(definition => (definition, Order: definitions.Switches[definition.Id]))
-                .Select(each => new SwitchView(
-                    each.definition.Id,
-                    each.definition.Name.In(language),
-                    each.Order?.Number,
-                    each.Order?.Date,
-                    each.definition.About?.In(language)
-                )),
+            .. from definition in definitions.Drawn
+            where definitions.Switches.ContainsKey(definition.Id)
+            let order = definitions.Switches[definition.Id]
+            select new SwitchView(
+                definition.Id,
+                definition.Name.In(language),
+                order?.Number,
+                order?.Date,
+                definition.About?.In(language)
+            ),
         ];
     }
 
@@ -87,76 +78,82 @@ public sealed class SwitchCommands
                 "missing",
                 new("Đề nghị chọn quy trình cần bật.", "Choose the procedures to switch on.")
             );
-        if (string.IsNullOrWhiteSpace(number) || number.Trim().Length > Longest)
+        if (string.IsNullOrWhiteSpace(number) || number.Trim().Length > MaxNumberLength)
             return Refusal.At(
                 "number",
                 "invalid",
                 new(
-                    $"Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU. Tối đa {Longest} ký tự.",
-                    $"Give the number of the decision, e.g. 12-QĐ/TU. At most {Longest} characters."
+                    $"Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU. Tối đa {MaxNumberLength} ký tự.",
+                    $"Give the number of the decision, e.g. 12-QĐ/TU. At most {MaxNumberLength} characters."
                 )
             );
-        if (date is not { } on)
+        if (date is not { } orderDate)
             return Refusal.At(
                 "date",
                 "invalid",
                 new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Give the date of the decision, e.g. 05/02/2026.")
             );
-        if (on > clock.Today)
+        if (orderDate > clock.Today)
             return Refusal.At(
                 "date",
                 "invalid",
                 new(
-                    $"Ngày {on.Print()} ở sau hôm nay ({clock.Today.Print()}).",
-                    $"{on.Print()} is after today ({clock.Today.Print()})."
+                    $"Ngày {orderDate.Print()} ở sau hôm nay ({clock.Today.Print()}).",
+                    $"{orderDate.Print()} is after today ({clock.Today.Print()})."
                 )
             );
-        var order = new SwitchOrder(number.Trim(), on);
-        var refusal = await database.RunAsync<Refusal?>(
-            async session =>
-            {
-                string[] asked = [.. procedures.Distinct().Order(StringComparer.Ordinal)];
-                await AuditLog.LockAsync(session);
-                var switches = new Dictionary<string, SwitchOrder?>();
-                await session.ReadAsync(SwitchStore.All(switches));
-                var calls = new List<Call>();
-                foreach (var procedure in asked)
-                {
-                    if (
-                        !switches.TryGetValue(procedure, out var before)
-                        || register.Current.Definitions.LatestDrawn(procedure) is not { } definition
-                    )
-                        return Refusals.NotFound;
-                    // A backup that contains restricted cases must be encrypted. Without a key, no backup would be made.
-                    if (definition.Class.IsNeedToKnow() && lacksBackupKey)
-                        return NoKey;
-                    if (before is not null)
-                        return Refusal.At(
-                            "procedures",
-                            "already-on",
-                            new(
-                                $"{definition.Name.Vi} đã bật theo quyết định số {before.Number} ngày {before.Date.Print()}.",
-                                $"{definition.Name.En} was switched on by decision {before.Number} of {before.Date.Print()}."
-                            )
-                        );
-                    calls.Add(SwitchStore.Setting(procedure, order));
-                    calls.Add(
-                        await AuditLog.AddingAsync(
-                            session,
-                            clock.Now,
-                            by.Person,
-                            by.Name,
-                            SwitchedOn,
-                            new(First: on, Other: definition.Name.Vi, Detail: order.Number)
-                        )
-                    );
-                }
-                await session.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
-                return null;
-            },
+        var order = new SwitchOrder(number.Trim(), orderDate);
+        var refusal = await database.RunAsync(
+            transaction => WriteAsync(transaction, by, procedures, order),
             alone: true
         );
-        await register.RefreshAsync();
+        await referenceData.RefreshAsync();
         return refusal;
+    }
+
+    private async Task<Refusal?> WriteAsync(
+        ITransaction transaction,
+        ActingUser by,
+        IEnumerable<string> procedures,
+        SwitchOrder order
+    )
+    {
+        await AuditLog.LockAsync(transaction);
+        var switches = new Dictionary<string, SwitchOrder?>();
+        await transaction.ReadAsync(SwitchStore.All(switches));
+        var calls = new List<Call>();
+        foreach (var procedure in procedures.Distinct().Order(StringComparer.Ordinal))
+        {
+            if (
+                !switches.TryGetValue(procedure, out var existing)
+                || referenceData.Current.Definitions.LatestDrawn(procedure) is not { } definition
+            )
+                return Refusals.NotFound;
+            // A backup that contains restricted cases must be encrypted. Without a key, no backup would be made.
+            if (definition.Class.IsNeedToKnow() && lacksBackupKey)
+                return NoKey;
+            if (existing is not null)
+                return Refusal.At(
+                    "procedures",
+                    "already-on",
+                    new(
+                        $"{definition.Name.Vi} đã bật theo quyết định số {existing.Number} ngày {existing.Date.Print()}.",
+                        $"{definition.Name.En} was switched on by decision {existing.Number} of {existing.Date.Print()}."
+                    )
+                );
+            calls.Add(SwitchStore.Setting(procedure, order));
+            calls.Add(
+                await AuditLog.AddingAsync(
+                    transaction,
+                    clock.Now,
+                    by.Person,
+                    by.Name,
+                    SwitchedOn,
+                    new(First: order.Date, Other: definition.Name.Vi, Detail: order.Number)
+                )
+            );
+        }
+        await transaction.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
+        return null;
     }
 }

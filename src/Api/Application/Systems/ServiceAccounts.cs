@@ -51,15 +51,19 @@ public sealed class ServiceAccounts(
         return
         [
             .. accounts
-                .OrderByDescending(Works)
-                .Select(account => new ServiceAccountView(account, tree.NameOf(account.Organisation), Works(account))),
+                .OrderByDescending(IsActive)
+                .Select(account => new ServiceAccountView(
+                    account,
+                    tree.NameOf(account.Organisation),
+                    IsActive(account)
+                )),
         ];
     }
 
     /// <summary>Null for a token that is unknown, revoked or expired.</summary>
     public async Task<ServiceAccount?> AuthenticateAsync(string token)
     {
-        if (await store.OwnerAsync(HashOf(token)) is not { } account || !Works(account))
+        if (await store.OwnerAsync(HashOf(token)) is not { } account || !IsActive(account))
             return null;
         // another host may have changed the tree
         await referenceData.RefreshAsync();
@@ -70,8 +74,8 @@ public sealed class ServiceAccounts(
     {
         if (!viewer.Administrator)
             return (null, Refusal.NotAllowed);
-        if (WrongIn(request, await store.AllAsync()) is { } wrong)
-            return (null, wrong);
+        if (Validate(request, await store.AllAsync()) is { } invalid)
+            return (null, invalid);
 
         var token = $"svc_{RandomNumberGenerator.GetHexString(TokenDigits, lowercase: true)}";
         var account = new ServiceAccount(
@@ -108,9 +112,9 @@ public sealed class ServiceAccounts(
         }
     }
 
-    private bool Works(ServiceAccount account) => !account.IsRevoked && clock.Today <= account.LastDay;
+    private bool IsActive(ServiceAccount account) => !account.IsRevoked && clock.Today <= account.LastDay;
 
-    private Refusal? WrongIn(ServiceAccountRequest request, IEnumerable<ServiceAccount> others)
+    private Refusal? Validate(ServiceAccountRequest request, IEnumerable<ServiceAccount> others)
     {
         if (
             request.Organisation is not { } unit
@@ -123,7 +127,7 @@ public sealed class ServiceAccounts(
                 $"Đề nghị ghi tên, không quá {LongestName} ký tự.",
                 $"Give a name of at most {LongestName} characters."
             );
-        if (others.Any(other => other.Name == name && Works(other)))
+        if (others.Any(other => other.Name == name && IsActive(other)))
             return Invalid("name", "Đã có tài khoản đang dùng tên này.", "An account in use has this name.");
         if (request.Rights.Count == 0 || request.Rights.Except(ServiceRight.All.Select(right => right.Id)).Any())
             return Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one right.");

@@ -28,7 +28,7 @@ public sealed record ServiceCaseView(
     string? Outcome
 );
 
-/// <summary>The operations of service accounts. They have the same read access as an official of their unit who is in no circle.</summary>
+/// <summary>The operations of service accounts. They have the same read access as an official of their unit who can open no restricted case.</summary>
 public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections connections, Views views)
 {
     private static readonly Refusal WrongSignature = new(
@@ -61,15 +61,20 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
             return (null, Refusals.BadRequest);
         if ((await FindAsync(account, id.Case))?.Message(id) is not { } sent)
             return (null, Refusal.NoSuchCase);
-        if (!connections.ById.TryGetValue(sent.Connection, out var asked) || !asked.Secrets.Any(isSignedWith))
+        if (!connections.ById.TryGetValue(sent.Connection, out var connection) || !connection.Secrets.Any(isSignedWith))
             return (null, WrongSignature);
 
         var answer = new AnswerFromSystem(id.Number, fields)
         {
             By = new Actor(null, $"{account.Name} (hệ thống khác)"),
         };
-        var once = Idempotency.Of(default, AnswerFromSystem.How, $"{id}", Encoding.UTF8.GetBytes(fields.GetRawText()));
-        return await runner.HandleAsync(id.Case, answer, once) switch
+        var idempotency = Idempotency.Of(
+            default,
+            AnswerFromSystem.How,
+            $"{id}",
+            Encoding.UTF8.GetBytes(fields.GetRawText())
+        );
+        return await runner.HandleAsync(id.Case, answer, idempotency) switch
         {
             RunResult.Done done => (new(done.Repeated), null),
             RunResult.Refused { Refusal: var refusal } when !IsTooLate(refusal) => (null, refusal),

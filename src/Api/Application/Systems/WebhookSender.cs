@@ -49,17 +49,17 @@ public sealed class WebhookSender(
             log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);
             await outbox.NotTakenAsync(message.Id, fault.Answer, PauseAfter(fault, message.Attempts));
             // A system that is unavailable gets only one attempt in each round.
-            if (fault.MayPass)
+            if (fault.IsTransient)
                 return;
         }
     }
 
-    /// <summary>The longer of our pause and the receiver's. Null when the tries are over.</summary>
-    private static TimeSpan? PauseAfter(Fault fault, int tries)
+    /// <summary>The longer of our pause and the receiver's. Null when no attempt is left.</summary>
+    private static TimeSpan? PauseAfter(Fault fault, int attempts)
     {
-        if (!fault.MayPass || OutboxRetry.After(tries) is not { } usual)
+        if (!fault.IsTransient || OutboxRetry.After(attempts) is not { } backoff)
             return null;
-        return TimeSpan.FromTicks(Math.Clamp(fault.AskedPause.Ticks, usual.Ticks, LongestPause.Ticks));
+        return TimeSpan.FromTicks(Math.Clamp(fault.RetryAfter.Ticks, backoff.Ticks, LongestPause.Ticks));
     }
 
     private async Task<Fault?> SendAsync(Webhook message)
@@ -75,9 +75,9 @@ public sealed class WebhookSender(
             return null;
         }
         if (IsRestricted(found.State, sent))
-            return new(Withheld, MayPass: false);
+            return new(Withheld, IsTransient: false);
         if (!connections.ById.TryGetValue(message.Connection, out var target))
-            return new(NotConnected, MayPass: true);
+            return new(NotConnected, IsTransient: true);
 
         var fault = await PostAsync(target, message.Id, BodyOf(message, sent, found.State));
         if (fault is null)
@@ -119,39 +119,35 @@ public sealed class WebhookSender(
     private async Task<Fault?> PostAsync(WebhookTarget target, WebhookId id, string body)
     {
         using var request = target.SignedRequest(id.ToString(), time.GetUtcNow(), body);
-        using var patience = new CancellationTokenSource(target.Timeout);
+        using var timeout = new CancellationTokenSource(target.Timeout);
         try
         {
-            using var response = await http.SendAsync(
-                request,
-                HttpCompletionOption.ResponseHeadersRead,
-                patience.Token
-            );
+            using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
             return response.IsSuccessStatusCode ? null : FaultOf(response);
         }
         catch (HttpRequestException)
         {
-            return new(Unreachable, MayPass: true);
+            return new(Unreachable, IsTransient: true);
         }
         catch (OperationCanceledException)
         {
-            return new(TimedOut, MayPass: true);
+            return new(TimedOut, IsTransient: true);
         }
     }
 
     private Fault FaultOf(HttpResponseMessage response)
     {
         var status = (int)response.StatusCode;
-        var askedPause = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
+        var retryAfter = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
         return status switch
         {
-            410 => new(Webhook.Gone, MayPass: false),
-            400 or 413 or 422 => new($"HTTP {status}", MayPass: false),
-            _ when askedPause > TimeSpan.Zero => new(Webhook.Busy, MayPass: true, askedPause),
-            _ => new($"HTTP {status}", MayPass: true),
+            410 => new(Webhook.Gone, IsTransient: false),
+            400 or 413 or 422 => new($"HTTP {status}", IsTransient: false),
+            _ when retryAfter > TimeSpan.Zero => new(Webhook.Busy, IsTransient: true, retryAfter),
+            _ => new($"HTTP {status}", IsTransient: true),
         };
     }
 
-    /// <param name="MayPass">the fault is temporary, so the same message may be accepted later</param>
-    private sealed record Fault(string Answer, bool MayPass, TimeSpan AskedPause = default);
+    /// <param name="IsTransient">the fault is temporary, so the same message may be accepted later</param>
+    private sealed record Fault(string Answer, bool IsTransient, TimeSpan RetryAfter = default);
 }

@@ -14,12 +14,12 @@ internal sealed class ClockAdvance(
     SettingStore settings,
     ClockStops stops,
     DueWork work,
-    IEnumerable<IPassingDays> others,
+    IEnumerable<IPassingDays> jobs,
     OutboxSender outbox
 ) : IClockAdvance, IDisposable
 {
     // a tolerance: the caller's "now" is slightly in the past when the move starts
-    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(1);
 
     private readonly SemaphoreSlim oneAtATime = new(1);
 
@@ -27,7 +27,7 @@ internal sealed class ClockAdvance(
 
     public async Task<ClockRun> MoveToAsync(Instant to, CancellationToken cancel = default)
     {
-        if (to + Tick < clock.Now)
+        if (to + Tolerance < clock.Now)
             throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
         await oneAtATime.WaitAsync(cancel);
         try
@@ -38,12 +38,12 @@ internal sealed class ClockAdvance(
             try
             {
                 // work that began before the move belongs to the day that the clock is leaving
-                await LetPassAsync(cancel);
+                await RunJobsAsync(cancel);
                 while (await stops.NextAsync(to, cancel) is { } next)
                 {
                     await MoveAsync(next, cancel);
                     run += await work.RunDueAsync(clock.Now, to.Day, cancel);
-                    await LetPassAsync(cancel);
+                    await RunJobsAsync(cancel);
                     // mail is sent on the day on which it is written
                     sent += await outbox.SendDueAsync(cancel);
                 }
@@ -69,10 +69,10 @@ internal sealed class ClockAdvance(
         }
     }
 
-    private async Task LetPassAsync(CancellationToken cancel)
+    private async Task RunJobsAsync(CancellationToken cancel)
     {
-        foreach (var other in others)
-            await other.RunDueAsync(clock.Now, cancel);
+        foreach (var job in jobs)
+            await job.RunDueAsync(clock.Now, cancel);
     }
 
     // the clock keeps running between two stops, so it may already have passed the next one

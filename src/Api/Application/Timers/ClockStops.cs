@@ -14,7 +14,7 @@ internal sealed class ClockStops(
     Rerouting rerouting,
     DailyOpenings openings,
     MorningMails mornings,
-    IEnumerable<IPassingDays> others
+    IEnumerable<IPassingDays> jobs
 )
 {
     /// <summary>Null: nothing is due until <paramref name="to"/>.</summary>
@@ -26,8 +26,8 @@ internal sealed class ClockStops(
             await openings.NextAsync(cancel) ?? clock.Now,
             await mornings.NextAsync(cancel) ?? clock.Now,
         };
-        foreach (var other in others)
-            if (await other.NextAsync(clock.Now, cancel) is { } stop)
+        foreach (var job in jobs)
+            if (await job.NextAsync(clock.Now, cancel) is { } stop)
                 stops.Add(stop);
         var daily = stops.Min();
         if (daily > to)

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Timers;
 public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, ILogger<DailyAnchor> log)
 {
     internal const string Schedule = "daily-anchor";
-    private static readonly TimeSpan Settled = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Delay = TimeSpan.FromHours(1);
 
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
@@ -21,13 +21,13 @@ public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, IL
         var due = await NextAsync(cancel);
         if (due > now)
             return;
-        var midnight = Instant.StartOf((now + -Settled).Day);
+        var midnight = Instant.StartOf((now + -Delay).Day);
         if (await anchors.TakeAsync(midnight, cancel) is { } anchor)
-            // the number of entries is not logged, because it would reveal that need-to-know entries exist
+            // the number of entries is not logged, because it would reveal that restricted entries exist
             log.LogInformation("Anchor of {Day:yyyy-MM-dd}: {Code}", anchor.Day, anchor.Code);
-        var next = Instant.StartOf(midnight.Day.AddDays(1)) + Settled;
-        if (due is { } was)
-            await schedules.MoveAsync(Schedule, was, next, cancel);
+        var next = Instant.StartOf(midnight.Day.AddDays(1)) + Delay;
+        if (due is { } lastDue)
+            await schedules.MoveAsync(Schedule, lastDue, next, cancel);
         else
             await schedules.AddAsync(Schedule, next, cancel);
     }

@@ -33,10 +33,10 @@ public sealed class DueWork(
     ILogger<DueWork> log
 )
 {
-    private const int InHand = 1_000;
+    private const int ClaimSize = 1_000;
 
     // enough to keep the disk busy, few enough that people's own steps get through
-    private const int AtOnce = 8;
+    private const int MaxParallelism = 8;
     private const int RemindersInCommit = 25;
 
     /// <summary>
@@ -46,15 +46,15 @@ public sealed class DueWork(
     public Task<DueRun> RunDueAsync(Instant now, CancellationToken cancel = default) =>
         RunDueAsync(now, now.Day, cancel);
 
-    /// <summary>The same for a clock that is being moved on to the day <paramref name="goal"/>.</summary>
-    public async Task<DueRun> RunDueAsync(Instant now, DateOnly goal, CancellationToken cancel)
+    /// <summary>The same for a clock that is being moved on to the day <paramref name="targetDate"/>.</summary>
+    public async Task<DueRun> RunDueAsync(Instant now, DateOnly targetDate, CancellationToken cancel)
     {
         await anchor.RunDueAsync(now, cancel);
         await count.RunDueAsync(now, cancel);
         // re-route first, so that new cases and reminders go to the people who are responsible on this day
         var rerouted = await rerouting.RunDueAsync(now, cancel);
-        var opened = await openings.RunDueAsync(now, goal, cancel);
-        return new DueRun(0, 0, opened, rerouted) + await PassAllAsync(now, cancel);
+        var opened = await openings.RunDueAsync(now, targetDate, cancel);
+        return new DueRun(0, 0, opened, rerouted) + await RunDeadlinesAndDigestsAsync(now, cancel);
     }
 
     /// <summary>
@@ -62,28 +62,29 @@ public sealed class DueWork(
     /// must not wait for them.
     /// </summary>
     public async Task<DueRun> RunUrgentAsync(Instant now, CancellationToken cancel = default) =>
-        new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await PassAllAsync(now, cancel);
+        new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await RunDeadlinesAndDigestsAsync(now, cancel);
 
     /// <summary>Acts on the deadlines that are due, and on nothing else.</summary>
     public async Task<DueRun> PassDeadlinesAsync(Instant now, CancellationToken cancel)
     {
         var run = DueRun.Nothing;
         while (
-            !cancel.IsCancellationRequested && await deadlines.ClaimAsync(now, InHand, cancel) is { IsEmpty: false } due
+            !cancel.IsCancellationRequested
+            && await deadlines.ClaimAsync(now, ClaimSize, cancel) is { IsEmpty: false } due
         )
-            run += await PassAsync(due, cancel);
+            run += await HandleAsync(due, cancel);
         return run;
     }
 
-    private async Task<DueRun> PassAllAsync(Instant now, CancellationToken cancel)
+    private async Task<DueRun> RunDeadlinesAndDigestsAsync(Instant now, CancellationToken cancel)
     {
         var run = await PassDeadlinesAsync(now, cancel);
-        // the mails come last, so that they include this morning's deadlines and do not repeat what a reminder has said
+        // the emails come last, so that they include this morning's deadlines and do not repeat what a reminder has said
         await digests.RunDueAsync(now, cancel);
         return run;
     }
 
-    private async Task<DueRun> PassAsync(ImmutableArray<DueDeadline> due, CancellationToken cancel)
+    private async Task<DueRun> HandleAsync(ImmutableArray<DueDeadline> due, CancellationToken cancel)
     {
         var handled = new ConcurrentBag<DueDeadline>();
         var loneReminders = due.GroupBy(deadline => deadline.Case)
@@ -96,11 +97,11 @@ public sealed class DueWork(
         // the deadlines of one case run in order; different cases run in parallel
         await Parallel.ForEachAsync(
             due.Except(handled.ToArray()).GroupBy(deadline => deadline.Case),
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
             async (ofCase, stop) =>
             {
                 foreach (var deadline in ofCase)
-                    if (await PassAsync(deadline, stop))
+                    if (await HandleAsync(deadline, stop))
                         handled.Add(deadline);
             }
         );
@@ -127,10 +128,10 @@ public sealed class DueWork(
             return [.. block.Where((_, index) => results[index] is RunResult.Done)];
         }
 #pragma warning disable CA1031 // each of them is then tried alone
-        catch (Exception e) when (e is not OperationCanceledException)
+        catch (Exception exception) when (exception is not OperationCanceledException)
 #pragma warning restore CA1031
         {
-            log.LogWarning(e, "{Count} reminders failed in one commit. Each is tried alone.", block.Length);
+            log.LogWarning(exception, "{Count} reminders failed in one commit. Each is tried alone.", block.Length);
             return [];
         }
     }
@@ -139,7 +140,7 @@ public sealed class DueWork(
     /// Handles one deadline and returns false if that failed. A failed deadline stays claimed until it may be tried again, and does not
     /// block the others.
     /// </summary>
-    private async Task<bool> PassAsync(DueDeadline due, CancellationToken cancel)
+    private async Task<bool> HandleAsync(DueDeadline due, CancellationToken cancel)
     {
         try
         {
@@ -154,11 +155,11 @@ public sealed class DueWork(
             return result is RunResult.Done;
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the deadlines of all others
-        catch (Exception e) when (e is not OperationCanceledException)
+        catch (Exception exception) when (exception is not OperationCanceledException)
 #pragma warning restore CA1031
         {
             log.LogError(
-                e,
+                exception,
                 "Deadline {Deadline} of case {Case}, due {At}, could not be acted on; it is tried again.",
                 due.Deadline,
                 due.Case,

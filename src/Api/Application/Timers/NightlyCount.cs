@@ -23,13 +23,13 @@ public sealed class NightlyCount(
 )
 {
     internal const string Schedule = "nightly-count";
-    private const string Found = "uncounted";
-    private const int Shown = 100;
-    private static readonly TimeSpan Hour = TimeSpan.FromHours(2);
+    private const string ResultSetting = "uncounted";
+    private const int MaxStored = 100;
+    private static readonly TimeSpan RunTime = TimeSpan.FromHours(2);
 
     /// <summary>Returns what the last nightly run found, at most a hundred people.</summary>
     public async Task<ImmutableArray<Uncounted>> FoundAsync(CancellationToken cancel = default) =>
-        await settings.GetAsync(Found, cancel) is { } json
+        await settings.GetAsync(ResultSetting, cancel) is { } json
             ? JsonSerializer.Deserialize<ImmutableArray<Uncounted>>(json, CaseJson.Options)
             : [];
 
@@ -47,11 +47,15 @@ public sealed class NightlyCount(
                 found[0].Person,
                 found[0].Day
             );
-        await settings.SetAsync(Found, JsonSerializer.Serialize(found.Take(Shown), CaseJson.Options), cancel);
-        var tonight = Instant.StartOf(now.Day) + Hour;
-        var next = now < tonight ? tonight : Instant.StartOf(now.Day.AddDays(1)) + Hour;
-        if (due is { } was)
-            await schedules.MoveAsync(Schedule, was, next, cancel);
+        await settings.SetAsync(
+            ResultSetting,
+            JsonSerializer.Serialize(found.Take(MaxStored), CaseJson.Options),
+            cancel
+        );
+        var tonight = Instant.StartOf(now.Day) + RunTime;
+        var next = now < tonight ? tonight : Instant.StartOf(now.Day.AddDays(1)) + RunTime;
+        if (due is { } lastDue)
+            await schedules.MoveAsync(Schedule, lastDue, next, cancel);
         else
             await schedules.AddAsync(Schedule, next, cancel);
     }
@@ -68,8 +72,8 @@ public sealed class NightlyCount(
             },
             cancel
         );
-        for (var at = 0; at < found.Count; at++)
-            found[at] = found[at] with { Name = await histories.NameAsync(found[at].Person, cancel) };
+        for (var index = 0; index < found.Count; index++)
+            found[index] = found[index] with { Name = await histories.NameAsync(found[index].Person, cancel) };
         return found.ToImmutable();
     }
 }

@@ -28,7 +28,7 @@ public sealed class WarmUp(
 
     /// <summary>Runs before the host listens.</summary>
     public Task PrepareAsync() =>
-        sums.AreKept ? Task.WhenAll(TryAsync(CountAsync), TryAsync(RehearseStartsAsync)) : Task.CompletedTask;
+        sums.AreKept ? Task.WhenAll(TryAsync(CountAsync), TryAsync(BuildStartPagesAsync)) : Task.CompletedTask;
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
@@ -46,7 +46,7 @@ public sealed class WarmUp(
     }
 
     /// <summary>Builds the start page of each procedure for the highest person who may start it.</summary>
-    private async Task RehearseStartsAsync()
+    private async Task BuildStartPagesAsync()
     {
         var province = Province;
         var tree = province.Organisations;
@@ -88,10 +88,10 @@ public sealed class WarmUp(
             await Task.Run(work);
         }
 #pragma warning disable CA1031 // every page also works without it, so it must not stop the host
-        catch (Exception fault)
+        catch (Exception exception)
 #pragma warning restore CA1031
         {
-            log.LogWarning(fault, "A page could not be prepared for its visitors.");
+            log.LogWarning(exception, "A page could not be prepared for its visitors.");
         }
     }
 }

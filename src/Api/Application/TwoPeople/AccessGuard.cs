@@ -10,11 +10,11 @@ using Procedures.Running;
 namespace Procedures.Api.Application.TwoPeople;
 
 /// <summary>Applies the two-person rule during one act. <see cref="TwoPersonRule.GuardAsync"/> creates it.</summary>
-/// <param name="able">the approvers who can sign in and approve</param>
+/// <param name="activeApprovers">the approvers who can sign in and approve</param>
 internal sealed class AccessGuard(
     ActingUser by,
     bool isInForce,
-    HashSet<PersonId> able,
+    HashSet<PersonId> activeApprovers,
     ReferenceData referenceData,
     DateOnly today
 )
@@ -46,8 +46,8 @@ internal sealed class AccessGuard(
             return Refusals.Unconfirmed;
         Held = (act, change);
         var approvers = new Approvers(Directory, today);
-        var asked = approvers.Nearest(approvers.Of(by.Person!.Value, change), able);
-        return asked.Length > 0 ? TwoPersonRule.Waits : TwoPersonRule.WaitsForNobody;
+        var nearest = approvers.Nearest(approvers.Of(by.Person!.Value, change), activeApprovers);
+        return nearest.Length > 0 ? TwoPersonRule.Waits : TwoPersonRule.WaitsForNobody;
     }
 
     /// <summary>Refuses a request for several people that nobody could answer, because its approvers are among them.</summary>
@@ -57,7 +57,7 @@ internal sealed class AccessGuard(
             return null;
         var approvers = new Approvers(Directory, today)
             .At(change.Place)
-            .Where(post => post.Person != by.Person && able.Contains(post.Person))
+            .Where(post => post.Person != by.Person && activeApprovers.Contains(post.Person))
             .ToArray();
         if (approvers.Length == 0 || approvers.Any(post => !change.Concerned.Contains(post.Person)))
             return null;
@@ -72,13 +72,13 @@ internal sealed class AccessGuard(
     /// <summary>
     /// Gives an account a one-time password. Once the rule is in force, a password for somebody else locks restricted content.
     /// </summary>
-    /// <param name="isShown">false if the password goes by mail</param>
+    /// <param name="isShown">false if the password goes by email</param>
     public Account WithOneTime(Account account, string? hash, Instant until, bool isShown = true)
     {
         var reader = by.Approval is { } approval ? approval.By : by.Person;
         var locks = isInForce && reader != account.Person;
-        var given = account.WithOneTime(hash, until);
-        return locks ? given with { Unconfirmed = new(isShown ? reader : null) } : given;
+        var updated = account.WithOneTime(hash, until);
+        return locks ? updated with { Unconfirmed = new(isShown ? reader : null) } : updated;
     }
 
     /// <summary>Returns the warning that a preview shows for an act that would need approval.</summary>
@@ -93,7 +93,7 @@ internal sealed class AccessGuard(
             ]
             : [];
 
-    /// <summary>Nobody may appoint himself to a post that oversees restricted cases, even with a second person's approval.</summary>
+    /// <summary>Nobody may appoint themselves to a post that oversees restricted cases, even with a second person's approval.</summary>
     public bool IsOwnGrant(PersonId person, string role) => person == by.Person && Posts.Oversees(role);
 
     /// <summary>The lowest organisation that has all these places at or below it.</summary>

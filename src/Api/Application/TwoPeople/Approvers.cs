@@ -12,22 +12,22 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
         PostsFrom(organisation).Where(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>The posts whose holders may answer a request.</summary>
-    public IEnumerable<Position> Of(PersonId asker, AccessChange change) =>
-        At(change.Place).Where(post => post.Person != asker && !change.Concerned.Contains(post.Person));
+    public IEnumerable<Position> Of(PersonId requester, AccessChange change) =>
+        At(change.Place).Where(post => post.Person != requester && !change.Concerned.Contains(post.Person));
 
-    /// <summary>Those of the nearest level who are present and able.</summary>
-    /// <param name="able">who can sign in and approve</param>
-    public Position[] Nearest(IEnumerable<Position> posts, HashSet<PersonId> able)
+    /// <summary>The active approvers of the nearest level who are not absent.</summary>
+    /// <param name="active">who can sign in and approve</param>
+    public Position[] Nearest(IEnumerable<Position> posts, HashSet<PersonId> active)
     {
         var present = posts
             .DistinctBy(post => post.Person)
-            .Where(post => able.Contains(post.Person) && !directory.IsAbsent(post.Person, today))
+            .Where(post => active.Contains(post.Person) && !directory.IsAbsent(post.Person, today))
             .ToArray();
         return Array.FindAll(present, post => post.Organisation == present[0].Organisation);
     }
 
     /// <summary>Whether the post confirms any accounts.</summary>
-    public static bool Confirms(string role) => GuardedPosts.Approves(role) || Assists(role);
+    public static bool Confirms(string role) => GuardedPosts.Approves(role) || IsAssistant(role);
 
     /// <summary>The posts whose holders may confirm an account, the nearest first. Whoever saw its password may not.</summary>
     public IEnumerable<Position> Confirming(Account account, OrganisationId cell)
@@ -45,7 +45,7 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
             .OrderByDescending(post => directory.AncestorsAt(post.Organisation, today).Count);
     }
 
-    private static bool Assists(string role) =>
+    private static bool IsAssistant(string role) =>
         role is Roles.StandingDeputySecretary or Roles.OrganisationHead or Roles.OrganisationOfficer;
 
     private bool NeedsApprover(string role) =>
@@ -53,7 +53,7 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
 
     private IEnumerable<Position> AssistantsAbove(OrganisationId[] places) =>
         PostsFrom(places[0])
-            .Where(post => Assists(post.Role))
+            .Where(post => IsAssistant(post.Role))
             .Where(post => places.All(place => directory.IsWithin(place, post.Organisation, today)));
 
     /// <summary>Today's posts at an organisation and above it.</summary>

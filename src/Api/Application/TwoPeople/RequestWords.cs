@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.TwoPeople;
 
-/// <summary>The texts about a request on pages, in mails and in the audit log.</summary>
+/// <summary>The texts about a request on pages, in emails and in the audit log.</summary>
 internal static class RequestWords
 {
     internal static readonly AuditAct[] Acts =
@@ -52,22 +52,18 @@ internal static class RequestWords
             )
         );
 
-    public static MailContent Mail(AccessRequestMail mail, string to, MailAddresses addresses, Language language)
-    {
-        return new()
+    public static MailContent Mail(AccessRequestMail mail, string to, MailAddresses addresses, Language language) =>
+        new()
         {
             Language = language,
             Subject = mail.News.In(language),
-            Greeting = Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
+            Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
             Lead = $"{mail.News.In(language)}.",
-            Lines = [new(Say("Nội dung", "About"), mail.Title.In(language))],
-            Button = new(Say("Xem đề nghị", "Open the request"), addresses.OfRequest(mail.Number)),
-            Footer = Say(
+            Lines = [new(language.Say("Nội dung", "About"), mail.Title.In(language))],
+            Button = new(language.Say("Xem đề nghị", "Open the request"), addresses.OfRequest(mail.Number)),
+            Footer = language.Say(
                 "Nếu thấy bất thường, đồng chí báo ngay cho bí thư hoặc chủ nhiệm ủy ban kiểm tra.",
                 "If this looks wrong, tell the secretary or the inspection head at once."
             ),
         };
-
-        string Say(string vi, string en) => new Text(vi, en).In(language);
-    }
 }

@@ -24,7 +24,7 @@ public sealed class TwoPersonRule(
     CaseClock clock
 )
 {
-    /// <summary>With one approver at the province, nobody could answer a request about him.</summary>
+    /// <summary>With one approver at the province, nobody could answer a request about that approver.</summary>
     public const int ApproversNeeded = 2;
 
     public static readonly Refusal Waits = new(
@@ -60,13 +60,13 @@ public sealed class TwoPersonRule(
     internal async Task<T> GuardAsync<T>(ActingUser by, Func<AccessGuard, Task<T>> act)
     {
         var isInForce = await IsInForceAsync();
-        var able = isInForce ? await AbleAsync() : [];
-        var guard = new AccessGuard(by, isInForce, able, referenceData.Current, clock.Today);
+        var active = isInForce ? await ActiveApproversAsync() : [];
+        var guard = new AccessGuard(by, isInForce, active, referenceData.Current, clock.Today);
         var result = await act(guard);
-        if (guard.Held is var (held, change))
+        if (guard.Held is var (pendingAct, change))
         {
             var request = new AccessRequest(0, clock.Now, by.Person!.Value, by.Name, change);
-            await AskAsync(request, held.ToJson(), Approvers.Nearest(ApproversOf(request), able));
+            await RequestApprovalAsync(request, pendingAct.ToJson(), Approvers.Nearest(ApproversOf(request), active));
         }
         return result;
     }
@@ -75,73 +75,73 @@ public sealed class TwoPersonRule(
     internal IEnumerable<Position> ApproversOf(AccessRequest request) => Approvers.Of(request.By, request.Change);
 
     /// <summary>The approvers who are asked.</summary>
-    internal Task<Position[]> AskedAsync(AccessRequest request) => NearestAbleAsync([.. ApproversOf(request)]);
+    internal Task<Position[]> AskedAsync(AccessRequest request) => NearestActiveAsync([.. ApproversOf(request)]);
 
     /// <summary>The people whom the owner of an unconfirmed account should call.</summary>
     internal Task<Position[]> ConfirmersAsync(Account account, OrganisationId cell) =>
-        NearestAbleAsync([.. Approvers.Confirming(account, cell)]);
+        NearestActiveAsync([.. Approvers.Confirming(account, cell)]);
 
-    /// <summary>The province's secretary and inspection head, each with whether he can approve.</summary>
+    /// <summary>The province's secretary and inspection head, each with whether they can approve.</summary>
     public async Task<IReadOnlyList<(Position Post, bool IsAble)>> OfProvinceAsync()
     {
         Position[] posts = [.. Approvers.At(referenceData.Current.Directory.Root)];
-        var able = await AbleAmongAsync(posts);
-        return [.. posts.DistinctBy(post => post.Person).Select(post => (post, able.Contains(post.Person)))];
+        var active = await ActiveAmongAsync(posts);
+        return [.. posts.DistinctBy(post => post.Person).Select(post => (post, active.Contains(post.Person)))];
     }
 
-    /// <summary>Who gets a mail about a request: these people, and those whom it concerns.</summary>
+    /// <summary>Who gets an email about a request: these people, and those whom it concerns.</summary>
     internal async Task<List<Account>> ReceiversAsync(AccessRequest request, IEnumerable<PersonId> people)
     {
-        PersonId[] receivers = [.. people.Union(request.Change.Concerned)];
-        var found = await accounts.OfAsync(receivers);
-        return [.. receivers.Select(found.GetValueOrDefault).OfType<Account>()];
+        PersonId[] recipients = [.. people.Union(request.Change.Concerned)];
+        var found = await accounts.OfAsync(recipients);
+        return [.. recipients.Select(found.GetValueOrDefault).OfType<Account>()];
     }
 
-    internal IEnumerable<Call> Mails(AccessRequest request, List<Account> receivers)
+    internal IEnumerable<Call> Mails(AccessRequest request, List<Account> recipients)
     {
-        var says = new AccessRequestMail(request.Number, RequestWords.News(request), request.Change.Title);
+        var content = new AccessRequestMail(request.Number, RequestWords.News(request), request.Change.Title);
         var key = $"{MailKinds.AccessRequest}/{request.Number}/{request.State}";
-        return receivers.Select(to =>
-            outbox.Queuing($"{key}/{to.Person}", MailKinds.AccessRequest, to.Person, to.Name, says, clock.Now)
+        return recipients.Select(to =>
+            outbox.Queuing($"{key}/{to.Person}", MailKinds.AccessRequest, to.Person, to.Name, content, clock.Now)
         );
     }
 
     private Approvers Approvers => new(referenceData.Current.Directory, clock.Today);
 
-    private async Task<Position[]> NearestAbleAsync(Position[] posts) =>
-        Approvers.Nearest(posts, await AbleAmongAsync(posts));
+    private async Task<Position[]> NearestActiveAsync(Position[] posts) =>
+        Approvers.Nearest(posts, await ActiveAmongAsync(posts));
 
-    private Task<HashSet<PersonId>> AbleAsync() =>
-        AbleAmongAsync(referenceData.Current.Directory.AllPosts.Where(post => GuardedPosts.Approves(post.Role)));
+    private Task<HashSet<PersonId>> ActiveApproversAsync() =>
+        ActiveAmongAsync(referenceData.Current.Directory.AllPosts.Where(post => GuardedPosts.Approves(post.Role)));
 
     /// <summary>The holders who can sign in, and whose accounts nobody else may control.</summary>
-    private async Task<HashSet<PersonId>> AbleAmongAsync(IEnumerable<Position> posts)
+    private async Task<HashSet<PersonId>> ActiveAmongAsync(IEnumerable<Position> posts)
     {
         var found = await accounts.OfAsync([.. posts.Select(post => post.Person).Distinct()]);
-        var able = found.Values.Where(account => account is { Enabled: true, OneTime: false, Unconfirmed: null });
-        return [.. able.Select(account => account.Person)];
+        var active = found.Values.Where(account => account is { Enabled: true, OneTime: false, Unconfirmed: null });
+        return [.. active.Select(account => account.Person)];
     }
 
-    private async Task AskAsync(AccessRequest request, string act, Position[] asked)
+    private async Task RequestApprovalAsync(AccessRequest request, string act, Position[] approvers)
     {
-        var receivers = await ReceiversAsync(request, asked.Select(post => post.Person));
+        var recipients = await ReceiversAsync(request, approvers.Select(post => post.Person));
         await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                var numbered = request with { Number = await AuditLog.LockAsync(session) };
-                if (await AccessRequestStore.FindSameAsync(session, numbered, act) is not null)
+                var numbered = request with { Number = await AuditLog.LockAsync(transaction) };
+                if (await AccessRequestStore.FindSameAsync(transaction, numbered, act) is not null)
                     return false;
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     AccessRequestStore.Adding(numbered, act),
                     await AuditLog.AddingAsync(
-                        session,
+                        transaction,
                         numbered.At,
                         numbered.By,
                         numbered.ByName,
                         RequestWords.ActOf(numbered),
                         RequestWords.EntryOf(numbered)
                     ),
-                    .. Mails(numbered, receivers),
+                    .. Mails(numbered, recipients),
                 ]);
                 return true;
             },

@@ -8,7 +8,7 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Application.Designing.Bundles;
 
-/// <summary>Collects what a drawing needs in another installation. Shipped content is there already.</summary>
+/// <summary>Collects what a workflow needs in another installation. Shipped content is there already.</summary>
 public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore scenarios, CaseClock clock)
 {
     public async Task<ProcedureBundle> OfAsync(WorkflowDocument document, CancellationToken cancel)
@@ -16,7 +16,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
         var stored = await referenceData.RefreshAsync(cancel);
         var current = new PendingOverrides(document.ToDefinition(), stored, clock.Today).Applied;
         var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
-        var entries = NeededBy(drawing, current.ContextOn(clock.Today)).SelectMany(thing => thing.Standing);
+        var entries = NeededBy(drawing, current.ContextOn(clock.Today)).SelectMany(item => item.Standing);
         var office = current.Directory.NameOf(current.Directory.Root);
         var saved = (await scenarios.OfAsync(drawing.Definition.Id, cancel)).Where(file => !file.IsShipped);
         return new(
@@ -28,24 +28,27 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
 
     private static List<OwnThing> NeededBy(Drawing drawing, OwnLook context)
     {
-        var own = OwnKinds.All.SelectMany(context.All).Where(thing => thing.Own(context.Today) is not null).ToArray();
+        var overridden = OwnKinds
+            .All.SelectMany(context.All)
+            .Where(item => item.Own(context.Today) is not null)
+            .ToArray();
         var templates = TemplateTexts.On(context.Shipped, context.Layer, context.Today);
-        var needed = own.Where(IsUsed).ToList();
+        var needed = overridden.Where(IsUsed).ToList();
         for (var next = 0; next < needed.Count; next++)
-            needed.AddRange([.. own.Except(needed).Where(other => Names(needed[next], other))]);
+            needed.AddRange([.. overridden.Except(needed).Where(other => RefersTo(needed[next], other))]);
         return needed;
 
-        bool IsUsed(OwnThing thing) =>
-            thing.Kind is TemplateKind
-                ? TemplateKind.UsesOf(thing.Key, templates, [drawing.Definition]).Any()
-                : thing.Kind.UsedIn(drawing, thing.Key).Any();
+        bool IsUsed(OwnThing item) =>
+            item.Kind is TemplateKind
+                ? TemplateKind.UsesOf(item.Key, templates, [drawing.Definition]).Any()
+                : item.Kind.UsedIn(drawing, item.Key).Any();
     }
 
     /// <summary>
     /// Whether one item refers to the other. A template refers to its shared parts. Other content refers to posts and bodies by id.
     /// </summary>
-    private static bool Names(OwnThing thing, OwnThing other) =>
-        thing
+    private static bool RefersTo(OwnThing item, OwnThing other) =>
+        item
             .Standing.Select(entry => entry.Content)
             .OfType<JsonElement>()
             .Any(content =>

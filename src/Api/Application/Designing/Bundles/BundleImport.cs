@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing.Bundles;
 
-/// <summary>Imports a drawing with the items of its bundle that the administrator has seen and chosen.</summary>
+/// <summary>Imports a workflow with the items of its bundle that the administrator has seen and chosen.</summary>
 public sealed class BundleImport(
     ReferenceDataCache referenceData,
     OverrideExchange overrides,
@@ -19,14 +19,14 @@ public sealed class BundleImport(
     CaseClock clock
 )
 {
-    private const int MostItems = 500;
+    private const int MaxItems = 500;
 
     private static readonly Refusal Unreadable = new(
         "unreadable-bundle",
         "Không đọc được các mẫu, quy định và kịch bản kèm theo: phần này bị hỏng, quá lớn hoặc của phiên bản mới hơn.",
         "The templates, rules and scenarios in the file cannot be read: they are damaged, too large or of a later release."
     );
-    private static readonly Refusal Meanwhile = new(
+    private static readonly Refusal ChangedMeanwhile = new(
         "changed-meanwhile",
         "Có người vừa sửa một mục đã chọn. Đề nghị chọn lại tệp để xem nội dung mới.",
         "Somebody has just changed a chosen item. Choose the file again to see it."
@@ -57,7 +57,7 @@ public sealed class BundleImport(
     /// <param name="chosen">the revision that the preview showed, by the id of the item</param>
     /// <param name="withPublication">the items that replace something wait in the draft</param>
     public async Task<(BundleImported? Imported, Refusal? Refusal)> ImportAsync(
-        IncomingDefinition drawing,
+        IncomingDefinition incoming,
         JsonElement? bundle,
         IReadOnlyDictionary<string, string> chosen,
         bool overwrite,
@@ -67,18 +67,18 @@ public sealed class BundleImport(
         CancellationToken cancel
     )
     {
-        var procedure = drawing.DefinitionId ?? "";
+        var procedure = incoming.DefinitionId ?? "";
         if (procedure.Length == 0 || !ForeignIds.IsOurs(procedure))
             return (null, DefinitionRefusals.BadId(procedure));
         var draft = withPublication
-            ? WorkflowDocument.Parse(drawing.Write(procedure, "draft", 1)).ToDefinition()
+            ? WorkflowDocument.Parse(incoming.Write(procedure, "draft", 1)).ToDefinition()
             : null;
         var contents = bundle is null
             ? new Contents([], [])
             : await ReadAsync(procedure, bundle, draft, chosen.ContainsKey, language, cancel);
         if (contents is null)
             return (null, Unreadable);
-        foreach (var item in contents.Views.Where(IsTaken))
+        foreach (var item in contents.Views.Where(ShouldImport))
         {
             if (item.Fault is { } fault)
                 return (
@@ -90,30 +90,30 @@ public sealed class BundleImport(
                     )
                 );
             if (item.Revision != chosen[item.Id])
-                return (null, Meanwhile);
+                return (null, ChangedMeanwhile);
         }
 
-        var taken = contents.Overrides.Where(item => IsTaken(item.View)).ToArray();
-        var waiting = taken.Where(item => withPublication && item.View.Exists).ToArray();
-        drawing.SetInProcedure(PendingOverrides.Property, FileOf(waiting));
-        var saved = await definitions.ImportAsync(drawing, null, overwrite, viewer, cancel);
+        var toImport = contents.Overrides.Where(item => ShouldImport(item.View)).ToArray();
+        var deferred = toImport.Where(item => withPublication && item.View.Exists).ToArray();
+        incoming.SetInProcedure(PendingOverrides.Property, FileOf(deferred));
+        var saved = await definitions.ImportAsync(incoming, null, overwrite, viewer, cancel);
         if (saved.Refusal is { } notSaved)
             return (null, notSaved);
         var files = contents
-            .Scenarios.Where(item => IsTaken(item.View))
+            .Scenarios.Where(item => ShouldImport(item.View))
             .ToDictionary(item => item.Name, item => item.Json);
         if (files.Count > 0)
             await scenarios.SaveAsync(procedure, files, viewer.Name, CancellationToken.None);
-        var lines = taken.Except(waiting).SelectMany(item => item.Lines).ToArray();
-        var reason = $"Nhập cùng quy trình “{drawing.Name}”";
+        var lines = toImport.Except(deferred).SelectMany(item => item.Lines).ToArray();
+        var reason = $"Nhập cùng quy trình “{incoming.Name}”";
         var refusal =
             lines.Length == 0 ? null : await overrides.EnterAsync(viewer, lines, reason, CancellationToken.None);
-        var waits = refusal?.Code == TwoPersonRule.Waits.Code;
-        return refusal is null || waits
-            ? (new(procedure, waits, saved.Stored!.Version.Revision), null)
+        var awaitsApproval = refusal?.Code == TwoPersonRule.Waits.Code;
+        return refusal is null || awaitsApproval
+            ? (new(procedure, awaitsApproval, saved.Stored!.Version.Revision), null)
             : (null, refusal);
 
-        bool IsTaken(BundleItemView item) => chosen.ContainsKey(item.Id) && !item.Same;
+        bool ShouldImport(BundleItemView item) => chosen.ContainsKey(item.Id) && !item.Same;
     }
 
     private JsonNode? FileOf(BundledOverride[] items)
@@ -136,7 +136,7 @@ public sealed class BundleImport(
         if (Parse(json) is not { } bundle)
             return null;
         var current = await referenceData.RefreshAsync(cancel);
-        var read = OverrideFileReader.Read(
+        var proposals = OverrideFileReader.Read(
             "bundle.json",
             bundle.Overrides.GetRawText(),
             current,
@@ -144,15 +144,15 @@ public sealed class BundleImport(
             (line, _) => isChosen(BundledOverride.IdOf(line)),
             draft
         );
-        if (read is not { } lines)
+        if (proposals is not { } lines)
             return null;
         var context = current.ContextOn(clock.Today);
-        var here = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
+        var existing = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
         return new(
             [.. BundledOverride.AllOf(lines, context, language)],
             [
                 .. bundle.Scenarios.Select(file =>
-                    BundledScenario.Of(file.Key, file.Value, here.GetValueOrDefault(file.Key), language)
+                    BundledScenario.Of(file.Key, file.Value, existing.GetValueOrDefault(file.Key), language)
                 ),
             ]
         );
@@ -164,7 +164,7 @@ public sealed class BundleImport(
         {
             var bundle = json?.Deserialize<ProcedureBundle>(JsonSerializerOptions.Web);
             return
-                bundle is { FormatVersion: ProcedureBundle.Format, Scenarios.Count: <= MostItems }
+                bundle is { FormatVersion: ProcedureBundle.Format, Scenarios.Count: <= MaxItems }
                 && IsWithinLimits(bundle.Overrides)
                 ? bundle
                 : null;
@@ -180,5 +180,5 @@ public sealed class BundleImport(
         && file.GetRawText().Length <= OverrideExchange.MostBytes
         && file.TryGetProperty("entries", out var entries)
         && entries.ValueKind == JsonValueKind.Array
-        && entries.GetArrayLength() <= MostItems;
+        && entries.GetArrayLength() <= MaxItems;
 }

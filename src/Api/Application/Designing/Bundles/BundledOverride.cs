@@ -30,22 +30,24 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
 
         // A province's value has its own key, but it replaces the country's value.
         var existing = context.Find(kind, first.Key) ?? context.Find(kind, kind.CountsBy(first.Key) ?? first.Key);
-        var here = existing?.Shown(context.Today).Content;
+        var localContent = existing?.Shown(context.Today).Content;
         var changes = existing is null ? [.. lines] : ChangesOf(lines, kind, context);
-        var named = lines.LastOrDefault(line => line.Content is not null)?.Content ?? here;
+        var latestContent = lines.LastOrDefault(line => line.Content is not null)?.Content ?? localContent;
         view = view with
         {
-            Name = named is null ? first.Key : kind.NameOf(first.Key, named.Value).In(language),
+            Name = latestContent is null ? first.Key : kind.NameOf(first.Key, latestContent.Value).In(language),
             Exists = existing is not null,
             Same = changes.Count == 0,
-            Here = here is null ? null : Words(here),
-            InFile = [.. changes.Select(line => $"{Words(line.Content)} ({Period(line).In(language)})")],
+            Here = localContent is null ? null : Describe(localContent),
+            InFile = [.. changes.Select(line => $"{Describe(line.Content)} ({Period(line).In(language)})")],
         };
         return new(view, changes);
 
-        string Words(JsonElement? content) =>
+        string Describe(JsonElement? content) =>
             (
-                content is { } said ? kind.Words(first.Key, said, context) : new Text("Dùng lại bản gốc", "As shipped")
+                content is { } value
+                    ? kind.Words(first.Key, value, context)
+                    : new Text("Dùng lại bản gốc", "As shipped")
             ).In(language);
     }
 
@@ -63,8 +65,8 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
             return changes;
         var after = context.Layer.With(OverrideFileReader.EntriesOf(changes, context.Layer));
         if (
-            after.At(current.Kind, current.Key, today)?.Content is not { } holding
-            || !JsonElement.DeepEquals(holding, wanted)
+            after.At(current.Kind, current.Key, today)?.Content is not { } inForce
+            || !JsonElement.DeepEquals(inForce, wanted)
         )
             changes.Add(current with { From = today });
         return changes;

@@ -7,7 +7,7 @@ using Procedures.Simulation;
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>One scenario of a bundle.</summary>
-/// <param name="Json">what importing it saves</param>
+/// <param name="Json">the content to save</param>
 internal sealed record BundledScenario(BundleItemView View, string Name, string Json)
 {
     private static readonly Text Kind = new("Kịch bản chạy thử", "Scenario");
@@ -20,10 +20,12 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
         "It plays in a real cell of the exporting office and may fail here."
     );
 
-    public static BundledScenario Of(string name, JsonElement content, StoredScenario? here, Language language)
+    public static BundledScenario Of(string name, JsonElement content, StoredScenario? existing, Language language)
     {
         var json = JsonSerializer.Serialize(content);
-        var revision = here is null ? "" : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(here.Json)));
+        var revision = existing is null
+            ? ""
+            : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(existing.Json)));
         var view = new BundleItemView($"scenario/{name}", Kind.In(language), name, revision);
         var unknown = UnknownProperties.InScenario(content).FirstOrDefault()?.Sentence.In(language);
         if (!StoredScenario.IsName(name) || Read(json) is not { } scenario)
@@ -31,8 +33,8 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
         view = view with
         {
             Name = string.IsNullOrWhiteSpace(scenario.Name) ? name : scenario.Name,
-            Exists = here is not null,
-            Same = here is not null && JsonElement.DeepEquals(JsonElement.Parse(here.Json), content),
+            Exists = existing is not null,
+            Same = existing is not null && JsonElement.DeepEquals(JsonElement.Parse(existing.Json), content),
             Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? InRealCell.In(language) : unknown,
         };
         return new(view, name, json);

@@ -61,13 +61,18 @@ internal sealed class PendingOverrides
     {
         var layer = current.Own;
         var entered = layer.Entries.Where(entry => entry.Reason == ReasonOf(published)).ToArray();
-        var without = OwnLayer.Empty.With(layer.Entries.Except(entered));
+        var layerBefore = OwnLayer.Empty.With(layer.Entries.Except(entered));
         var context = current.ContextOn(today);
         var restored =
             from entry in entered
-            where layer.Standing(entry.Kind, entry.Key).Any(standing => standing.Number == entry.Number)
-            where OwnThing.Find(OwnKinds.Find(entry.Kind)!, entry.Key, current.Shipped, without) is not null
-            let earlier = without.At(entry.Kind, entry.Key, entry.From) ?? entry with { Content = null, Basis = null }
+            where layer.Standing(entry.Kind, entry.Key).Any(active => active.Number == entry.Number)
+            where OwnThing.Find(OwnKinds.Find(entry.Kind)!, entry.Key, current.Shipped, layerBefore) is not null
+            let earlier = layerBefore.At(entry.Kind, entry.Key, entry.From)
+                ?? entry with
+                {
+                    Content = null,
+                    Basis = null,
+                }
             select Completed(
                 earlier with
                 {
@@ -79,7 +84,7 @@ internal sealed class PendingOverrides
         return [.. restored.Select((entry, index) => entry with { Number = layer.Last + 1 + index })];
     }
 
-    /// <summary>It also tells the entries of one publication from all others.</summary>
+    /// <summary>The reason also identifies the entries of one publication.</summary>
     private static string ReasonOf(Definition version) =>
         $"Công bố cùng quy trình “{version.Name.Vi}”, phiên bản {version.Version}";
 

@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Designing.Bundles;
 
-/// <summary>What an exported procedure carries beside its drawing.</summary>
-/// <param name="Overrides">the office's own content that the drawing uses, as a file of overrides</param>
+/// <summary>What an exported procedure carries beside its workflow.</summary>
+/// <param name="Overrides">the office's own content that the workflow uses, as a file of overrides</param>
 /// <param name="Scenarios">the saved scenarios by name</param>
 public sealed record ProcedureBundle(
     int FormatVersion,
@@ -11,7 +11,7 @@ public sealed record ProcedureBundle(
 {
     public const int Format = 1;
 
-    /// <summary>The property of the exported drawing that holds the bundle.</summary>
+    /// <summary>The property of the exported workflow that holds the bundle.</summary>
     public const string Property = "procedureBundle";
 }
 

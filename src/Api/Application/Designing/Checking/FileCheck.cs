@@ -62,13 +62,13 @@ public sealed class FileCheck
         if (OfficeOf(workflows, [.. known.Values.Select(procedure => procedure.Definition)], today) is not { } office)
             return;
 
-        var sound = procedures.ToDictionary(procedure => procedure, procedure => Try(procedure, office));
+        var trialOf = procedures.ToDictionary(procedure => procedure, procedure => CheckAndRehearse(procedure, office));
         foreach (var file in scenarios.Where(file => file.Scenario is not null))
         {
             var id = file.Scenario!.Procedure ?? "";
             if (known.TryGetValue(id, out var procedure))
             {
-                var trial = sound.TryGetValue(procedure, out var tried) ? tried : Begin(procedure, office);
+                var trial = trialOf.TryGetValue(procedure, out var existing) ? existing : AddTrial(procedure, office);
                 problems.AddRange(trial?.Run(file) ?? []);
             }
             else if (areAllRead)
@@ -77,9 +77,9 @@ public sealed class FileCheck
     }
 
     /// <summary>Returns null if the procedure has errors, because no case can run in it then.</summary>
-    private ProcedureTrial? Try(ProcedureFile procedure, SampleOffice office)
+    private ProcedureTrial? CheckAndRehearse(ProcedureFile procedure, SampleOffice office)
     {
-        var trial = Begin(procedure, office);
+        var trial = AddTrial(procedure, office);
         var defects = trial.Defects();
         problems.AddRange(defects);
         if (defects.Exists(defect => defect.Severity == Severity.Error))
@@ -88,7 +88,7 @@ public sealed class FileCheck
         return trial;
     }
 
-    private ProcedureTrial Begin(ProcedureFile procedure, SampleOffice office)
+    private ProcedureTrial AddTrial(ProcedureFile procedure, SampleOffice office)
     {
         trials.Add(new(procedure, office));
         return trials[^1];
@@ -103,9 +103,9 @@ public sealed class FileCheck
                 return new(file);
             faults.Add(file.Fault);
         }
-        catch (DefinitionException unread)
+        catch (DefinitionException exception)
         {
-            faults.Add(file.At("$", Severity.Error, unread.Problem.Sentence.En));
+            faults.Add(file.At("$", Severity.Error, exception.Problem.Sentence.En));
         }
         return null;
     }
@@ -123,10 +123,18 @@ public sealed class FileCheck
         {
             return faults.Length > 0 ? null : new(new ShippedFiles(workflows, Province: null), procedures, today);
         }
-        catch (Exception unread)
-            when (unread is FormatException or JsonException or ArgumentException or IOException or RuleFaultException)
+        catch (Exception exception)
+            when (exception
+                    is FormatException
+                        or JsonException
+                        or ArgumentException
+                        or IOException
+                        or RuleFaultException
+            )
         {
-            problems.Add(new(workflows, 1, Severity.Error, $"The rules or calendars cannot be read: {unread.Message}"));
+            problems.Add(
+                new(workflows, 1, Severity.Error, $"The rules or calendars cannot be read: {exception.Message}")
+            );
             return null;
         }
     }

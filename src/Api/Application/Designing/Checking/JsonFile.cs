@@ -4,10 +4,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Designing.Checking;
 
-/// <summary>A JSON file that knows on which line each of its values stands.</summary>
+/// <summary>A JSON file that knows the line of each of its values.</summary>
 public sealed partial class JsonFile
 {
-    private static readonly UTF8Encoding Strict = new(
+    private static readonly UTF8Encoding StrictUtf8 = new(
         encoderShouldEmitUTF8Identifier: false,
         throwOnInvalidBytes: true
     );
@@ -23,7 +23,7 @@ public sealed partial class JsonFile
         Path = path;
         try
         {
-            Text = File.ReadAllText(path, Strict);
+            Text = File.ReadAllText(path, StrictUtf8);
             bytes = Encoding.UTF8.GetBytes(Text);
             Fault = Index(options);
         }
@@ -31,16 +31,16 @@ public sealed partial class JsonFile
         {
             Fault = Error(1, "The file is not saved as UTF-8.");
         }
-        catch (Exception unread) when (unread is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            Fault = Error(1, unread.Message);
+            Fault = Error(1, exception.Message);
         }
     }
 
     public string Path { get; }
     public string Text { get; } = "";
 
-    /// <summary>Why the file is no JSON; null if it is.</summary>
+    /// <summary>Why the file is not valid JSON; null if it is.</summary>
     public FileProblem? Fault { get; }
 
     /// <summary>A problem at a path. If the file has no such value, the line is that of the nearest value around it.</summary>
@@ -64,10 +64,10 @@ public sealed partial class JsonFile
             // throws if something follows the value
             return repeated is null && !reader.Read() ? null : repeated;
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            var reason = AdviceForProgrammers().Replace(wrong.Message, "");
-            return Error((int)(wrong.LineNumber ?? 0) + 1, $"This is not valid JSON. {reason}");
+            var reason = AdviceForProgrammers().Replace(exception.Message, "");
+            return Error((int)(exception.LineNumber ?? 0) + 1, $"This is not valid JSON. {reason}");
         }
         catch (InvalidOperationException)
         {

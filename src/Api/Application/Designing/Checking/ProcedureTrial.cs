@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Designing.Checking;
 /// <summary>The checks, the rehearsal and the scenarios of one procedure file.</summary>
 internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice office)
 {
-    private readonly Definition tried = procedure.Definition;
+    private readonly Definition definition = procedure.Definition;
     private readonly ReferenceData data = office.With(procedure.Definition);
 
     /// <summary>How many variants of scenarios were run so far.</summary>
@@ -24,7 +24,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     {
         var facts = ReferenceDataCache.CheckFacts(data, office.Today);
         var ofOverrides = office
-            .OverridesIn(tried)
+            .OverridesIn(definition)
             .Faults.Select(fault => procedure.File.At($"$.{ProcedureBundle.Property}", Severity.Error, fault.En));
         List<FileProblem> problems =
         [
@@ -41,13 +41,13 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
     public IEnumerable<FileProblem> Rehearse()
     {
         var rehearsal = RehearsalPlaces
-            .SampleSubjects(tried, Simulations.TablesOf(data), office.Today)
+            .SampleSubjects(definition, Simulations.TablesOf(data), office.Today)
             .Select(subject => new ScenarioGiven(office.Today, Subject: subject))
-            .Select(given => Rehearsal.Of(tried, given, GroundOf(given), data.Definitions.Drawn, default))
+            .Select(given => Rehearsal.Of(definition, given, GroundOf(given), data.Definitions.Drawn, default))
             .FirstOrDefault(opened => opened is not null);
         if (rehearsal is null)
             return [NotRehearsed];
-        var gaps = new PaperGaps(tried, office.Press.On(data.Own, office.Today), office.Press.Citations);
+        var gaps = new PaperGaps(definition, office.Press.On(data.Own, office.Today), office.Press.Citations);
         return from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
             let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
             select procedure.File.At(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
@@ -86,10 +86,10 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             var unknown = UnknownProperties.InForms(variant, path, procedures);
             return failures.Concat(unknown.Select(property => file.Locate(property, Severity.Warning)));
         }
-        catch (Exception wrong)
-            when (wrong is RuleFaultException or FormatException or InvalidOperationException or ArgumentException)
+        catch (Exception exception)
+            when (exception is RuleFaultException or FormatException or InvalidOperationException or ArgumentException)
         {
-            var reason = (wrong as RuleFaultException)?.Sentence.En ?? wrong.Message;
+            var reason = (exception as RuleFaultException)?.Sentence.En ?? exception.Message;
             return [file.File.At($"{path}.given", Severity.Error, $"{reason} [scenario]")];
         }
     }

@@ -38,12 +38,15 @@ internal sealed class SampleOffice
     public PaperPress Press { get; }
     public DateOnly Today { get; }
 
-    public PendingOverrides OverridesIn(Definition tried) => new(tried, data, Today);
+    public PendingOverrides OverridesIn(Definition definition) => new(definition, data, Today);
 
     /// <summary>The reference data as it would be with this procedure published.</summary>
-    public ReferenceData With(Definition tried)
+    public ReferenceData With(Definition definition)
     {
-        var others = procedures.Where(other => other.Id != tried.Id);
-        return OverridesIn(tried).Applied with { Definitions = DefinitionBook.Empty.With([.. others, tried]) };
+        var others = procedures.Where(other => other.Id != definition.Id);
+        return OverridesIn(definition).Applied with
+        {
+            Definitions = DefinitionBook.Empty.With([.. others, definition]),
+        };
     }
 }

@@ -23,10 +23,10 @@ internal sealed class ScenarioFile
             Scenario = Scenario.Read(file.Text);
             Problems = [.. unknown.Select(property => Locate(property, Severity.Warning))];
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
             Problems = unknown.IsEmpty
-                ? [Locate(wrong)]
+                ? [Locate(exception)]
                 : [.. unknown.Select(property => Locate(property, Severity.Error))];
         }
     }
@@ -42,13 +42,13 @@ internal sealed class ScenarioFile
     public FileProblem Locate(DefinitionProblem unknown, Severity severity) =>
         File.At(unknown.Path, severity, $"{unknown.Sentence.En} [unknown-property]");
 
-    private FileProblem Locate(FormatException wrong)
+    private FileProblem Locate(FormatException exception)
     {
-        if (wrong.InnerException is not JsonException { Path: { } path })
+        if (exception.InnerException is not JsonException { Path: { } path })
             return File.At(
-                wrong.Data[Scenario.PathOfFault] as string ?? "$",
+                exception.Data[Scenario.PathOfFault] as string ?? "$",
                 Severity.Error,
-                $"{wrong.Message} [unreadable]"
+                $"{exception.Message} [unreadable]"
             );
         const string Hint = "Check its type; a day is written as 2026-02-03.";
         return File.At(path, Severity.Error, $"The value of {path} cannot be read. {Hint} [unreadable]");

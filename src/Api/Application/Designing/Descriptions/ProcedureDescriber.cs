@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing.Descriptions;
 
-/// <summary>Puts a drawing into the words of its description. It names only the steps that the given definition has.</summary>
+/// <summary>Puts a workflow into the words of its description. It names only the steps that the given definition has.</summary>
 internal sealed class ProcedureDescriber(Definition definition, ViewContext context)
 {
     private readonly Dictionary<string, NumberedStep> steps = definition
@@ -20,7 +20,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         string?[] sentences =
         [
             definition.About?.Vi,
-            definition.Start.Who.IsEmpty ? null : $"Người lập hồ sơ: {Who(definition.Start.Who)}.",
+            definition.Start.Who.IsEmpty ? null : $"Người lập hồ sơ: {DescribeAssignees(definition.Start.Who)}.",
             definition.Start.OpensByItself ? "Hệ thống tự mở hồ sơ khi đến kỳ." : null,
             definition.Class.IsNeedToKnow() ? "Hồ sơ thuộc diện hạn chế." : null,
         ];
@@ -61,14 +61,15 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
             .Select(basis => basis.Article is null ? basis.Number : $"{basis.Number}, {basis.Article}");
         if (node is HumanStep { Basis: { } typed } && !context.Rules.Knows(typed))
             cited = cited.Prepend(typed);
-        return new(step.Number, node.Label.Vi, step.IsMain, WaysOf(step))
+        return new(step.Number, node.Label.Vi, step.IsMain, PathsOf(step))
         {
             Who = node switch
             {
-                HumanStep { AsksSystem: true } asking => $"Hệ thống khác trả lời; theo dõi: {Who(asking.Who)}",
-                HumanStep { Who.IsEmpty: false } human => Who(human.Who),
+                HumanStep { AsksSystem: true } systemStep =>
+                    $"Hệ thống khác trả lời; theo dõi: {DescribeAssignees(systemStep.Who)}",
+                HumanStep { Who.IsEmpty: false } human => DescribeAssignees(human.Who),
                 ISendingStep => "Tự động gửi sang hệ thống khác",
-                { OnlySends: true } notice => $"Hệ thống gửi {Who(notice.MailsTo)}",
+                { OnlySends: true } notice => $"Hệ thống gửi {DescribeAssignees(notice.MailsTo)}",
                 FlowDecision or FlowSwitch => "Hệ thống tự xét",
                 FlowFork => "Các nhánh làm cùng lúc",
                 FinishNode or EndNode => "",
@@ -81,7 +82,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         };
     }
 
-    private DescribedWay[] WaysOf(NumberedStep step)
+    private DescribedWay[] PathsOf(NumberedStep step)
     {
         var node = definition[step.Id];
         var exits = node.Ports.SelectMany(port =>
@@ -91,15 +92,15 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         [
             .. exits
                 .GroupBy(exit => exit.To, exit => StepWords.PortName(definition, node, exit.Port, context))
-                .Select(way => new DescribedWay(
-                    string.Join("; ", way),
-                    steps[way.Key].Number,
-                    definition[way.Key].Label.Vi,
-                    IsStraight: way.Key == step.Next,
+                .Select(path => new DescribedWay(
+                    string.Join("; ", path),
+                    steps[path.Key].Number,
+                    definition[path.Key].Label.Vi,
+                    IsStraight: path.Key == step.Next,
                     Branch:
                     [
                         .. steps
-                            .Values.Where(side => side.Branch?.From == step.Id && side.Branch.To == way.Key)
+                            .Values.Where(side => side.Branch?.From == step.Id && side.Branch.To == path.Key)
                             .Select(side => side.Number),
                     ]
                 )),
@@ -172,12 +173,12 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
     }
 
     /// <summary>Posts of one place share its name: "Văn thư hoặc bí thư đảng ủy – Tỉnh ủy".</summary>
-    private string Who(ImmutableArray<Who> who)
+    private string DescribeAssignees(ImmutableArray<Who> who)
     {
         var byPlace = who.GroupBy(
-            otherWho =>
-                otherWho.Role is null ? null : Places.All.FirstOrDefault(place => place.Id == otherWho.Of).Name?.Vi,
-            otherWho => otherWho.Role is { } role ? context.Role(role) : "Người được nêu trong hồ sơ"
+            assignee =>
+                assignee.Role is null ? null : Places.All.FirstOrDefault(place => place.Id == assignee.Of).Name?.Vi,
+            assignee => assignee.Role is { } role ? context.Role(role) : "Người được nêu trong hồ sơ"
         );
         return string.Join(
             "; ",

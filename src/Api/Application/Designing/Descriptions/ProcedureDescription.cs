@@ -44,7 +44,7 @@ public sealed record DescribedStep(string Number, string Name, bool IsMain, IRea
 }
 
 /// <summary>The outcomes of a step that lead to one target.</summary>
-/// <param name="Branch">the numbers of the lettered steps that leave the main way here</param>
+/// <param name="Branch">the numbers of the lettered steps that leave the main path here</param>
 public sealed record DescribedWay(
     string Outcomes,
     string Number,

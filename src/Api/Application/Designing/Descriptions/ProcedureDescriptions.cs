@@ -27,8 +27,7 @@ public sealed class ProcedureDescriptions(
         var all = await versions.OfAsync(procedure, cancel);
         var inForce = definitions.Latest(procedure)?.VersionId;
         if (
-            all.FirstOrDefault(otherVersion => draft ? otherVersion.IsLatest : otherVersion.Id == inForce)
-                is not { } version
+            all.FirstOrDefault(candidate => draft ? candidate.IsLatest : candidate.Id == inForce) is not { } version
             || await ReadAsync(version, cancel) is not { } file
         )
             return null;
@@ -38,10 +37,10 @@ public sealed class ProcedureDescriptions(
         var visible = draft ? whole : whole.ForOutsiders();
         var describer = new ProcedureDescriber(visible, context);
         var lists = describer.Lists().ToList();
-        var previous = all.Where(otherVersion =>
-                otherVersion is { IsDraft: false, Undone: false } && otherVersion.Version < version.Version
+        var previous = all.Where(candidate =>
+                candidate is { IsDraft: false, Undone: false } && candidate.Version < version.Version
             )
-            .MaxBy(otherVersion => otherVersion.Version);
+            .MaxBy(candidate => candidate.Version);
         // A sentence about a change may name a restricted step or paper.
         if (
             previous is not null

@@ -10,13 +10,13 @@ namespace Procedures.Api.Application.Designing.Rehearsing;
 /// <summary>Prints the papers of a rehearsal, and finds the fields of forms that leave a dotted line.</summary>
 internal sealed partial class PaperGaps(Definition draft, PaperType templates, Citations citations)
 {
-    private const int MostNamed = 4;
-    private const int MostPaths = 6;
+    private const int MaxNamedFields = 4;
+    private const int MaxPaths = 6;
 
-    private readonly Dictionary<PrintedPaper, Proof> proofs = [];
+    private readonly Dictionary<PrintedPaper, PreparedTemplate> prepared = [];
 
     /// <summary>A template without its shared parts, and the fields of forms that it prints.</summary>
-    private sealed record Proof(TemplateEngine Engine, PaperField[] Fields);
+    private sealed record PreparedTemplate(TemplateEngine Engine, PaperField[] Fields);
 
     /// <summary>Reports each paper once.</summary>
     public IEnumerable<RehearsalFinding> In(Rehearsal rehearsal)
@@ -24,10 +24,10 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
         var reported = new HashSet<PrintedPaper>();
         foreach (var moment in rehearsal.Papers.GroupBy(paper => paper.Node).SelectMany(Shortest))
         {
-            var made = SimulatedPapers
+            var papers = SimulatedPapers
                 .Of(moment.Run.Province, citations, moment.Run.Case)
                 .Where(printed => printed.Paper.Step == moment.Node);
-            foreach (var (_, paper, writer) in made.Where(printed => !reported.Contains(printed.Paper.Drawn)))
+            foreach (var (_, paper, writer) in papers.Where(printed => !reported.Contains(printed.Paper.Drawn)))
             {
                 var gaps = GapsIn(paper.Drawn, writer);
                 if (gaps.Length > 0 && reported.Add(paper.Drawn))
@@ -38,20 +38,20 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
 
     /// <summary>Printing is slow. The shortest paths to a step have skipped the most, so they stand for the others.</summary>
     private static IEnumerable<PaperMoment> Shortest(IEnumerable<PaperMoment> moments) =>
-        moments.OrderBy(moment => moment.Steps.Count).Take(MostPaths);
+        moments.OrderBy(moment => moment.Steps.Count).Take(MaxPaths);
 
     private PaperField[] GapsIn(PrintedPaper paper, PaperWriter writer)
     {
-        if (!proofs.TryGetValue(paper, out var proof))
-            proofs[paper] = proof = ProofOf(paper);
-        if (proof.Fields.Length == 0)
+        if (!prepared.TryGetValue(paper, out var template))
+            prepared[paper] = template = Prepare(paper);
+        if (template.Fields.Length == 0)
             return [];
-        var printed = proof.Engine.PrintMarked(TemplateTexts.Plain, writer.Write()).Html ?? "";
+        var printed = template.Engine.PrintMarked(TemplateTexts.Plain, writer.Write()).Html ?? "";
         var missing = BlankMarks.In(printed).Where(place => place is { IsBlank: true, IsExpected: false });
-        return [.. proof.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
+        return [.. template.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
     }
 
-    private Proof ProofOf(PrintedPaper paper)
+    private PreparedTemplate Prepare(PrintedPaper paper)
     {
         var text = paper.OwnTextIn(draft) ?? templates.TextOf(paper.Template);
         var fields = PaperWording
@@ -61,7 +61,7 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
         return new(new(templates.Texts.With(TemplateTexts.Plain, body)), [.. fields]);
     }
 
-    /// <summary>A gap in a member's record is no fault of the drawing.</summary>
+    /// <summary>A gap in a member's record is no fault of the workflow.</summary>
     private bool IsOfStep(PaperField field)
     {
         var source = field.Path.Split('.')[0];
@@ -76,7 +76,7 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
         );
 
         string Names(Language language) =>
-            string.Join(", ", gaps.Take(MostNamed).Select(field => $"“{field.Label.In(language)}”").Distinct());
+            string.Join(", ", gaps.Take(MaxNamedFields).Select(field => $"“{field.Label.In(language)}”").Distinct());
     }
 
     /// <summary>The head and the signature are the same on all papers, and slow to compile.</summary>

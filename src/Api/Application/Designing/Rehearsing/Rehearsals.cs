@@ -27,11 +27,11 @@ public sealed class Rehearsals(
     );
 
     /// <summary>The last draft of each procedure that had no dead end in a place. Publishing need not rehearse it there again.</summary>
-    private readonly ConcurrentDictionary<(string Procedure, OrganisationId? Place), Cleared> cleared = [];
+    private readonly ConcurrentDictionary<(string Procedure, OrganisationId? Place), PassedDraft> passedDrafts = [];
 
-    private sealed record Cleared(Definition Draft, long Register, DateOnly Day);
+    private sealed record PassedDraft(Definition Draft, long DataVersion, DateOnly Day);
 
-    private sealed record Rehearsed(Rehearsal Rehearsal, ScenarioGiven Given);
+    private sealed record RehearsalRun(Rehearsal Rehearsal, ScenarioGiven Given);
 
     /// <summary>Null is the built-in scene, for an office that has no cell yet.</summary>
     private OrganisationId?[] Places =>
@@ -49,21 +49,21 @@ public sealed class Rehearsals(
         var places = Places;
         if (place < 0 || place >= places.Length)
             return null;
-        var rehearsed = await RunAsync(draft, places[place], move: null, cancel);
-        if (rehearsed is not null && RefusalOf(rehearsed) is null)
-            cleared[(draft.Id, places[place])] = new(draft, referenceData.Current.Version, clock.Today);
-        return Show(draft, rehearsed, MayBlock(draft));
+        var run = await RunAsync(draft, places[place], move: null, cancel);
+        if (run is not null && RefusalOf(run) is null)
+            passedDrafts[(draft.Id, places[place])] = new(draft, referenceData.Current.Version, clock.Today);
+        return ViewOf(draft, run, MayBlock(draft));
     }
 
     public async Task<RehearsalView> OfMoveAsync(Definition draft, MoveRehearsal? move, CancellationToken cancel) =>
         move is null
-            ? Show(draft, null, mayBlock: false)
-            : Show(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));
+            ? ViewOf(draft, null, mayBlock: false)
+            : ViewOf(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));
 
     /// <summary>Refuses a draft in which a new or a moved case is proven to get stuck.</summary>
     public async Task<Refusal?> RefusalAsync(Definition draft, IEnumerable<MoveRehearsal> moves)
     {
-        foreach (var place in MayBlock(draft) ? Places.Where(cell => !IsCleared(draft, cell)) : [])
+        foreach (var place in MayBlock(draft) ? Places.Where(cell => !HasPassed(draft, cell)) : [])
             if (RefusalOf(await RunAsync(draft, place, move: null, default)) is { } refusal)
                 return refusal;
         foreach (var move in moves.Where(move => MayBlock(draft, move)))
@@ -72,9 +72,9 @@ public sealed class Rehearsals(
         return null;
     }
 
-    private bool IsCleared(Definition draft, OrganisationId? place) =>
-        cleared.TryGetValue((draft.Id, place), out var last)
-        && last.Register == referenceData.Current.Version
+    private bool HasPassed(Definition draft, OrganisationId? place) =>
+        passedDrafts.TryGetValue((draft.Id, place), out var last)
+        && last.DataVersion == referenceData.Current.Version
         && last.Day == clock.Today
         && Rehearsal.HaveSamePaths(last.Draft, draft);
 
@@ -85,24 +85,24 @@ public sealed class Rehearsals(
     private static bool MayBlock(Definition draft, MoveRehearsal move) =>
         !move.Mapping.IsEmpty || !Rehearsal.HaveSamePaths(move.From, draft);
 
-    private static Refusal? RefusalOf(Rehearsed? rehearsed)
+    private static Refusal? RefusalOf(RehearsalRun? run)
     {
-        var errors = (rehearsed?.Rehearsal.Findings ?? [])
+        var errors = (run?.Rehearsal.Findings ?? [])
             .Where(finding => finding.Kind == FindingKind.DeadEnd)
             .ToImmutableSortedDictionary(finding => finding.Node, finding => ImmutableArray.Create(finding.Sentence));
         return errors.IsEmpty ? null : HasDeadEnd with { Errors = errors };
     }
 
     /// <summary>Some steps exist only in one kind of cell, so a move is tried in each place until it gets there.</summary>
-    private async Task<Rehearsed?> RunAsync(Definition draft, MoveRehearsal move, CancellationToken cancel)
+    private async Task<RehearsalRun?> RunAsync(Definition draft, MoveRehearsal move, CancellationToken cancel)
     {
         foreach (var place in Places)
-            if (await RunAsync(draft, place, move, cancel) is { } rehearsed)
-                return rehearsed;
+            if (await RunAsync(draft, place, move, cancel) is { } run)
+                return run;
         return null;
     }
 
-    private async Task<Rehearsed?> RunAsync(
+    private async Task<RehearsalRun?> RunAsync(
         Definition draft,
         OrganisationId? cell,
         MoveRehearsal? move,
@@ -150,10 +150,10 @@ public sealed class Rehearsals(
             .Concat(samples);
     }
 
-    private RehearsalView Show(Definition draft, Rehearsed? rehearsed, bool mayBlock)
+    private RehearsalView ViewOf(Definition draft, RehearsalRun? run, bool mayBlock)
     {
         string[] outcomes = [.. Rehearsal.OutcomesOf(draft)];
-        if (rehearsed is not var (rehearsal, given))
+        if (run is not var (rehearsal, given))
             return new(Places.Length, null, [], outcomes.Length, outcomes, CutShort: false);
         var templates = press.On(simulations.DataFor(draft).Own, clock.Today);
         var findings = rehearsal

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Simulation;
@@ -13,14 +14,14 @@ internal static class SampleScenario
         var isDaily = definition.Start.Daily is not null;
         var subject = new JsonObject();
         if (isDaily)
-            subject["joinDate"] = Written(today.AddMonths(-11));
+            subject["joinDate"] = Written.Iso(today.AddMonths(-11));
         else if (definition.SubjectKind == Subject.Member)
             subject["official"] = 5;
         var opening = isDaily ? WaitUntil(today.AddMonths(1)) : new JsonObject { ["do"] = "open" };
         var variant = new JsonObject
         {
             ["name"] = "preview",
-            ["given"] = new JsonObject { ["clock"] = Written(today), ["subject"] = subject },
+            ["given"] = new JsonObject { ["clock"] = Written.Iso(today), ["subject"] = subject },
             ["steps"] = new JsonArray([opening, .. steps.Select(step => step.DeepClone())]),
         };
         var scenario = new JsonObject
@@ -51,7 +52,5 @@ internal static class SampleScenario
             ["outcome"] = outcome,
         };
 
-    public static JsonObject WaitUntil(DateOnly day) => new() { ["at"] = Written(day) };
-
-    private static string Written(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    public static JsonObject WaitUntil(DateOnly day) => new() { ["at"] = Written.Iso(day) };
 }

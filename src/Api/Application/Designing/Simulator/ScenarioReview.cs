@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Designing.Simulator;
 /// <param name="Count">how many variants were run</param>
 public sealed record ScenarioReport(int Count, IReadOnlyList<FailedScenario> Failed);
 
-/// <summary>A variant of a scenario that fails under a drawing.</summary>
+/// <summary>A variant of a scenario that fails under a workflow.</summary>
 /// <param name="Variant">its position in the file, from 0</param>
 /// <param name="FailedBefore">it also fails under the version in force</param>
 /// <param name="Updates">what an update would change in it; empty: only a person can rewrite it</param>
@@ -21,7 +21,7 @@ public sealed record FailedScenario(
     IReadOnlyList<TextView> Updates
 );
 
-/// <summary>Runs the scenarios of a procedure under a changed drawing, and updates them to match it.</summary>
+/// <summary>Runs the scenarios of a procedure under a changed workflow, and updates them to match it.</summary>
 public sealed class ScenarioReview(
     ScenarioStore scenarios,
     Simulations simulations,
@@ -29,19 +29,19 @@ public sealed class ScenarioReview(
     DefinitionStore definitions
 )
 {
-    private const int MostUpdates = 40;
-    private const int MostEarlierVersions = 5;
+    private const int MaxUpdates = 40;
+    private const int MaxEarlierVersions = 5;
 
     /// <summary>As <see cref="Scenario.Read"/> reads a file.</summary>
     private static readonly JsonNodeOptions AnyCase = new() { PropertyNameCaseInsensitive = true };
 
-    public async Task<ScenarioReport> ReportAsync(Definition drawing, CancellationToken cancel)
+    public async Task<ScenarioReport> ReportAsync(Definition definition, CancellationToken cancel)
     {
         var count = 0;
         var failed = new List<FailedScenario>();
-        foreach (var file in await scenarios.OfAsync(drawing.Id, cancel))
+        foreach (var file in await scenarios.OfAsync(definition.Id, cancel))
         {
-            var review = await ReviewAsync(file, drawing, cancel);
+            var review = await ReviewAsync(file, definition, cancel);
             count += review.Report.Count;
             failed.AddRange(review.Report.Failed);
         }
@@ -50,48 +50,48 @@ public sealed class ScenarioReview(
 
     /// <summary>Saves these files with the updates that the report announced.</summary>
     public async Task UpdateAsync(
-        Definition drawing,
+        Definition definition,
         IReadOnlyCollection<string> files,
         string author,
         CancellationToken cancel
     )
     {
         var updated = new Dictionary<string, string>();
-        foreach (var file in (await scenarios.OfAsync(drawing.Id, cancel)).Where(file => files.Contains(file.Name)))
+        foreach (var file in (await scenarios.OfAsync(definition.Id, cancel)).Where(file => files.Contains(file.Name)))
         {
-            var review = await ReviewAsync(file, drawing, cancel);
+            var review = await ReviewAsync(file, definition, cancel);
             if (review.Report.Failed.Any(variant => variant.Updates.Count > 0))
                 updated[file.Name] = review.Updated.ToJsonString();
         }
         if (updated.Count > 0)
-            await scenarios.SaveAsync(drawing.Id, updated, author, cancel);
+            await scenarios.SaveAsync(definition.Id, updated, author, cancel);
     }
 
     private async Task<(ScenarioReport Report, JsonNode Updated)> ReviewAsync(
         StoredScenario file,
-        Definition drawing,
+        Definition definition,
         CancellationToken cancel
     )
     {
         var scenario = Scenario.Read(file.Json);
         var json = JsonNode.Parse(file.Json, AnyCase)!;
         var failed = new List<FailedScenario>();
-        foreach (var (at, variant) in scenario.Cases.Index())
+        foreach (var (index, variant) in scenario.Cases.Index())
         {
-            if (await FailureAsync(scenario, at, drawing, cancel) is not { } explanation)
+            if (await FailureAsync(scenario, index, definition, cancel) is not { } explanation)
                 continue;
-            var (writtenFor, holdsInUse) = await WrittenForAsync(scenario, at, drawing, cancel);
+            var (baseline, passedBefore) = await LastPassingVersionAsync(scenario, index, definition, cancel);
             var copy = json.DeepClone();
-            var updates = await FitAsync(copy, at, writtenFor, drawing, cancel);
+            var updates = await AdaptAsync(copy, index, baseline, definition, cancel);
             if (updates.Count > 0)
                 json = copy;
             failed.Add(
                 new(
                     file.Name,
-                    at,
+                    index,
                     TextView.Of(new(variant.Name, variant.En)),
-                    WithRemovedNames(explanation, writtenFor, drawing),
-                    FailedBefore: !holdsInUse,
+                    WithRemovedNames(explanation, baseline, definition),
+                    FailedBefore: !passedBefore,
                     updates
                 )
             );
@@ -102,31 +102,31 @@ public sealed class ScenarioReview(
     /// <summary>
     /// Returns the latest published version under which the variant passes. If there is none, returns the latest published version.
     /// </summary>
-    private async Task<(Definition Drawing, bool HoldsInUse)> WrittenForAsync(
+    private async Task<(Definition Definition, bool PassedBefore)> LastPassingVersionAsync(
         Scenario scenario,
         int variant,
-        Definition drawing,
+        Definition definition,
         CancellationToken cancel
     )
     {
-        var all = await versions.OfAsync(drawing.Id, cancel);
+        var all = await versions.OfAsync(definition.Id, cancel);
         Definition[] earlier =
         [
             .. all.Where(version => !version.IsDraft)
                 .OrderByDescending(version => version.Published)
                 .ThenByDescending(version => version.Version)
-                .Take(MostEarlierVersions)
+                .Take(MaxEarlierVersions)
                 .Select(version => definitions.Find(version.Id))
                 .OfType<Definition>(),
         ];
         foreach (var (age, version) in earlier.Index())
             if (await FailureAsync(scenario, variant, version, cancel) is null)
-                return (version, HoldsInUse: age == 0);
-        return (earlier.FirstOrDefault(drawing), HoldsInUse: earlier.Length == 0);
+                return (version, PassedBefore: age == 0);
+        return (earlier.FirstOrDefault(definition), PassedBefore: earlier.Length == 0);
     }
 
     /// <returns>the changes that make the variant pass; empty if it still fails</returns>
-    private async Task<IReadOnlyList<TextView>> FitAsync(
+    private async Task<IReadOnlyList<TextView>> AdaptAsync(
         JsonNode file,
         int variant,
         Definition before,
@@ -136,7 +136,7 @@ public sealed class ScenarioReview(
     {
         var update = new ScenarioUpdate(file["cases"]![variant]!["steps"]!.AsArray(), before, after);
         var changes = new List<TextView>();
-        while (changes.Count <= MostUpdates)
+        while (changes.Count <= MaxUpdates)
         {
             var (simulation, _) = await RunAsync(Scenario.Read(file.ToJsonString()), variant, after, cancel);
             if (simulation is { Run.Failures: [] })
@@ -148,7 +148,7 @@ public sealed class ScenarioReview(
         return [];
     }
 
-    /// <summary>A run knows a removed step only by its id. The earlier drawing still has its name.</summary>
+    /// <summary>A run knows a removed step only by its id. The earlier workflow still has its name.</summary>
     private static TextView WithRemovedNames(Text text, Definition before, Definition after)
     {
         var vietnamese = text.Vi;
@@ -157,16 +157,21 @@ public sealed class ScenarioReview(
         return new(vietnamese, text.En);
     }
 
-    private async Task<Text?> FailureAsync(Scenario scenario, int variant, Definition drawing, CancellationToken cancel)
+    private async Task<Text?> FailureAsync(
+        Scenario scenario,
+        int variant,
+        Definition definition,
+        CancellationToken cancel
+    )
     {
-        var (simulation, refusal) = await RunAsync(scenario, variant, drawing, cancel);
+        var (simulation, refusal) = await RunAsync(scenario, variant, definition, cancel);
         return refusal?.Sentence ?? simulation!.FirstFailure;
     }
 
     private Task<(Simulations.Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         int variant,
-        Definition drawing,
+        Definition definition,
         CancellationToken cancel
-    ) => simulations.RunAsync(scenario with { Procedure = drawing.Id }, scenario.Cases[variant], drawing, cancel);
+    ) => simulations.RunAsync(scenario with { Procedure = definition.Id }, scenario.Cases[variant], definition, cancel);
 }

@@ -25,7 +25,7 @@ public sealed record RunItemView(string File, string Name, string Case, bool Pas
 public sealed record RunAnswer(IReadOnlyList<RunItemView> Items, CoverageView Coverage);
 
 /// <summary>The scenarios of a procedure: those that come with the system, and those that administrators saved.</summary>
-public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
+public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk simulator)
 {
     private static readonly Refusal NoScenario = Refusal.At(
         "scenario",
@@ -51,7 +51,7 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
 
     public async Task<RunAnswer> RunAllAsync(
         string procedure,
-        SimulatorDesk.Tried tried,
+        SimulatorDesk.Tried workflow,
         Language language,
         CancellationToken cancel
     )
@@ -60,16 +60,16 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
         var coverage = Coverage.None;
         foreach (var file in await scenarios.OfAsync(procedure, cancel))
         {
-            var (scenario, unread) = Read(procedure, JsonElement.Parse(file.Json));
+            var (scenario, unreadable) = Read(procedure, JsonElement.Parse(file.Json));
             if (scenario is null)
             {
-                items.Add(new(file.Name, file.Name, "", false, unread!.Sentence.In(language), file.IsShipped));
+                items.Add(new(file.Name, file.Name, "", false, unreadable!.Sentence.In(language), file.IsShipped));
                 continue;
             }
             foreach (var variant in scenario.Cases)
             {
-                var (simulation, refused) = await desk.RunAsync(scenario, variant, tried, cancel);
-                var failure = refused?.Sentence.In(language)
+                var (simulation, refusal) = await simulator.RunAsync(scenario, variant, workflow, cancel);
+                var failure = refusal?.Sentence.In(language)
                     ?? (simulation!.Run.Failures is [var first, ..] ? first.ToString() : null);
                 var item = new RunItemView(
                     file.Name,
@@ -82,8 +82,8 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
                 items.Add(item with { Explanation = simulation?.FirstFailure?.In(language) ?? failure });
                 if (simulation is not null)
                     coverage = simulation
-                        .Run.Province.Cases.Where(@case => @case.Definition == tried.Definition)
-                        .Aggregate(coverage, (sum, @case) => sum.With(Coverage.Of(tried.Definition, @case.Events)));
+                        .Run.Province.Cases.Where(@case => @case.Definition == workflow.Definition)
+                        .Aggregate(coverage, (sum, @case) => sum.With(Coverage.Of(workflow.Definition, @case.Events)));
             }
         }
         return new RunAnswer(items, SimulationViews.Cover(coverage));
@@ -93,7 +93,7 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
         Viewer viewer,
         string procedure,
         string name,
-        JsonElement? sent,
+        JsonElement? scenario,
         CancellationToken cancel
     )
     {
@@ -101,9 +101,9 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
             return BadName;
         if (scenarios.IsShipped(procedure, name.Trim()))
             return ReadOnly;
-        if (Read(procedure, sent, name).Refusal is { } unread)
-            return unread;
-        var json = Whole(procedure, sent!.Value, name.Trim()).ToJsonString();
+        if (Read(procedure, scenario, name).Refusal is { } unreadable)
+            return unreadable;
+        var json = AsScenarioFile(procedure, scenario!.Value, name.Trim()).ToJsonString();
         await scenarios.SaveAsync(
             procedure,
             new Dictionary<string, string> { [name.Trim()] = json },
@@ -125,17 +125,17 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
     {
         if (given is not { ValueKind: JsonValueKind.Object } json)
             return (null, NoScenario);
-        var whole = Whole(procedure, json, name).ToJsonString();
+        var fileJson = AsScenarioFile(procedure, json, name).ToJsonString();
         try
         {
-            var scenario = Scenario.Read(whole);
+            var scenario = Scenario.Read(fileJson);
             return scenario.Cases.Length == 0 ? (null, NoScenario) : (scenario, null);
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            var reason = UnknownProperties.InScenario(JsonElement.Parse(whole)) is [var unknown, ..]
+            var reason = UnknownProperties.InScenario(JsonElement.Parse(fileJson)) is [var unknown, ..]
                 ? new Text($"{unknown.Sentence.Vi} ({unknown.Path})", $"{unknown.Sentence.En} ({unknown.Path})")
-                : new Text(wrong.Message);
+                : new Text(exception.Message);
             return (
                 null,
                 Refusal.At(
@@ -147,13 +147,13 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
         }
     }
 
-    private static JsonObject Whole(string procedure, JsonElement json, string name)
+    private static JsonObject AsScenarioFile(string procedure, JsonElement json, string name)
     {
-        var read = JsonObject.Create(json)!;
-        if (read.ContainsKey("cases"))
+        var content = JsonObject.Create(json)!;
+        if (content.ContainsKey("cases"))
         {
-            read["procedure"] = procedure;
-            return read;
+            content["procedure"] = procedure;
+            return content;
         }
         return new JsonObject
         {
@@ -164,8 +164,8 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
                 new JsonObject
                 {
                     ["name"] = name,
-                    ["given"] = read["given"]?.DeepClone(),
-                    ["steps"] = read["steps"]?.DeepClone(),
+                    ["given"] = content["given"]?.DeepClone(),
+                    ["steps"] = content["steps"]?.DeepClone(),
                 }
             ),
         };

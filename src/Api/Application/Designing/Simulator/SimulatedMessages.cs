@@ -4,7 +4,7 @@ using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing.Simulator;
 
-/// <summary>What would go to other systems. The simulator shows it among the mails.</summary>
+/// <summary>What would go to other systems. The simulator shows it among the emails.</summary>
 internal static class SimulatedMessages
 {
     private static readonly Text Receiver = new("Hệ thống khác", "Another system");

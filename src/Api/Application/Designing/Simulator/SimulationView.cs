@@ -31,7 +31,7 @@ public sealed record SimulationView
 }
 
 /// <param name="Waiting">the steps it waits at</param>
-/// <param name="Faults">steps that got into trouble, each with the reason</param>
+/// <param name="Faults">steps that have failed, each with the reason</param>
 public sealed record SimulatedCaseView(
     string Number,
     string Title,

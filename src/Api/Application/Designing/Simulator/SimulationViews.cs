@@ -33,15 +33,15 @@ public sealed class SimulationViews(
         .OfType<MemberRecord>()
         .ToDictionary(member => member.Id, member => member.Name);
 
-    private SimulatedProvince Simulated => run.Province;
+    private SimulatedProvince Province => run.Province;
 
     public SimulationView Show(IEnumerable<DefinitionProblem> problems)
     {
-        var context = As(administrator);
+        var context = ContextOf(administrator);
         var @case = run.Case;
         return new SimulationView
         {
-            Now = Simulated.Now.InVietnam,
+            Now = Province.Now.InVietnam,
             Case = @case is null ? null : Case(@case, context),
             WorkItems =
                 @case is null || @case.Definition.Id != definition.Id
@@ -49,54 +49,13 @@ public sealed class SimulationViews(
                     : [.. @case.State.WorkItems.Values.Select(item => WorkItem(@case, item))],
             Mails =
             [
-                .. Simulated.Mails.SelectMany(Mails),
-                .. Simulated.Cases.SelectMany(simulatedCase => SimulatedMessages.Of(simulatedCase, language)),
+                .. Province.Mails.SelectMany(Mails),
+                .. Province.Cases.SelectMany(simulatedCase => SimulatedMessages.Of(simulatedCase, language)),
             ],
             Papers = @case is null ? [] : Papers(@case, context),
-            History = @case is null
-                ? []
-                :
-                [
-                    .. History
-                        .Of(
-                            @case.Entries,
-                            @case.Definition,
-                            version => version == definition.VersionId ? definition : current.Definitions.Find(version),
-                            context
-                        )
-                        .Entries.SelectMany(entry =>
-                            entry.Lines.Select(line => new SimulatedLineView(
-                                entry.On,
-                                entry.By,
-                                line.Sentence,
-                                line.Note,
-                                line.Step
-                            ))
-                        ),
-                ],
-            Deadlines = @case is null
-                ? []
-                :
-                [
-                    .. @case
-                        .State.Deadlines.Values.Where(deadline => deadline.Reminder is null)
-                        .Select(deadline => DeadlineViews.Of(deadline, @case.State, @case.Definition, context))
-                        .OrderBy(deadline => deadline.Due),
-                ],
-            Interrupts = @case is null
-                ? []
-                :
-                [
-                    .. Simulated
-                        .Interrupts(@case)
-                        .Select(interrupt => new SimulatedInterruptView(
-                            interrupt.Id,
-                            interrupt.Command,
-                            context.Say(interrupt.Name),
-                            interrupt.Consequence is { } words ? context.Say(words) : null,
-                            FieldViews.Of(interrupt.Fields, FormSources.None, context)
-                        )),
-                ],
+            History = @case is null ? [] : HistoryOf(@case, context),
+            Deadlines = @case is null ? [] : DeadlinesOf(@case, context),
+            Interrupts = @case is null ? [] : InterruptsOf(@case, context),
             Path = @case is null
                 ? []
                 :
@@ -111,42 +70,83 @@ public sealed class SimulationViews(
             Coverage = Cover(
                 Coverage.Of(
                     definition,
-                    Simulated
-                        .Cases.Where(otherCase => otherCase.Definition == definition)
-                        .SelectMany(otherCase => otherCase.Events)
+                    Province
+                        .Cases.Where(simulatedCase => simulatedCase.Definition == definition)
+                        .SelectMany(simulatedCase => simulatedCase.Events)
                 )
             ),
-            Refused = Refusal(context),
+            Refused = RefusalView(context),
             Problems = [.. problems.Select(CheckView.Of)],
         };
     }
 
+    private SimulatedLineView[] HistoryOf(SimulatedCase @case, ViewContext context) =>
+        [
+            .. History
+                .Of(
+                    @case.Entries,
+                    @case.Definition,
+                    version => version == definition.VersionId ? definition : current.Definitions.Find(version),
+                    context
+                )
+                .Entries.SelectMany(entry =>
+                    entry.Lines.Select(line => new SimulatedLineView(
+                        entry.On,
+                        entry.By,
+                        line.Sentence,
+                        line.Note,
+                        line.Step
+                    ))
+                ),
+        ];
+
+    private static DeadlineView[] DeadlinesOf(SimulatedCase @case, ViewContext context) =>
+        [
+            .. @case
+                .State.Deadlines.Values.Where(deadline => deadline.Reminder is null)
+                .Select(deadline => DeadlineViews.Of(deadline, @case.State, @case.Definition, context))
+                .OrderBy(deadline => deadline.Due),
+        ];
+
+    private SimulatedInterruptView[] InterruptsOf(SimulatedCase @case, ViewContext context) =>
+        [
+            .. Province
+                .Interrupts(@case)
+                .Select(interrupt => new SimulatedInterruptView(
+                    interrupt.Id,
+                    interrupt.Command,
+                    context.Say(interrupt.Name),
+                    interrupt.Consequence is { } words ? context.Say(words) : null,
+                    FieldViews.Of(interrupt.Fields, FormSources.None, context)
+                )),
+        ];
+
     public static CoverageView Cover(Coverage coverage) => new(coverage.Nodes, coverage.Ports);
 
     /// <summary>Creates the view context of this viewer inside the simulation.</summary>
-    private ViewContext As(Viewer viewer) =>
+    private ViewContext ContextOf(Viewer viewer) =>
         new(
             viewer,
             language,
-            Simulated.Now,
-            Simulated.Organisations,
-            Simulated.Competence,
-            Simulated.Rules,
-            Calendars.Of(Simulated.Calendar),
+            Province.Now,
+            Province.Organisations,
+            Province.Competence,
+            Province.Rules,
+            Calendars.Of(Province.Calendar),
             userNames
         )
         {
             Members = memberNames,
         };
 
-    private Viewer Of(Assignee assignee) =>
+    private Viewer ViewerOf(Assignee assignee) =>
         Viewer.Of(
             "",
             assignee.Person,
             userNames.GetValueOrDefault(assignee.Person, ""),
             assignee.Name,
-            Simulated.Organisations,
-            Simulated.Today
+            Province.Organisations,
+            Province.Today
         );
 
     private static SimulatedCaseView Case(SimulatedCase @case, ViewContext context)
@@ -181,9 +181,9 @@ public sealed class SimulationViews(
     private SimulatedWorkItemView WorkItem(SimulatedCase @case, WorkItem item)
     {
         var by = item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
-        var viewer = by is null ? administrator : Of(by);
-        var offer = Simulated.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
-        var shown = WorkItemViews.Of(
+        var viewer = by is null ? administrator : ViewerOf(by);
+        var offer = Province.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
+        var view = WorkItemViews.Of(
             @case.State,
             item,
             @case.Definition,
@@ -191,45 +191,45 @@ public sealed class SimulationViews(
             null,
             demo: true,
             @case.Definition.SecretSteps().Except([item.Step]),
-            As(viewer)
+            ContextOf(viewer)
         );
         var examples =
             offer.Examples.ValueKind == JsonValueKind.Object
                 ? offer.Examples.EnumerateObject().ToDictionary(field => field.Name, field => field.Value)
                 : [];
         return new(
-            shown.Id,
+            view.Id,
             item.Step,
-            shown.Step.Name,
-            shown.Step.Kind,
-            shown.Why,
-            shown.Assignees,
-            shown.Returned,
-            shown.Instructions,
-            shown.Basis,
-            shown.Form,
-            shown.Dossier,
-            shown.Outcomes,
-            shown.BindingDeadline,
-            shown.Vote,
+            view.Step.Name,
+            view.Step.Kind,
+            view.Why,
+            view.Assignees,
+            view.Returned,
+            view.Instructions,
+            view.Basis,
+            view.Form,
+            view.Dossier,
+            view.Outcomes,
+            view.BindingDeadline,
+            view.Vote,
             examples
         )
         {
-            Sheet = shown.Sheet,
-            FindsOutcome = shown.FindsOutcome,
-            Act = shown.Act,
+            Sheet = view.Sheet,
+            FindsOutcome = view.FindsOutcome,
+            Act = view.Act,
             EndsByItself = SimulatedProvince.EndsByItself(@case, item),
         };
     }
 
     private IEnumerable<SimulatedMailView> Mails(SimulatedMail mail) =>
-        from email in new SimulatedEmails(Simulated, current, addresses, language).Of(mail)
+        from email in new SimulatedEmails(Province, current, addresses, language).Of(mail)
         select new SimulatedMailView(mail.On, email.To, email.Content.Subject, email.Content.ToPlainText(), mail.Of);
 
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {
         var printed = SimulatedPapers
-            .Of(Simulated, press.Citations, @case)
+            .Of(Province, press.Citations, @case)
             .ToLookup(entry => (entry.Paper.Step, entry.Paper.Number, entry.Paper.Date));
         var issued = @case.State.Papers.Select(paper =>
         {
@@ -289,7 +289,7 @@ public sealed class SimulationViews(
             html
         );
 
-    private SimulatedRefusalView? Refusal(ViewContext context)
+    private SimulatedRefusalView? RefusalView(ViewContext context)
     {
         var step = run.Moments.Count - 1;
         if (run.Refusal is { } refusal)

@@ -32,9 +32,9 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     );
 
     /// <summary>A scenario has a few dozen steps. A run that takes longer than this is stuck.</summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(20);
-    private const int MostSteps = 500;
-    private const int MostLoads = 40;
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(20);
+    private const int MaxSteps = 500;
+    private const int MaxLoads = 40;
 
     public sealed record Simulation(ScenarioRun Run, IReadOnlyDictionary<PersonId, string> UserNames)
     {
@@ -54,7 +54,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         }
     }
 
-    /// <summary>A place with its people, and all procedures with the tried drawing among them.</summary>
+    /// <summary>A place with its people, and all procedures with the one under test among them.</summary>
     internal sealed record Stage(
         ScenarioGround Ground,
         Definition[] Definitions,
@@ -62,21 +62,21 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         CancellationToken Cancel
     );
 
-    /// <summary>The office's reference data, with the overrides that wait in this drawing.</summary>
-    internal ReferenceData DataFor(Definition tried) =>
-        new PendingOverrides(tried, referenceData.Current, clock.Today).Applied;
+    /// <summary>The office's reference data, with the overrides that wait in this workflow.</summary>
+    internal ReferenceData DataFor(Definition definition) =>
+        new PendingOverrides(definition, referenceData.Current, clock.Today).Applied;
 
     /// <summary>Runs one variant. Refuses if the place or the person does not fit, or if the run takes too long.</summary>
     public async Task<(Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         ScenarioCase variant,
-        Definition tried,
+        Definition definition,
         CancellationToken cancel
     )
     {
-        if (variant.Steps.Length > MostSteps)
+        if (variant.Steps.Length > MaxSteps)
             return (null, TooLong);
-        return await PlayAsync(variant.Given, tried, Play, cancel);
+        return await PlayAsync(variant.Given, definition, Play, cancel);
 
         Simulation Play(Stage stage) =>
             new(
@@ -85,26 +85,26 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             );
     }
 
-    /// <summary>Prepares the place that is given, and plays something in it. The play may be started several times.</summary>
+    /// <summary>Prepares the given place, and runs a function in it. The function may be called several times.</summary>
     internal async Task<(T? Result, Refusal? Refusal)> PlayAsync<T>(
         ScenarioGiven given,
-        Definition tried,
+        Definition definition,
         Func<Stage, T?> play,
         CancellationToken cancel
     )
         where T : class
     {
-        var current = DataFor(tried);
+        var current = DataFor(definition);
         var earlier = given.Version is null ? null : current.Definitions.Find(given.Version);
-        if (given.Version is not null && earlier?.Id != tried.Id)
+        if (given.Version is not null && earlier?.Id != definition.Id)
             return (null, DefinitionRefusals.NoSuchDefinition);
-        Definition[] definitions = [.. current.Definitions.Drawn.Where(each => each.Id != tried.Id), tried];
+        Definition[] definitions = [.. current.Definitions.Drawn.Where(other => other.Id != definition.Id), definition];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        limit.CancelAfter(Longest);
+        limit.CancelAfter(TimeLimit);
         try
         {
             if (given.Unit is { } unit)
-                return await PlayInCellAsync(new OrganisationId(unit), given, tried, current, PlayOn, limit.Token);
+                return await PlayInCellAsync(new OrganisationId(unit), given, definition, current, PlayOn, limit.Token);
             var sample = ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), TablesOf(current));
             return (PlayOn(sample, ImmutableDictionary<PersonId, string>.Empty), null);
         }
@@ -117,14 +117,15 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             return (null, new Refusal("rule-fault", fault.Sentence.Vi, fault.Sentence.En));
         }
         // The "given" part is user input too, so it may be invalid.
-        catch (Exception wrong) when (wrong is FormatException or InvalidOperationException or ArgumentException)
+        catch (Exception exception)
+            when (exception is FormatException or InvalidOperationException or ArgumentException)
         {
             return (
                 null,
                 new Refusal(
                     "unreadable-scenario",
-                    $"Kịch bản chưa đúng: {wrong.Message}",
-                    $"The story is not right: {wrong.Message}"
+                    $"Kịch bản chưa đúng: {exception.Message}",
+                    $"The story is not right: {exception.Message}"
                 )
             );
         }
@@ -142,7 +143,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     private async Task<(T? Result, Refusal? Refusal)> PlayInCellAsync<T>(
         OrganisationId cell,
         ScenarioGiven given,
-        Definition tried,
+        Definition definition,
         ReferenceData current,
         Func<ScenarioGround, IReadOnlyDictionary<PersonId, string>, T?> play,
         CancellationToken cancel
@@ -160,23 +161,13 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             return (null, NotACell);
         var userNames = await people.AccountsAsync(cancel);
         var cells = new HashSet<OrganisationId> { cell };
-        var persons = directory
-            .AncestorsAt(cell, day)
-            .Prepend(cell)
-            .SelectMany(place =>
-                directory.Bodies.All.SelectMany(body => directory.Body(place, body, day)).Select(seat => seat.Person)
-            )
-            .ToHashSet();
-        var chain = directory.AncestorsAt(cell, day).ToHashSet();
-        persons.UnionWith(
-            directory.AllPosts.Where(post => chain.Contains(post.Organisation)).Select(post => post.Person)
-        );
+        var persons = OfficialsAround(cell, directory, day);
         var subject = given.Subject?.Person is { } member ? new PersonId(member) : (PersonId?)null;
         if (subject is { } concerned)
             persons.Add(concerned);
-        for (var loads = 0; loads < MostLoads; loads++)
+        for (var loads = 0; loads < MaxLoads; loads++)
         {
-            // What the register knows today counts as known on the story's day, too.
+            // What the register knows today counts as known on the scenario's date, too.
             var since = Instant.StartOf(day);
             ImmutableArray<MemberRow> rows =
             [
@@ -186,7 +177,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             ];
             if (subject is { } about && rows.All(row => row.Person != about))
                 return (null, NoMember);
-            if (subject is null && tried.SubjectKind == Subject.Member)
+            if (subject is null && definition.SubjectKind == Subject.Member)
                 return (null, NoMember);
             var scene = new SimulatedScene(
                 directory,
@@ -199,7 +190,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             {
                 Known = new KnownPeople([.. cells], [.. persons]),
                 Province = current.Province,
-                Daily = subject is { } otherPerson ? [otherPerson] : [],
+                Daily = subject is { } subjectId ? [subjectId] : [],
             };
             var records = rows.Select(row => row.Person)
                 .Distinct()
@@ -226,12 +217,28 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             }
             catch (MissingPeopleException missing)
             {
-                if (missing.Cell is { } asked)
-                    cells.Add(asked);
+                if (missing.Cell is { } missingCell)
+                    cells.Add(missingCell);
                 if (missing.Person is { } person)
                     persons.Add(person);
             }
         }
         return (null, TooLong);
+    }
+
+    private static HashSet<PersonId> OfficialsAround(OrganisationId cell, OrganisationDirectory directory, DateOnly day)
+    {
+        var persons = directory
+            .AncestorsAt(cell, day)
+            .Prepend(cell)
+            .SelectMany(place =>
+                directory.Bodies.All.SelectMany(body => directory.Body(place, body, day)).Select(seat => seat.Person)
+            )
+            .ToHashSet();
+        var ancestors = directory.AncestorsAt(cell, day).ToHashSet();
+        persons.UnionWith(
+            directory.AllPosts.Where(post => ancestors.Contains(post.Organisation)).Select(post => post.Person)
+        );
+        return persons;
     }
 }

@@ -10,7 +10,7 @@ using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing.Simulator;
 
-/// <summary>Finds the drawing under test, runs a scenario through it, and shows the result.</summary>
+/// <summary>Finds the workflow under test, runs a scenario through it, and shows the result.</summary>
 public sealed class SimulatorDesk(
     Simulations simulations,
     DefinitionStore definitions,
@@ -25,18 +25,18 @@ public sealed class SimulatorDesk(
         "The procedure has no steps to try."
     );
 
-    /// <summary>The drawing from the designer or a stored version, with the problems found while reading it.</summary>
+    /// <summary>The workflow from the designer or a stored version, with the problems found while reading it.</summary>
     public sealed record Tried(Definition Definition, ImmutableArray<DefinitionProblem> Problems);
 
     public async Task<(Tried? Tried, Refusal? Refusal)> DefinitionAsync(
         string procedure,
-        JsonElement? drawn,
+        JsonElement? unsaved,
         string? version,
         CancellationToken cancel
     )
     {
-        if (drawn is { ValueKind: JsonValueKind.Object })
-            return SentDrawing.Read(drawn, out var document) is { } refused ? (null, refused) : Read(document!);
+        if (unsaved is { ValueKind: JsonValueKind.Object })
+            return SentDrawing.Read(unsaved, out var document) is { } refusal ? (null, refusal) : Read(document!);
         if (version is null)
             return referenceData.Current.Definitions.LatestDrawn(procedure) is { } latest
                 ? (new(latest, []), null)
@@ -55,19 +55,28 @@ public sealed class SimulatorDesk(
     public Task<(Simulations.Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         ScenarioCase variant,
-        Tried tried,
+        Tried workflow,
         CancellationToken cancel
-    ) => simulations.RunAsync(scenario with { Procedure = tried.Definition.Id }, variant, tried.Definition, cancel);
+    ) =>
+        simulations.RunAsync(
+            scenario with
+            {
+                Procedure = workflow.Definition.Id,
+            },
+            variant,
+            workflow.Definition,
+            cancel
+        );
 
-    public SimulationView Show(Simulations.Simulation simulation, Tried tried, Viewer viewer, Language language) =>
+    public SimulationView Show(Simulations.Simulation simulation, Tried workflow, Viewer viewer, Language language) =>
         new SimulationViews(
             simulation.Run,
-            tried.Definition,
+            workflow.Definition,
             simulation.UserNames,
             viewer,
             language,
             addresses,
-            simulations.DataFor(tried.Definition),
+            simulations.DataFor(workflow.Definition),
             press
-        ).Show(tried.Problems);
+        ).Show(workflow.Problems);
 }
