@@ -74,20 +74,11 @@ internal sealed class BodyNotCompetent : DefinitionCheck
     /// <summary>Checks whether every path from the start to the paper passes a successful vote of the deciding body.</summary>
     private static bool IsDecided(Drawing drawing, string paper)
     {
-        var seen = new HashSet<string>();
-        var open = new Stack<string>([drawing.Definition.First]);
-        while (open.TryPop(out var node))
-        {
-            if (node == paper)
-                return false;
-            if (!seen.Add(node))
-                continue;
-            var onward = drawing.Definition[node] is HumanStep { DecidesWith: { } decidingOutcome }
-                ? drawing.Next(node).Except(drawing.Definition.Map.From(node, decidingOutcome).Select(line => line.To))
+        return !Reach.Search([drawing.Definition.First], NextWithoutDecision).Contains(paper);
+
+        IEnumerable<string> NextWithoutDecision(string node) =>
+            drawing.Definition[node] is HumanStep { DecidesWith: { } outcome }
+                ? drawing.Next(node).Except(drawing.Definition.Map.From(node, outcome).Select(line => line.To))
                 : drawing.Next(node);
-            foreach (var to in onward)
-                open.Push(to);
-        }
-        return true;
     }
 }

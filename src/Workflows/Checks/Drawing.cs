@@ -75,24 +75,16 @@ public sealed class Drawing
     internal ImmutableArray<DrawnSchedule> Schedules { get; }
 
     /// <summary>Every email that a step sends.</summary>
-    internal IEnumerable<(Node Node, MailUse Mail)> Mails =>
-        [
-            .. Uses.Where(use => use.Use is MailUse).Select(use => (use.Node, (MailUse)use.Use)),
-            .. Steps.SelectMany(step =>
-                step.Reminders.Select(reminder =>
-                    (
-                        (Node)step,
-                        new MailUse(
-                            $"reminders[{reminder.Id}].mail",
-                            $"reminders[{reminder.Id}].to",
-                            reminder.To,
-                            reminder.Subject,
-                            reminder.Body
-                        )
-                    )
-                )
-            ),
-        ];
+    internal IEnumerable<(Node Node, MailUse Mail)> Mails => UsesOf<MailUse>().Concat(ReminderMails);
+
+    private IEnumerable<(Node, MailUse)> ReminderMails =>
+        from step in Steps
+        from reminder in step.Reminders
+        let path = $"reminders[{reminder.Id}]"
+        select ((Node)step, new MailUse($"{path}.mail", $"{path}.to", reminder.To, reminder.Subject, reminder.Body));
+
+    internal IEnumerable<(Node Node, T Use)> UsesOf<T>()
+        where T : Use => Uses.Where(use => use.Use is T).Select(use => (use.Node, (T)use.Use));
 
     internal IEnumerable<HumanStep> Steps => Definition.Nodes.Values.OfType<HumanStep>();
 

@@ -30,18 +30,6 @@ internal sealed class LoopWithoutPeople : DefinitionCheck
             );
     }
 
-    private static bool IsOnLoop(string start, ILookup<string, string> next)
-    {
-        var seen = new HashSet<string>();
-        var open = new Stack<string>(next[start]);
-        while (open.TryPop(out var node))
-        {
-            if (node == start)
-                return true;
-            if (seen.Add(node))
-                foreach (var to in next[node])
-                    open.Push(to);
-        }
-        return false;
-    }
+    private static bool IsOnLoop(string start, ILookup<string, string> next) =>
+        Reach.Search(next[start], node => next[node]).Contains(start);
 }

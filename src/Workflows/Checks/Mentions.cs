@@ -63,11 +63,11 @@ internal static class Mentions
                 .Interrupts.Index()
                 .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),
             .. drawing
-                .Uses.Where(use => use.Use is RuleUse)
+                .UsesOf<RuleUse>()
                 .Select(use => new Mention(
                     use.Node.Id,
                     use.Use.Path,
-                    [.. drawing.Facts.Rule(((RuleUse)use.Use).Id)?.Content.References ?? []],
+                    [.. drawing.Facts.Rule(use.Use.Id)?.Content.References ?? []],
                     use.Node is HumanStep step ? step.Fields : []
                 ))
                 .Where(mention => !mention.References.IsEmpty),

@@ -32,13 +32,7 @@ internal sealed class NoWayToAnEnd : DefinitionCheck
         var predecessors = nodes
             .Keys.SelectMany(node => drawing.Next(node).Select(to => (From: node, To: to)))
             .ToLookup(edge => edge.To, edge => edge.From);
-        var found = nodes.Values.Where(IsEnd).Select(node => node.Id).ToHashSet();
-        var open = new Stack<string>(found);
-        while (open.TryPop(out var node))
-            foreach (var from in predecessors[node])
-                if (found.Add(from))
-                    open.Push(from);
-        return found;
+        return Reach.Search(nodes.Values.Where(IsEnd).Select(node => node.Id), node => predecessors[node]);
     }
 
     /// <summary>Checks whether the node is an end. A side path also ends at a step that extends its host's deadline.</summary>

@@ -121,10 +121,15 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// Checks whether completing the node moves only this token, inside its branch.
     /// If so, the other tokens can wait without changing what can happen later.
     /// </summary>
-    private bool IsIndependent(Token token) =>
-        token.Scope is { } scope && independence.GetOrAdd((scope.Fork, token.Node), IsIndependent);
+    private bool IsIndependent(Token token)
+    {
+        if (token.Scope is null)
+            return false;
+        var key = (token.Scope.Fork, token.Node);
+        return independence.TryGetValue(key, out var cached) ? cached : independence[key] = IsIndependent(key);
+    }
 
-    private readonly Memo<(string Fork, string Node), bool> independence = [];
+    private readonly Dictionary<(string Fork, string Node), bool> independence = [];
 
     private bool IsIndependent((string Fork, string Node) at) =>
         definition[at.Node] switch
@@ -342,12 +347,5 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             if (definition.Forks.Gathers(scope.Fork, token.Node))
                 gathering = scope;
         return gathering;
-    }
-
-    private sealed class Memo<TKey, TValue> : Dictionary<TKey, TValue>
-        where TKey : notnull
-    {
-        public TValue GetOrAdd(TKey key, Func<TKey, TValue> work) =>
-            TryGetValue(key, out var known) ? known : this[key] = work(key);
     }
 }

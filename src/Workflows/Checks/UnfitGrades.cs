@@ -15,11 +15,7 @@ internal sealed class UnfitGrades : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        foreach (
-            var (node, ballot) in drawing
-                .Uses.Where(use => use.Use is BallotUse)
-                .Select(use => (use.Node, (BallotUse)use.Use))
-        )
+        foreach (var (node, ballot) in drawing.UsesOf<BallotUse>())
         {
             if (drawing.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades)
                 continue;

@@ -39,9 +39,7 @@ internal sealed class UnknownPaper : DefinitionCheck
                         ((string?)null, $"interrupts[#{indexed.Index}].lapse", code, allCodes)
                     )
                 ),
-            .. drawing
-                .Uses.Where(use => use.Use is PaperUse)
-                .Select(use => ((string?)use.Node.Id, use.Use.Path, ((PaperUse)use.Use).Code, allCodes)),
+            .. drawing.UsesOf<PaperUse>().Select(use => ((string?)use.Node.Id, use.Use.Path, use.Use.Code, allCodes)),
             .. drawing.Mentions.SelectMany(mention =>
                 mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "dossier."), lines))
             ),

@@ -129,9 +129,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             .. drawing.Steps.SelectMany(step =>
                 step.Reminders.Select(reminder => ((string?)step.Id, $"reminders[{reminder.Id}].to", reminder.To))
             ),
-            .. drawing
-                .Uses.Where(use => use.Use is PostsUse)
-                .Select(use => ((string?)use.Node.Id, use.Use.Path, ((PostsUse)use.Use).Who)),
+            .. drawing.UsesOf<PostsUse>().Select(use => ((string?)use.Node.Id, use.Use.Path, use.Use.Who)),
         ];
         foreach (var (node, path, all) in lists)
         foreach (var (index, first) in all.Index())

@@ -78,9 +78,7 @@ internal sealed class UnknownRule : DefinitionCheck
                     ((string?)step.Id, $"reminders[{reminder.Id}].rule", (string?)reminder.Rule)
                 )
             ),
-            .. drawing
-                .Uses.Where(use => use.Use is RuleUse)
-                .Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)((RuleUse)use.Use).Id)),
+            .. drawing.UsesOf<RuleUse>().Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)use.Use.Id)),
             .. drawing.Papers.SelectMany(paper =>
                 paper
                     .Paper.Grounds.Where(id => id != PrintedPaper.ByCompetence)

@@ -30,8 +30,8 @@ internal sealed class UnknownTarget : DefinitionCheck
                 )
             ),
             .. drawing
-                .Uses.Where(use => use.Use is StepUse)
-                .Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)((StepUse)use.Use).Id, steps)),
+                .UsesOf<StepUse>()
+                .Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)use.Use.Id, steps)),
             .. definition
                 .Spans.Index()
                 .SelectMany(span =>

@@ -72,35 +72,16 @@ internal sealed class UnknownTemplate : DefinitionCheck
 
     private static IEnumerable<(string? Node, string Path, string Of, string Outcome, string Code)> LettersOf(
         Definition definition
-    ) =>
-        [
-            .. definition
-                .Nodes.Values.OfType<HumanStep>()
-                .SelectMany(step =>
-                    step.Outcomes.Where(outcome => outcome.Document is not null)
-                        .Select(outcome =>
-                            (
-                                (string?)step.Id,
-                                $"outcomes[{outcome.Id}].document",
-                                step.Id,
-                                outcome.Id,
-                                outcome.Document!
-                            )
-                        )
-                ),
-            .. definition
-                .Interrupts.Index()
-                .Where(indexed => indexed.Item.Document is not null)
-                .Select(indexed =>
-                    (
-                        (string?)null,
-                        $"interrupts[#{indexed.Index}].document",
-                        indexed.Item.Id,
-                        indexed.Item.Id,
-                        indexed.Item.Document!
-                    )
-                ),
-        ];
+    )
+    {
+        foreach (var step in definition.Nodes.Values.OfType<HumanStep>())
+        foreach (var outcome in step.Outcomes)
+            if (outcome.Document is { } code)
+                yield return (step.Id, $"outcomes[{outcome.Id}].document", step.Id, outcome.Id, code);
+        foreach (var (index, interrupt) in definition.Interrupts.Index())
+            if (interrupt.Document is { } code)
+                yield return (null, $"interrupts[#{index}].document", interrupt.Id, interrupt.Id, code);
+    }
 
     private IEnumerable<DefinitionProblem> InWording(
         Definition definition,

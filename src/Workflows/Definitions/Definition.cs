@@ -375,16 +375,7 @@ public sealed class LineMap
     {
         if (step == target || !Leads(first, target))
             return false;
-        HashSet<string> reached = [step];
-        var open = new Stack<string>([first]);
-        while (open.TryPop(out var node))
-        {
-            if (!reached.Add(node))
-                continue;
-            foreach (var following in onward[node])
-                open.Push(following);
-        }
-        return !reached.Contains(target);
+        return !Reach.Search([first], node => node == step ? [] : onward[node]).Contains(target);
     }
 
     /// <summary>Returns the target of each line that leaves the node, except the overdue lines.</summary>

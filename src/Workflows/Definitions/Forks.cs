@@ -69,16 +69,8 @@ public sealed class Forks
         );
 
     /// <summary>The nodes of one branch, up to where the fork ends.</summary>
-    internal HashSet<string> Within(string fork, string branch)
-    {
-        var seen = new HashSet<string>();
-        var open = new Stack<string>([branch]);
-        while (open.TryPop(out var node))
-            if (!IsBorder(fork, node) && seen.Add(node))
-                foreach (var to in map.Onward(node))
-                    open.Push(to);
-        return seen;
-    }
+    internal HashSet<string> Within(string fork, string branch) =>
+        IsBorder(fork, branch) ? [] : Reach.Search([branch], node => map.Onward(node).Where(to => !IsBorder(fork, to)));
 
     /// <summary>Whether more than one token may leave the node.</summary>
     internal bool Opens(string node) =>

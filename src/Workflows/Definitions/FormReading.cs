@@ -26,24 +26,14 @@ internal static class FormReading
     /// Adds the custom fields to the kind's parts. A field with the id of a part's own field goes to that part. Any other field goes to the
     /// part that it names, or else to the last part.
     /// </summary>
-    public static ImmutableArray<Part> Parts(ImmutableArray<Part> builtIn, ImmutableArray<Field> custom) =>
-        [
-            .. builtIn.Select(part =>
-                part with
-                {
-                    Fields = WithOwn(
-                        part.Fields,
-                        [
-                            .. custom.Where(field =>
-                                builtIn.Any(candidate => Has(candidate, field))
-                                    ? Has(part, field)
-                                    : (field.Part ?? builtIn[^1].Id) == part.Id
-                            ),
-                        ]
-                    ),
-                }
-            ),
-        ];
+    public static ImmutableArray<Part> Parts(ImmutableArray<Part> builtIn, ImmutableArray<Field> custom)
+    {
+        return [.. builtIn.Select(part => part with { Fields = WithOwn(part.Fields, CustomFieldsOf(part)) })];
+
+        ImmutableArray<Field> CustomFieldsOf(Part part) => [.. custom.Where(field => BelongsTo(part, field))];
+        bool BelongsTo(Part part, Field field) =>
+            builtIn.Any(other => Has(other, field)) ? Has(part, field) : (field.Part ?? builtIn[^1].Id) == part.Id;
+    }
 
     private static bool Has(Part part, Field field) => part.Fields.Any(builtIn => builtIn.Id == field.Id);
 

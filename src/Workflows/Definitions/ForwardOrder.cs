@@ -21,13 +21,6 @@ internal sealed class ForwardOrder
     }
 
     /// <summary>Returns the node and all that come after it.</summary>
-    public HashSet<string> From(string node)
-    {
-        var found = new HashSet<string> { node };
-        var open = new Stack<string>([node]);
-        while (open.TryPop(out var next))
-            foreach (var target in following.GetValueOrDefault(next, []).Where(found.Add))
-                open.Push(target);
-        return found;
-    }
+    public HashSet<string> From(string node) =>
+        Reach.Search([node], current => following.GetValueOrDefault(current, []));
 }

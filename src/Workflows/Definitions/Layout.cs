@@ -23,7 +23,7 @@ public sealed record Layout(
     internal Lazy<ImmutableArray<Phase>> Reading { get; init; } = new(() => []);
 }
 
-/// <summary>A point of a diagram in the diagram's own units; y grows downwards.</summary>
+/// <summary>A point of a drawing in the drawing's own units; y grows downwards.</summary>
 public readonly record struct Spot(double X, double Y)
 {
     /// <summary>Returns null for anything that is not a point, so that a workflow can be read whatever an editor left in it.</summary>

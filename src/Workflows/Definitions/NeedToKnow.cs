@@ -91,23 +91,7 @@ public static class NeedToKnow
                                 }
                                 : node.Value
                     ),
-                    Dossier =
-                    [
-                        .. definition.Dossier.Select(line =>
-                            steps.Any(id =>
-                                definition.Nodes.GetValueOrDefault(id) is HumanStep step
-                                && (
-                                    step.Issues?.Code == line.Code
-                                    || step.Dossier.Any(stepLine => stepLine.Code == line.Code)
-                                )
-                            )
-                                ? line
-                                : line with
-                                {
-                                    Class = From,
-                                }
-                        ),
-                    ],
+                    Dossier = [.. definition.Dossier.Select(line => RestrictUnlessUsed(line, definition, steps))],
                 }
             );
 
@@ -246,6 +230,13 @@ public static class NeedToKnow
             ],
             Dossier = [.. step.Dossier.Where(line => !papers.Contains(line.Code))],
         };
+
+    private static DossierLine RestrictUnlessUsed(DossierLine line, Definition definition, IEnumerable<string> steps)
+    {
+        var shown = steps.Select(id => definition.Nodes.GetValueOrDefault(id)).OfType<HumanStep>();
+        var codes = shown.SelectMany(step => step.Dossier.Select(used => used.Code).Append(step.Issues?.Code));
+        return codes.Contains(line.Code) ? line : line with { Class = From };
+    }
 
     private static bool IsRoutingNode(Node node) =>
         node is EndNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin;

@@ -77,15 +77,7 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
                     7 => $"{id}-01",
                     _ => id,
                 };
-        return DateOnly.TryParseExact(
-            day,
-            "yyyy-MM-dd",
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var found
-        )
-            ? found
-            : null;
+        return Value.Of(day).Day;
     }
 
     private static Period Months(DateOnly day, int months, string id)
@@ -98,19 +90,7 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
     {
         var ends = Enumerable
             .Range(day.Year - 1, 3)
-            .SelectMany(year =>
-                days.Select(monthDay =>
-                    DateOnly.TryParseExact(
-                        $"{year:0000}-{monthDay}",
-                        "yyyy-MM-dd",
-                        CultureInfo.InvariantCulture,
-                        DateTimeStyles.None,
-                        out var end
-                    )
-                        ? end
-                        : (DateOnly?)null
-                )
-            )
+            .SelectMany(year => days.Select(monthDay => Value.Of($"{year:0000}-{monthDay}").Day))
             .OfType<DateOnly>()
             .Order()
             .ToArray();

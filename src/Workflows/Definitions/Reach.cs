@@ -21,6 +21,18 @@ internal sealed class Reach
         cache = new ulong[indexes.Count][];
     }
 
+    /// <summary>Returns the start nodes and all nodes that can be reached from them.</summary>
+    public static HashSet<string> Search(IEnumerable<string> starts, Func<string, IEnumerable<string>> successors)
+    {
+        var seen = new HashSet<string>();
+        var open = new Stack<string>(starts);
+        while (open.TryPop(out var node))
+            if (seen.Add(node))
+                foreach (var successor in successors(node))
+                    open.Push(successor);
+        return seen;
+    }
+
     /// <summary>Checks whether a path with at least one edge leads from one node to the other.</summary>
     public bool Leads(string from, string to) =>
         indexes.TryGetValue(from, out var start)

@@ -190,39 +190,21 @@ internal readonly record struct Source(
     public Text Label(string id) =>
         this["vi"].Text is { Length: > 0 } vi ? new Text(vi, this["en"].Text) : new Text(id);
 
-    public Term? Term
-    {
-        get
-        {
-            if (IsNothing)
-                return null;
-            try
-            {
-                return Definitions.Term.Parse(Json, Path);
-            }
-            catch (DefinitionException exception)
-            {
-                Problems.Add(exception.Problem with { Node = Node });
-                return null;
-            }
-        }
-    }
+    public Term? Term => Parse(Definitions.Term.Parse);
 
-    public Condition? Condition
+    public Condition? Condition => Parse(Definitions.Condition.Parse);
+
+    private T? Parse<T>(Func<JsonElement, string, T> parse)
+        where T : class
     {
-        get
+        try
         {
-            if (IsNothing)
-                return null;
-            try
-            {
-                return Definitions.Condition.Parse(Json, Path);
-            }
-            catch (DefinitionException exception)
-            {
-                Problems.Add(exception.Problem with { Node = Node });
-                return null;
-            }
+            return IsNothing ? null : parse(Json, Path);
+        }
+        catch (DefinitionException exception)
+        {
+            Problems.Add(exception.Problem with { Node = Node });
+            return null;
         }
     }
 

@@ -102,20 +102,7 @@ internal static class StepReader
     {
         var custom = source.Input.Items.Select(Outcome).ToImmutableArray();
         if (kind.DrawsOutcomes)
-            return custom.IsEmpty
-                ? kind.Outcomes
-                :
-                [
-                    .. custom.Select(outcome =>
-                        outcome is { SuspendsUntil: null, ExtendsHost: null }
-                        && kind.Outcomes.Any(builtIn => builtIn.GoesBack && builtIn.Id == outcome.Id)
-                            ? outcome with
-                            {
-                                GoesBack = true,
-                            }
-                            : outcome
-                    ),
-                ];
+            return custom.IsEmpty ? kind.Outcomes : [.. custom.Select(outcome => InheritGoesBack(outcome, kind))];
         foreach (var extra in custom.Where(outcome => kind.Outcomes.All(candidate => candidate.Id != outcome.Id)))
             source.Error(
                 $"Bước “{kind.Name.Vi}” không có kết quả “{extra.Id}”.",
@@ -129,6 +116,13 @@ internal static class StepReader
                     : builtIn
             ),
         ];
+    }
+
+    private static Outcome InheritGoesBack(Outcome outcome, StepKind kind)
+    {
+        var goesBack = kind.Outcomes.Any(builtIn => builtIn.GoesBack && builtIn.Id == outcome.Id);
+        var leavesStep = outcome is { SuspendsUntil: null, ExtendsHost: null };
+        return goesBack && leavesStep ? outcome with { GoesBack = true } : outcome;
     }
 
     private static Outcome Merged(Outcome builtIn, Outcome custom) =>

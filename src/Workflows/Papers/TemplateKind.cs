@@ -96,12 +96,8 @@ public sealed partial class TemplateKind : OwnKind
         var faults = Faults(key, text, look);
         if (!faults.IsEmpty)
             return new(null, [.. faults.Take(MaxFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
-        return OwnContent.Of(
-            JsonNode.Parse(
-                Content(text, (now is { } known ? NameIn(known) : null) ?? new(Value.At(typed, "vi").Print()))
-                    .GetRawText()
-            )!
-        );
+        var oldName = now is { } known ? NameIn(known) : null;
+        return new(Content(text, oldName ?? new(Value.At(typed, "vi").Print())), []);
     }
 
     /// <summary>Further faults are shown after these are fixed.</summary>
@@ -203,12 +199,7 @@ public sealed partial class TemplateKind : OwnKind
             }
             : null;
 
-    public static string TextOf(JsonElement content) =>
-        content.ValueKind == JsonValueKind.Object
-        && content.TryGetProperty(Html, out var text)
-        && text.ValueKind == JsonValueKind.String
-            ? text.GetString()!
-            : "";
+    public static string TextOf(JsonElement content) => Value.TextAt(content, Html) ?? "";
 
     private static Text? NameIn(JsonElement content) =>
         Value.At(content, "vi").Print() is { Length: > 0 } vi

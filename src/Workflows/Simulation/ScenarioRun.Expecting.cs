@@ -216,12 +216,7 @@ public sealed partial class ScenarioRun
         var field = Current.Definition.Step(step).EventDate;
         JsonElement? typed =
             on is { } day && field is not null
-                ? JsonSerializer.SerializeToElement(
-                    new Dictionary<string, string>
-                    {
-                        [field] = day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-                    }
-                )
+                ? JsonSerializer.SerializeToElement(new JsonObject { [field] = Day(day) })
                 : null;
         return Province.Look(Current, item.Id, SimulatedProvince.ActorOf(item.Assignees[0]), typed);
     }

@@ -83,18 +83,10 @@ public sealed class SceneTree
         if (subject is { Official: { } official, Post: { } post })
             tree.AddPostOrSeat(Official(official), post);
         if (subject is { Official: { } former, Expelled: { } since })
-            tree.members.Add(
-                new MemberRow(
-                    tree.members.First(row => row.Person == Official(former)).Record with
-                    {
-                        State = MemberStates.Expelled,
-                    },
-                    since,
-                    null,
-                    Instant.StartOf(since),
-                    "scene"
-                )
-            );
+        {
+            var record = tree.members.First(row => row.Person == Official(former)).Record;
+            tree.AddRow(record with { State = MemberStates.Expelled }, since);
+        }
         return new SimulatedScene(
             new OrganisationDirectory(1, tree.organisations, tree.positions, [], tree.seats, tree.postBook),
             tables.Competence,
@@ -232,20 +224,8 @@ public sealed class SceneTree
         {
             // The scene's other probationary members have dates far from the scenario's days, so that their own cases do not open during it.
             var person = new PersonId(800 + number);
-            members.Add(
-                new MemberRow(
-                    Person(person, Cell) with
-                    {
-                        State = MemberStates.Probationary,
-                        JoinDate = new(2040, 1, 2),
-                        ProbationEnd = new(2041, 1, 2),
-                    },
-                    Founded,
-                    null,
-                    Instant.StartOf(Founded),
-                    "scene"
-                )
-            );
+            var record = Person(person, Cell) with { JoinDate = new(2040, 1, 2), ProbationEnd = new(2041, 1, 2) };
+            AddRow(record with { State = MemberStates.Probationary }, Founded);
         }
         AddPost(Official(1), Cell, Roles.CellSecretary);
         if (scene.Officials >= 2)
@@ -392,8 +372,11 @@ public sealed class SceneTree
             ProbationEnd = subject.ProbationEnd ?? DeadlineArithmetic.AddMonths(joined, 12),
             Helper = Helper(scene),
         };
-        members.Add(new MemberRow(record, joined, null, Instant.StartOf(joined), "scene"));
+        AddRow(record, joined);
     }
+
+    private void AddRow(MemberRecord record, DateOnly from) =>
+        members.Add(new MemberRow(record, from, null, Instant.StartOf(from), "scene"));
 
     private void AddOfficial(PersonId person, OrganisationId cell, bool elsewhere = false)
     {

@@ -51,16 +51,9 @@ internal sealed class CompetenceKind : OwnKind
     {
         try
         {
-            return new(
-                new CompetenceForm(
-                    now is null ? KeyOf(typed) : key,
-                    now is { } content ? OwnCompetence.Read(content) : null,
-                    look
-                )
-                    .Read(new Typed(typed))
-                    .ToJson(),
-                []
-            );
+            var current = now is { } content ? OwnCompetence.Read(content) : null;
+            var form = new CompetenceForm(now is null ? KeyOf(typed) : key, current, look);
+            return new(form.Read(new Typed(typed)).ToJson(), []);
         }
         catch (WrongRule exception)
         {

@@ -63,23 +63,10 @@ public static class FollowedHistory
         string cause
     )
     {
-        DateOnly[] borders =
-        [
-            .. rows.SelectMany(row => row.ValidTo is { } to ? new[] { row.ValidFrom, to.AddDays(1) } : [row.ValidFrom])
-                .Where(day => day > from && !(day > until))
-                .Append(from)
-                .Distinct()
-                .Order(),
-        ];
         var result = ImmutableArray.CreateBuilder<MemberRow>();
-        for (var i = 0; i < borders.Length; i++)
-        {
-            if (MemberHistory.AsOf(rows, borders[i], new Instant(long.MaxValue)) is not { } record)
-                continue;
-            var changed = change(record);
-            var to = i + 1 < borders.Length ? borders[i + 1].AddDays(-1) : until;
-            MemberHistory.Add(result, new MemberRow(changed, borders[i], to, at, cause));
-        }
+        var stretches = MemberHistory.Stretches(rows, from, new Instant(long.MaxValue), until);
+        foreach (var (record, first, last) in stretches.TakeWhile(stretch => !(stretch.From > until)))
+            MemberHistory.Add(result, new MemberRow(change(record), first, last, at, cause));
         return result.ToImmutable();
     }
 

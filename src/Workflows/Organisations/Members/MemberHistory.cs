@@ -174,7 +174,7 @@ public static class MemberHistory
 
     /// <summary>Returns the stretches from a start day on. A stretch is a run of days with the same record.</summary>
     /// <param name="last">an additional border: a new stretch begins after this day</param>
-    private static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Stretches(
+    internal static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Stretches(
         IReadOnlyCollection<MemberRow> known,
         DateOnly start,
         Instant recordedAt,

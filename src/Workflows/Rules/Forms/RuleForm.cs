@@ -83,12 +83,7 @@ internal readonly record struct Typed(JsonElement Data, string Path = "")
 
     public bool Yes(string field) => At(field).IsSameAs(Value.Of(true));
 
-    public string? Word(string field) =>
-        Data.ValueKind == JsonValueKind.Object
-        && Data.TryGetProperty(field, out var word)
-        && word.ValueKind == JsonValueKind.String
-            ? word.GetString()
-            : null;
+    public string? Word(string field) => Value.TextAt(Data, field);
 
     public ImmutableArray<string> Words(string field) =>
         Data.ValueKind == JsonValueKind.Object
