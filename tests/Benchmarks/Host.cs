@@ -32,7 +32,7 @@ internal sealed class Host : IAsyncDisposable
     public CaseRunner Runner => Get<CaseRunner>();
     public IStore Store => Get<IStore>();
     public CaseClock Clock => Get<CaseClock>();
-    public ReferenceData Register => Get<ReferenceDataCache>().Current;
+    public ReferenceData ReferenceData => Get<ReferenceDataCache>().Current;
 
     public T Get<T>()
         where T : notnull => services.GetRequiredService<T>();

@@ -115,7 +115,7 @@ public sealed class ChildProcess : IAsyncDisposable
     }
 
     /// <summary>Waits until it ends by itself.</summary>
-    public async Task EndAsync()
+    public async Task WaitForExitAsync()
     {
         using var timeout = new CancellationTokenSource(MaxWait);
         try
@@ -140,7 +140,7 @@ public sealed class ChildProcess : IAsyncDisposable
     }
 
     /// <summary>Writes a line to its input.</summary>
-    public async Task TellAsync(string line)
+    public async Task WriteLineAsync(string line)
     {
         await _process.StandardInput.WriteLineAsync(line);
         await _process.StandardInput.FlushAsync();

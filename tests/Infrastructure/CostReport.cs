@@ -12,7 +12,7 @@ public sealed class CostReport : IObserver<DiagnosticListener>, IObserver<KeyVal
 
     public CostReport()
     {
-        Costs.CurrentPayer = () => TestContext.Current.TestClass?.TestClassSimpleName ?? "(shared)";
+        Costs.CurrentTestClass = () => TestContext.Current.TestClass?.TestClassSimpleName ?? "(shared)";
         subscription = DiagnosticListener.AllListeners.Subscribe(this);
     }
 

@@ -15,7 +15,7 @@ public static class Costs
     private static readonly ConcurrentDictionary<(string Cost, string Payer), int> Counts = [];
 
     /// <summary>Names the class of the running test.</summary>
-    public static Func<string> CurrentPayer { get; set; } = () => "";
+    public static Func<string> CurrentTestClass { get; set; } = () => "";
 
     /// <summary>Separated by tabs: cost, count, and the test class that caused it.</summary>
     public static IEnumerable<string> Lines =>
@@ -23,5 +23,5 @@ public static class Costs
 
     /// <param name="payer">for a cost that arises outside the test's own flow</param>
     public static void Count(string cost, string? payer = null) =>
-        Counts.AddOrUpdate((cost, payer ?? CurrentPayer()), 1, (_, count) => count + 1);
+        Counts.AddOrUpdate((cost, payer ?? CurrentTestClass()), 1, (_, count) => count + 1);
 }

@@ -37,7 +37,7 @@ public sealed class GatewayPeer(ChildProcess process, int port) : IAsyncDisposab
     /// <param name="answer">an HTTP status, which the value of Retry-After may follow; or "slow"</param>
     public async Task AnswerAsync(string answer)
     {
-        await process.TellAsync(answer);
+        await process.WriteLineAsync(answer);
         await process.LinesAsync(line => line == "heard", ++commandsSent);
     }
 

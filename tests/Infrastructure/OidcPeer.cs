@@ -49,11 +49,13 @@ public sealed class OidcPeer : IAsyncDisposable
     /// <summary>Its token endpoint refuses, with a description that has an email address.</summary>
     public Task RefuseTokensAsync() => SendCommandAsync("refuse");
 
-    public Task BeHonestAsync() => SendCommandAsync("honest");
+    public Task RestoreTokensAsync() => SendCommandAsync("honest");
 
     /// <summary>Returns a token of any content with a true signature of the provider.</summary>
     public Task<string> SignAsync(object header, object claims) =>
-        NextAsync("signed", () => _process.TellAsync($"sign {JsonSerializer.Serialize(new[] { header, claims })}"));
+        NextAsync("signed", () =>
+            _process.WriteLineAsync($"sign {JsonSerializer.Serialize(new[] { header, claims })}")
+        );
 
     /// <summary>Returns the logout token that the provider has for the host after this sign-out.</summary>
     public Task<string> LogoutTokenAsync(Func<Task> signOut) => NextAsync("logout", signOut);
@@ -70,7 +72,7 @@ public sealed class OidcPeer : IAsyncDisposable
     private async Task SendCommandAsync(string command)
     {
         var before = _process.Lines.Count(line => line == command);
-        await _process.TellAsync(command);
+        await _process.WriteLineAsync(command);
         await _process.LinesAsync(line => line == command, before + 1);
     }
 

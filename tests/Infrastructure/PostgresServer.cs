@@ -69,7 +69,7 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>
     /// Stops the server during the action, and restarts it on the same port. Never use it on a shared server.
     /// </summary>
-    public async Task BeAwayAsync(Func<Task> meanwhile)
+    public async Task WhileStoppedAsync(Func<Task> meanwhile)
     {
         var running = await _running.Value;
         await running.EndAsync();

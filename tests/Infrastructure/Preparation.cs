@@ -27,11 +27,12 @@ internal sealed class Preparation(IServiceProvider services)
 
     public PersonId Holder(string role, OrganisationId at) => Tree.Holders(role, at, Today)[0].Person;
 
-    public Task PublishAsync(OwnVote procedure) => Get<DefinitionStore>().ImportAsync(procedure.Json, publish: true);
+    public Task PublishAsync(VoteProcedure procedure) =>
+        Get<DefinitionStore>().ImportAsync(procedure.Json, publish: true);
 
     public async Task<FoundCase> ReadAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
 
-    public async Task<WorkItemKey> WorkInAsync(CaseId id) =>
+    public async Task<WorkItemKey> FirstTaskAsync(CaseId id) =>
         new(id, (await ReadAsync(id)).State.WorkItems.Keys.First());
 
     public async Task<WorkItemKey> OpenAsync(
@@ -44,10 +45,10 @@ internal sealed class Preparation(IServiceProvider services)
     {
         var opened = await Get<CaseCommands>().OpenAsync(Viewer(by), new(procedure, at.Value, about, data));
         // the calendar may have opened it already
-        if (opened.Other is { } existing)
-            return await WorkInAsync(existing);
+        if (opened.ExistingCase is { } existing)
+            return await FirstTaskAsync(existing);
         ShouldBeDone(opened);
-        return await WorkInAsync(opened.Case!.Value);
+        return await FirstTaskAsync(opened.Case!.Value);
     }
 
     public Task<WorkItemKey> OpenAboutAsync(string procedure, PersonId by, OrganisationId cell, int member) =>
@@ -61,18 +62,18 @@ internal sealed class Preparation(IServiceProvider services)
         {
             var applicant = new SubjectRequest(Subject.Applicant, null, $"Quần chúng Mẫu {number:00}", "1998-05-17");
             var opened = await OpenAsync("admission", Holder(Roles.CellSecretary, cell), cell, applicant);
-            votes.Add(await BringAsync(opened.Case, step));
+            votes.Add(await AdvanceToAsync(opened.Case, step));
         }
         return [.. votes];
     }
 
-    public async Task<WorkItemKey> BringAsync(CaseId id, string step)
+    public async Task<WorkItemKey> AdvanceToAsync(CaseId id, string step)
     {
         for (var moves = 0; moves < 60; moves++)
         {
             if ((await ReadAsync(id)).State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } task)
                 return new(id, task.Id);
-            await StepAsync(id);
+            await CompleteNextAsync(id);
         }
         throw new InvalidOperationException($"The case does not come to {step}.");
     }
@@ -86,7 +87,7 @@ internal sealed class Preparation(IServiceProvider services)
     )
     {
         var agenda = await OpenAsync("committee-sitting", Holder(Roles.Clerk, committee), committee);
-        await StepAsync(
+        await CompleteNextAsync(
             agenda.Case,
             new
             {
@@ -95,11 +96,11 @@ internal sealed class Preparation(IServiceProvider services)
                 items = votes.Select(item => new { item }),
             }
         );
-        return await BringAsync(agenda.Case, "sit");
+        return await AdvanceToAsync(agenda.Case, "sit");
     }
 
     /// <summary>The first assignee completes the first open task, with these values over the examples.</summary>
-    public async Task StepAsync(CaseId id, object? typed = null, string? outcome = null)
+    public async Task CompleteNextAsync(CaseId id, object? typed = null, string? outcome = null)
     {
         var state = (await ReadAsync(id)).State;
         var item = state.WorkItems.Values.First();
@@ -128,7 +129,7 @@ internal sealed class Preparation(IServiceProvider services)
         return JsonSerializer.SerializeToElement(form);
     }
 
-    private static void ShouldBeDone(ActResult result) =>
+    private static void ShouldBeDone(CommandResult result) =>
         result.Refusal.ShouldBeNull(result.Refusal is { } refusal ? ItemResult.Of(refusal).Note?.En : null);
 
     private T Get<T>()

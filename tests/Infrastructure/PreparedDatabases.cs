@@ -119,7 +119,7 @@ public static class PreparedDatabases
         var recipe = (isDemo ? SeedSettings : SeedSettings[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
         recipe["Workflows"] ??= Repository.Workflows;
         if (isDemo)
-            recipe["Clock:Start"] ??= DemoMode.Begins;
+            recipe["Clock:Start"] ??= DemoMode.DefaultStart;
         return recipe.Where(setting => setting.Value is not null).ToDictionary();
     }
 

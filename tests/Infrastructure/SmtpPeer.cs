@@ -69,7 +69,7 @@ public sealed class SmtpPeer : IAsyncDisposable
         [.. (await _process.LinesAsync(IsMail, count)).Select(Read)];
 
     /// <summary>The most connections that were open at the same time.</summary>
-    public int MostOpen =>
+    public int PeakConnections =>
         Lines
             .Where(line => line.StartsWith(ConnectMark, StringComparison.Ordinal))
             .Max(line => JsonDocument.Parse(line).RootElement.GetProperty("open").GetInt32());
@@ -92,10 +92,10 @@ public sealed class SmtpPeer : IAsyncDisposable
 
     public Task RefuseAllAsync(string at, string reply) => LimitAsync(0, TimeSpan.Zero, at, reply);
 
-    public Task TakeAllAsync() => SendCommandAsync(new { limit = (object?)null });
+    public Task AcceptAllAsync() => SendCommandAsync(new { limit = (object?)null });
 
     /// <summary>Moves its clock, which stands still otherwise.</summary>
-    public Task PassAsync(TimeSpan time) => SendCommandAsync(new { pass = time.TotalMilliseconds });
+    public Task AdvanceClockAsync(TimeSpan time) => SendCommandAsync(new { pass = time.TotalMilliseconds });
 
     private Task SendCommandAsync(object change) => SendCommandAsync(_process, change);
 
@@ -103,7 +103,7 @@ public sealed class SmtpPeer : IAsyncDisposable
     {
         const string acknowledgement = """{"heard":true}""";
         var before = process.Lines.Count(line => line == acknowledgement);
-        await process.TellAsync(JsonSerializer.Serialize(change));
+        await process.WriteLineAsync(JsonSerializer.Serialize(change));
         await process.LinesAsync(line => line == acknowledgement, before + 1);
     }
 

@@ -22,12 +22,12 @@ internal static class TestServices
         // a test may change the files of any other folder
         if (folder == Repository.Workflows || QuietProcedures.IsAt(folder))
             services.AddSingleton(Shipped.GetOrAdd((folder, province), _ => new(folder, province)));
-        return services.AddSingleton<IPassingDays>(new DayCounter(Costs.CurrentPayer()));
+        return services.AddSingleton<IScheduledWork>(new DayCounter(Costs.CurrentTestClass()));
     }
 
     /// <summary>
     /// Removes the background work that wakes by itself every few seconds, and so would race the test.
-    /// The test then calls <see cref="Launching"/> or the senders, or moves the clock.
+    /// The test then calls <see cref="CampaignLauncher"/> or the senders, or moves the clock.
     /// </summary>
     public static void RemoveTickingWork(this IServiceCollection services)
     {
@@ -43,14 +43,14 @@ internal static class TestServices
             service.ServiceType == typeof(IHostedService)
             && (
                 service.ImplementationFactory is not null
-                || typeof(WorkBeside).IsAssignableFrom(service.ImplementationType)
+                || typeof(BackgroundWork).IsAssignableFrom(service.ImplementationType)
             )
         );
         foreach (var service in background.ToArray())
             services.Remove(service);
     }
 
-    private sealed class DayCounter(string payer) : IPassingDays
+    private sealed class DayCounter(string payer) : IScheduledWork
     {
         private DateOnly? last;
 

@@ -38,7 +38,7 @@ public static class ApplicationRegistration
             .AddLists()
             .AddSetup()
             .AddHealth()
-            .AddSingleton<DemoSeats>()
+            .AddSingleton<DemoLogins>()
             .AddSingleton<DemoDoors>()
             .AddSingleton<DemoBarQueries>()
             .AddSingleton<DemoClock>()

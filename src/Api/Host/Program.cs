@@ -54,8 +54,8 @@ try
         return CheckCommand.Of(line).Run(Console.Out);
     var builder = WebApplication.CreateBuilder(line.Options);
     if (line.Command is not null)
-        builder.Configuration.LiftDatabaseTimeout();
-    if (UpgradeCommands.Has(line))
+        builder.Configuration.RemoveDatabaseTimeout();
+    if (UpgradeCommands.CanRun(line))
         return await UpgradeCommands.RunAsync(line, builder.Configuration, Console.Out);
     builder.AddHost();
     builder.Services.AddStorage(builder.Configuration);
@@ -75,7 +75,7 @@ try
     app.WarnOfUnknownSettings();
     await using (line.IsDemo ? await StartingPage.ShowAsync(app) : null)
     {
-        await app.Services.OwnStorageAsync();
+        await app.Services.ClaimStorageAsync();
         await app.Services.PrepareStorageAsync();
         app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();
         await app.Services.SeedDemoAsync();
@@ -106,7 +106,7 @@ try
     app.MapOverrides();
     app.MapTemplates();
     app.MapPaperFiles();
-    app.MapPaperWays();
+    app.MapQrCodes();
     app.MapOrganisations();
     app.MapSeats();
     app.MapSampleFiles();
@@ -140,16 +140,16 @@ try
     app.MapWrittenRounds();
     app.MapFigures();
     app.MapLeading();
-    app.MapLateWork();
+    app.MapOverdueTasks();
     app.MapCalendarFeed();
-    app.MapForms();
+    app.MapReportForms();
     app.MapPortal();
     app.GreetDemo();
 
     await app.RunAsync();
     return 0;
 }
-catch (Exception fault) when (StartFaults.SentenceOf(fault) is { } sentence)
+catch (Exception fault) when (StartFaults.MessageOf(fault) is { } sentence)
 {
     await Console.Error.WriteLineAsync(sentence);
     return 1;

@@ -22,9 +22,9 @@ public abstract class PortalComponent : ComponentBase
 
     protected string Date(DateOnly? date) => date is { } known ? known.Print() : "";
 
-    protected string Moment(DateTimeOffset at) => Written.Moment(at);
+    protected string Moment(DateTimeOffset at) => DisplayFormat.Timestamp(at);
 
-    protected string Number(int number) => Written.Number(number);
+    protected string Number(int number) => DisplayFormat.Number(number);
 
     /// <summary>A number without separators, for use in an address.</summary>
     protected static string? Digits(int? number) => number?.ToString(CultureInfo.InvariantCulture);

@@ -31,13 +31,13 @@ public static class PortalHost
         services.AddRazorComponents();
         // The default encoder writes every Vietnamese letter as a number; this one leaves letters alone and still escapes markup.
         services.AddSingleton(HtmlEncoder.Create(UnicodeRanges.All));
-        services.AddSingleton<SealedWords>();
+        services.AddSingleton<SearchProtector>();
         services.AddScoped<FrameQueries>();
         services.AddScoped<Uploads>();
         services.AddScoped<RowUploads>();
-        services.AddSingleton<PostedBack>();
+        services.AddSingleton<RefusedFormCookie>();
         services.AddSingleton<DeviceTickets>();
-        services.AddSingleton<IAntiforgeryAdditionalDataProvider, FormOpenings>();
+        services.AddSingleton<IAntiforgeryAdditionalDataProvider, FormTimestamps>();
         // a committee's list has thousands of rows, and each has several values
         services.Configure<FormOptions>(form => form.ValueCountLimit = MostValues);
         return services;
@@ -66,7 +66,7 @@ public static class PortalHost
 
     public static void MapPortal(this WebApplication app)
     {
-        app.UseOldForms();
+        app.UseExpiredForms();
         app.UseMiddleware<RepeatedForms>();
         app.Use(ShareReadsAsync);
         app.MapStaticAssets().AllowAnonymous();
@@ -74,7 +74,7 @@ public static class PortalHost
         var forms = app.MapGroup("").ExcludeFromDescription();
         // a forged post can change only the language, and a page from before the sign-in must be able to post this too
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
-        forms.MapTyping();
+        forms.MapAutosave();
         forms.MapDevices();
         forms.MapRowFiles();
         forms.MapSheets();
@@ -110,7 +110,7 @@ public static class PortalHost
     }
 
     /// <summary>Every search box leads to the page of the search, with the words sealed in its address.</summary>
-    private static IResult Search(IFormCollection form, SealedWords words)
+    private static IResult Search(IFormCollection form, SearchProtector words)
     {
         var typed = string.Concat(
             form["q"].ToString().Take(SearchText.MostLetters).Where(sign => !char.IsSurrogate(sign))

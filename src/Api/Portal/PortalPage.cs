@@ -20,7 +20,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     internal NavigationManager Navigation { get; set; } = default!;
 
     [Inject]
-    internal PostedBack KeptForms { get; set; } = default!;
+    internal RefusedFormCookie SavedForms { get; set; } = default!;
 
     private protected Viewer Viewer { get; private set; } = default!;
 
@@ -62,7 +62,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
             return;
         }
         Viewer = viewer;
-        if (!IsPost && Http.Request.Query.ContainsKey(Again) && KeptForms.Read(Http, viewer.Account) is { } back)
+        if (!IsPost && Http.Request.Query.ContainsKey(Again) && SavedForms.Read(Http, viewer.Account) is { } back)
             (refusedForm, PostErrors) = back;
         await LoadAsync();
     }
@@ -89,7 +89,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     protected void Go(string address)
     {
         if (IsPost)
-            KeptForms.Forget(Http);
+            SavedForms.Clear(Http);
         Navigation.NavigateTo(address);
     }
 
@@ -122,7 +122,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     {
         RepeatedForms.AllowAgain(Http);
         OutboxPosts.MarkRefused(Http);
-        if (KeptForms.Keep(Http, form ?? Posted, Viewer.Account, PostErrors))
+        if (SavedForms.TrySave(Http, form ?? Posted, Viewer.Account, PostErrors))
             Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
     }
 
@@ -132,7 +132,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     private protected bool IsPost => HttpMethods.IsPost(Http.Request.Method);
 
     /// <summary>Shows "not found". The page is the same for what does not exist and for what the viewer may not know of.</summary>
-    protected void NotThere()
+    protected void ShowNotFound()
     {
         isThere = false;
         Navigation.NotFound();
@@ -142,5 +142,5 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     protected IFormCollection Posted =>
         Http.Request.HasFormContentType ? Http.Request.Form : refusedForm ?? FormCollection.Empty;
 
-    protected string? PostedWord(string name) => Posted[name].ToString() is { Length: > 0 } word ? word.Trim() : null;
+    protected string? PostedText(string name) => Posted[name].ToString() is { Length: > 0 } word ? word.Trim() : null;
 }

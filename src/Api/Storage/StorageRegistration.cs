@@ -133,7 +133,7 @@ public static class StorageRegistration
             provider.GetRequiredService<CaseClock>()
         )
         {
-            TreeChanged = () => provider.GetService<IWorkRouter>()?.SoonAsync() ?? Task.CompletedTask,
+            TreeChanged = () => provider.GetService<IWorkRouter>()?.RerouteSoonAsync() ?? Task.CompletedTask,
         });
         services.AddSingleton<CaseDryRun>();
         services.AddSingleton<UnitPathStore>();
@@ -171,7 +171,7 @@ public static class StorageRegistration
         services.AddSingleton<ListedCaseStore>();
         services.AddSingleton<WaitingCorrectionStore>();
         services.AddSingleton<WaitingQuestionStore>();
-        services.AddSingleton<Turns>();
+        services.AddSingleton<NamedLocks>();
         services.AddSingleton<SanctionStore>();
         services.AddSingleton<ListedMemberStore>();
         services.AddSingleton<OpeningStore>();
@@ -183,13 +183,13 @@ public static class StorageRegistration
         services.AddSingleton<RegisterEditStore>();
         services.AddSingleton<MemberHistoryStore>();
         services.AddSingleton<ExportLogStore>();
-        services.AddSingleton<LateWorkStore>();
-        services.AddSingleton<UrgingStore>();
+        services.AddSingleton<OverdueTaskStore>();
+        services.AddSingleton<FollowUpStore>();
         services.AddSingleton<SigningStore>();
         services.AddSingleton<SignedFileStore>();
         services.AddSingleton<WeekFigureStore>();
         services.AddSingleton<DutyStore>();
-        services.AddSingleton<UrgedWorkStore>();
+        services.AddSingleton<FollowedUpTaskStore>();
         services.AddSingleton<MailChoiceStore>();
         services.AddSingleton<ContactStore>();
         services.AddSingleton<CalendarFeedStore>();
@@ -220,8 +220,8 @@ public static class StorageRegistration
     }
 
     /// <summary>Claims the database for this host. Call it before <see cref="PrepareStorageAsync"/>.</summary>
-    public static Task OwnStorageAsync(this IServiceProvider services, CancellationToken cancel = default) =>
-        Store(services).OwnAsync(cancel);
+    public static Task ClaimStorageAsync(this IServiceProvider services, CancellationToken cancel = default) =>
+        Store(services).ClaimAsync(cancel);
 
     /// <summary>
     /// Throws if the database does not exist. Without this check, <see cref="PrepareStorageAsync"/> would create an empty one.
@@ -229,7 +229,7 @@ public static class StorageRegistration
     public static async Task RequireStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
         if (!await Store(services).ExistsAsync(cancel))
-            throw Backups.Absent();
+            throw Backups.MissingDatabase();
     }
 
     public static IDataProtectionBuilder AddKeysFromStorage(this IDataProtectionBuilder builder)

@@ -78,7 +78,7 @@ internal static class Launch
     /// Returns a refusal if two neighbouring milestones are out of order, else null. Milestones with the same due term
     /// count as one limit.
     /// </summary>
-    public static Refusal? Disorder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> days) =>
+    public static Refusal? CheckOrder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> days) =>
         days.Zip(days.Skip(1))
             .FirstOrDefault(pair =>
                 pair.First.Due >= pair.Second.Due && pair.First.Milestone.Due != pair.Second.Milestone.Due

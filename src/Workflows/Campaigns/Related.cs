@@ -23,7 +23,7 @@ public sealed record Related(string Id, string Procedure, string Of, Condition? 
         Said = "said";
 
     /// <summary>Whether the rest of a path after the id is supported.</summary>
-    internal static bool Answers(ReadOnlySpan<string> segments) =>
+    internal static bool SupportsPath(ReadOnlySpan<string> segments) =>
         segments switch
         {
             [Count or Open or Names] => true,

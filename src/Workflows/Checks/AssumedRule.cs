@@ -14,7 +14,7 @@ internal sealed class AssumedRule : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         UnknownRule
-            .Named(drawing)
+            .RulesIn(drawing)
             .Distinct()
             .Select(use => (use.Node, use.Path, Value: drawing.Facts.Rule(use.Rule)))
             .Where(use => use.Value?.State == Confidence.Assumed)

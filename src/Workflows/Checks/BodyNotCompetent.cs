@@ -68,7 +68,7 @@ internal sealed class BodyNotCompetent : DefinitionCheck
     /// <summary>Checks whether a case would use the competence table to find a post, a body, a place or the issuer of a paper.</summary>
     private static bool UsesCompetenceTable(Drawing drawing) =>
         drawing.Uses.Any(use => use.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
-        || UnknownRoleOrPlace.Named(drawing).Any(entry => entry.Who.Of is Places.Proposer or Places.Decider)
+        || UnknownRoleOrPlace.PostsIn(drawing).Any(entry => entry.Who.Of is Places.Proposer or Places.Decider)
         || drawing.Papers.Any(entry => entry.Paper.Issuer is Places.Proposer or Places.Decider);
 
     /// <summary>Checks whether every path from the start to the paper passes a successful vote of the deciding body.</summary>

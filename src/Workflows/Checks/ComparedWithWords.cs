@@ -13,8 +13,8 @@ internal sealed class ComparedWithWords : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        foreach (var mention in drawing.Mentions.Where(mention => mention.Asks is not null))
-        foreach (var (comparison, rows) in mention.Asks!.Comparisons(mention.Rows))
+        foreach (var mention in drawing.Mentions.Where(mention => mention.Condition is not null))
+        foreach (var (comparison, rows) in mention.Condition!.Comparisons(mention.Rows))
         {
             if (
                 comparison

@@ -19,7 +19,7 @@ public sealed class Drawing
             .Where(edge => Definition.Nodes.ContainsKey(edge.To))
             .ToLookup(edge => edge.From, edge => edge.To);
         reach = new Reach([.. Definition.Nodes.Keys], next);
-        Begins =
+        EntryNodes =
         [
             Definition.First,
             .. Definition
@@ -30,7 +30,7 @@ public sealed class Drawing
         ];
         Reachable =
         [
-            .. Definition.Nodes.Keys.Where(node => Begins.Any(start => start == node || reach.Leads(start, node))),
+            .. Definition.Nodes.Keys.Where(node => EntryNodes.Any(start => start == node || reach.Leads(start, node))),
         ];
         Uses =
         [
@@ -39,7 +39,7 @@ public sealed class Drawing
                     .Select(use => (node, use is EitherUse either ? either.In(Definition) : use))
             ),
         ];
-        Schedules = [.. DrawnSchedule.In(Definition)];
+        Schedules = [.. InlineSchedule.In(Definition)];
         Mentions = [.. Checks.Mentions.All(this)];
     }
 
@@ -65,14 +65,14 @@ public sealed class Drawing
     internal ForwardOrder Order => field ??= new(Definition);
 
     /// <summary>The nodes at which a token can be placed from outside: the first node and the targets of interrupts.</summary>
-    internal ImmutableArray<string> Begins { get; }
+    internal ImmutableArray<string> EntryNodes { get; }
 
     /// <summary>Everything that the properties of the step kinds refer to.</summary>
     internal ImmutableArray<(Node Node, Use Use)> Uses { get; }
 
     internal ImmutableArray<Mention> Mentions { get; }
 
-    internal ImmutableArray<DrawnSchedule> Schedules { get; }
+    internal ImmutableArray<InlineSchedule> Schedules { get; }
 
     /// <summary>Every email that a step sends.</summary>
     internal IEnumerable<(Node Node, MailUse Mail)> Mails => UsesOf<MailUse>().Concat(ReminderMails);

@@ -5,7 +5,7 @@ namespace Procedures.Checks;
 /// <summary>Finds a named term that no case could compute. It refers to itself through other terms, or depends on too many of them.</summary>
 internal sealed class EndlessTerm : DefinitionCheck
 {
-    /// <summary>The longest chain of terms that name each other. It stays below <see cref="Running.LookupBudget.MostDepth"/>.</summary>
+    /// <summary>The longest chain of terms that name each other. It stays below <see cref="Running.LookupBudget.MaxDepth"/>.</summary>
     private const int MostDepth = 50;
 
     /// <summary>How many terms one value may need. A term that is named twice counts twice.</summary>

@@ -9,7 +9,7 @@ internal sealed class LoopWithoutExit : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        var ending = NoWayToAnEnd.Ending(drawing);
+        var ending = NoPathToAnEnd.NodesThatCanEnd(drawing);
         return drawing
             .Definition.Nodes.Values.Where(node =>
                 drawing.Reachable.Contains(node.Id) && !ending.Contains(node.Id) && drawing.CanReach(node.Id, node.Id)

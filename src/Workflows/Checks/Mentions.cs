@@ -17,7 +17,7 @@ internal sealed record Mention(
 )
 {
     /// <summary>The condition that reads the data. Null if a value or a sentence reads it.</summary>
-    public Condition? Asks { get; init; }
+    public Condition? Condition { get; init; }
 
     /// <summary>The repeats in whose rows a name is looked up first, outermost first.</summary>
     public ImmutableArray<string> Rows { get; init; } = [];
@@ -232,7 +232,7 @@ internal static class Mentions
     private static IEnumerable<Mention> OfUse(string node, Use use) =>
         use switch
         {
-            LookUse read => [new Mention(node, read.Path, read.References, read.Beside) { Asks = read.Asks }],
+            LookUse read => [new Mention(node, read.Path, read.References, read.Beside) { Condition = read.Asks }],
             PostsUse posts => Posts(node, posts.Path, posts.Who)
                 .Select(mention => posts.Each is { } rows ? InRow(mention, rows) : mention),
             _ => [],
@@ -350,5 +350,6 @@ internal static class Mentions
         string path,
         Condition? condition,
         ImmutableArray<Field> fields
-    ) => condition is null ? [] : [new Mention(node, path, [.. condition.References], fields) { Asks = condition }];
+    ) =>
+        condition is null ? [] : [new Mention(node, path, [.. condition.References], fields) { Condition = condition }];
 }

@@ -31,7 +31,7 @@ internal sealed class PersonNotReached : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        foreach (var (node, path, who) in UnknownRoleOrPlace.Named(drawing))
+        foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(drawing))
         {
             if (who.Person is null || Obstacle(drawing.Definition, node, path, who) is not { } why)
                 continue;

@@ -17,7 +17,7 @@ internal sealed class PostNobodyHolds : DefinitionCheck
         if (drawing.Facts is not { Organisations: { } directory, Today: { } today })
             yield break;
         var vacancies = new Dictionary<(string, string), Text?>();
-        foreach (var (node, path, who) in UnknownRoleOrPlace.Named(drawing))
+        foreach (var (node, path, who) in UnknownRoleOrPlace.PostsIn(drawing))
         {
             if (
                 who.Role is not { } role

@@ -14,7 +14,7 @@ internal sealed class ScriptExpression : DefinitionCheck
         [
             .. drawing
                 .Document.Problems.Where(problem => problem.Check == Id)
-                .Select(problem => Unreadable.Inside(problem)),
+                .Select(problem => Unreadable.WithRelativePath(problem)),
             .. ((drawing.Document.Json["root"] as JsonObject)?["activities"] as JsonArray ?? [])
                 .OfType<JsonObject>()
                 .Where(step => step["id"] is JsonValue)

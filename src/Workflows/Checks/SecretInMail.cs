@@ -39,7 +39,7 @@ internal sealed class SecretInMail : DefinitionCheck
                 );
     }
 
-    private IEnumerable<DefinitionProblem> InReminders(Definition definition, DrawnSchedule schedule)
+    private IEnumerable<DefinitionProblem> InReminders(Definition definition, InlineSchedule schedule)
     {
         // the history names the recipients, so an open reminder must not take them from a secret field
         var mentions = schedule.Mentions.Where(mention =>

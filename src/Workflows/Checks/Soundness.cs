@@ -10,7 +10,7 @@ namespace Procedures.Checks;
 internal sealed class Soundness : DefinitionCheck
 {
     /// <summary>The limit on explored states. A workflow of two hundred steps has a few hundred states.</summary>
-    internal const int MostStates = 20_000;
+    internal const int MaxStates = 20_000;
 
     public override string Id => "soundness";
 
@@ -46,8 +46,8 @@ internal sealed class Soundness : DefinitionCheck
             yield return Warning(
                 null,
                 "",
-                $"Quy trình có quá nhiều cách đi: đã thử {MostStates:#,0} trạng thái đầu, phần còn lại chưa thử.",
-                $"There are too many ways to go: the first {MostStates:#,0} states were tried, the others were not."
+                $"Quy trình có quá nhiều cách đi: đã thử {MaxStates:#,0} trạng thái đầu, phần còn lại chưa thử.",
+                $"There are too many ways to go: the first {MaxStates:#,0} states were tried, the others were not."
             );
             yield break;
         }
@@ -84,8 +84,10 @@ internal sealed class Soundness : DefinitionCheck
         var starved = new SortedSet<string>(StringComparer.Ordinal);
         var stuck = new SortedSet<string>(StringComparer.Ordinal);
         var twice = new SortedSet<string>(StringComparer.Ordinal);
-        var statesLeft = MostStates;
-        foreach (var (node, host) in drawing.Begins.Select(node => (node, (string?)null)).Concat(SidePaths(definition)))
+        var statesLeft = MaxStates;
+        foreach (
+            var (node, host) in drawing.EntryNodes.Select(node => (node, (string?)null)).Concat(SidePaths(definition))
+        )
         {
             var seen = new HashSet<string>();
             var open = new Queue<TokenSpace.State>(space.Begin(node, host));

@@ -156,10 +156,11 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             _ when seen.Contains(node) => true,
             // one token goes on by one line
             { Ports.IsEmpty: false }
-            and not (FlowJoin or FlowFork) when definition[node].Ways.All(way => way.Length == 1) => definition[node]
-                .Ports.All(port =>
-                    definition.Map.From(node, port) is [var line] && StaysIndependent(fork, line.To, seen.Add(node))
-                ),
+            and not (FlowJoin or FlowFork) when definition[node].PortCombinations.All(way => way.Length == 1) =>
+                definition[node]
+                    .Ports.All(port =>
+                        definition.Map.From(node, port) is [var line] && StaysIndependent(fork, line.To, seen.Add(node))
+                    ),
             _ => false,
         };
 
@@ -271,7 +272,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                     found.TryAdd("parked", Parked(at.Waiting));
                     break;
                 case var node:
-                    foreach (var ports in node.Ways)
+                    foreach (var ports in node.PortCombinations)
                         if (Onward(token, ports) is { } next)
                             open.Push((at.Waiting, rest.AddRange(next)));
                         else

@@ -121,7 +121,7 @@ internal sealed class UnknownPath : DefinitionCheck
             "campaign" => !rest.Contains('.', StringComparison.Ordinal),
             "related" => rest.Split('.') is [var id, .. var question]
                 && definition.Related.Any(related => related.Id == id)
-                && Campaigns.Related.Answers(question),
+                && Campaigns.Related.SupportsPath(question),
             "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => PropertiesByRoot[head]
                 .Contains(rest[..^CaseValues.NameOfPlace.Length]),
             _ when PropertiesByRoot.TryGetValue(head, out var properties) => properties.Contains(rest),

@@ -11,5 +11,7 @@ internal sealed class UnknownProperty : DefinitionCheck
     internal override bool OnlyWarns => true;
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        UnknownProperties.In(drawing.Document).Select(problem => Unreadable.Inside(problem) with { Check = Id });
+        UnknownProperties
+            .In(drawing.Document)
+            .Select(problem => Unreadable.WithRelativePath(problem) with { Check = Id });
 }

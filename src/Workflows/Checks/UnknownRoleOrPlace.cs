@@ -16,7 +16,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
     private IEnumerable<DefinitionProblem> InPosts(Drawing drawing)
     {
         var known = drawing.Facts.Known;
-        foreach (var (node, path, who) in Named(drawing))
+        foreach (var (node, path, who) in PostsIn(drawing))
         {
             if (who.Role is { } role && !known.Roles.IsKnown(role))
                 yield return Error(
@@ -99,7 +99,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
     }
 
     /// <summary>Returns every post that a definition names, including the fallback posts.</summary>
-    internal static IEnumerable<(string? Node, string Path, Who Who)> Named(Drawing drawing)
+    internal static IEnumerable<(string? Node, string Path, Who Who)> PostsIn(Drawing drawing)
     {
         var definition = drawing.Definition;
         IEnumerable<(string? Node, string Path, ImmutableArray<Who> Who)> lists =

@@ -14,7 +14,7 @@ internal sealed class UnknownRule : DefinitionCheck
             ? []
             :
             [
-                .. Named(drawing)
+                .. RulesIn(drawing)
                     .Where(reference => !rules.Knows(reference.Rule))
                     .Select(reference =>
                         Error(
@@ -41,7 +41,7 @@ internal sealed class UnknownRule : DefinitionCheck
             ];
 
     /// <summary>Every rule that a definition names.</summary>
-    internal static IEnumerable<(string? Node, string Path, string Rule)> Named(Drawing drawing)
+    internal static IEnumerable<(string? Node, string Path, string Rule)> RulesIn(Drawing drawing)
     {
         IEnumerable<(string? Node, string Path, string? Rule)> named =
         [

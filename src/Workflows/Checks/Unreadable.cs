@@ -12,8 +12,8 @@ internal sealed partial class Unreadable : DefinitionCheck
         drawing
             .Document.Problems
             // An unknown kind and a script have their own checks.
-            .Where(problem => problem.Check is null && Inside(problem).Path != "type")
-            .Select(problem => Inside(problem) with { Check = Id, Severity = SeverityOf(problem) });
+            .Where(problem => problem.Check is null && WithRelativePath(problem).Path != "type")
+            .Select(problem => WithRelativePath(problem) with { Check = Id, Severity = SeverityOf(problem) });
 
     /// <summary>A step's field of an unknown type is read as a text. Earlier releases published such files, so it blocks nothing.</summary>
     private static Severity SeverityOf(DefinitionProblem problem) =>
@@ -22,7 +22,7 @@ internal sealed partial class Unreadable : DefinitionCheck
             : problem.Severity;
 
     /// <summary>Makes the problem's path relative to its step, or to the procedure's own properties.</summary>
-    internal static DefinitionProblem Inside(DefinitionProblem problem)
+    internal static DefinitionProblem WithRelativePath(DefinitionProblem problem)
     {
         var path = Numbered().Replace(problem.Path, "[#$1]");
         if (Step().Match(path) is { Success: true } step)

@@ -36,5 +36,5 @@ internal sealed class UsedBeforeFilled : DefinitionCheck
     }
 
     private static bool FollowsInterrupt(Drawing drawing, string node) =>
-        drawing.Begins.Skip(1).Any(target => target == node || drawing.CanReach(target, node));
+        drawing.EntryNodes.Skip(1).Any(target => target == node || drawing.CanReach(target, node));
 }

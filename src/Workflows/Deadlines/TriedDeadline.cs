@@ -28,7 +28,7 @@ public sealed record TriedDeadline(
     )
     {
         var problems = new List<DefinitionProblem>();
-        var settings = DeadlineReading.Read(new Source(deadline, "deadline", problems));
+        var settings = DeadlineReader.Read(new Source(deadline, "deadline", problems));
         if (settings is null || settings is { Rule: null, Due: null, Lasts.IsEmpty: true })
             return (null, problems is [var first, ..] ? Refusal.At("lasts", "invalid", first.Sentence) : Unknown);
         var values = new PreviewValues(start, given, rules, calendar, province);

@@ -57,7 +57,7 @@ public sealed record PassingClass(string Until, Confidentiality Then)
     {
         if (!source.IsObject || source["until"].Text is not { Length: > 0 } until)
             return null;
-        var then = DefinitionReader.Confidential(source["then"]) ?? Confidentiality.B;
+        var then = DefinitionReader.ReadConfidentiality(source["then"]) ?? Confidentiality.B;
         if (then.IsNeedToKnow())
             source["then"]
                 .Error("Mức bảo mật về sau phải thấp hơn mức ban đầu.", "A class may only become less strict.");

@@ -87,7 +87,7 @@ public sealed record Definition
     public required FrozenDictionary<string, Node> Nodes { get; init; }
 
     /// <summary>The nodes as the file has them.</summary>
-    internal DrawnNodes Sources { get; init; }
+    internal NodeSources Sources { get; init; }
 
     /// <summary>A file of rule values, posts and templates that replace the office's when this version is published.</summary>
     public JsonElement? Overrides { get; init; }

@@ -26,13 +26,13 @@ internal sealed class DefinitionReader(Source source)
             StepReader.Class(Procedure).Text
         );
         foreach (var step in nodes.Values.OfType<HumanStep>().ToArray())
-            nodes[step.Id] = step.Returning(lines, nodes).Within(head);
+            nodes[step.Id] = step.WithReturnTargets(lines, nodes).Within(head);
         if (nodes.Count == 0)
             root["activities"].Error("Quy trình chưa có bước nào.", "The procedure has no steps.");
 
         var all = nodes.ToFrozenDictionary();
         var map = LineMap.Of(nodes, lines);
-        var @class = Confidential(StepReader.Class(Procedure)) ?? Confidentiality.B;
+        var @class = ReadConfidentiality(StepReader.Class(Procedure)) ?? Confidentiality.B;
         var id = source["definitionId"].RequiredText("definitionId");
         var name = new Text(source["name"].RequiredText("name"), Procedure["en"]["name"].Text);
         var about = source["description"].Text is { } description
@@ -87,7 +87,7 @@ internal sealed class DefinitionReader(Source source)
         };
     }
 
-    public static Confidentiality? Confidential(Source source)
+    public static Confidentiality? ReadConfidentiality(Source source)
     {
         if (source.Text is not { } text)
             return null;
@@ -106,7 +106,7 @@ internal sealed class DefinitionReader(Source source)
             line["required"].Flag,
             line["basis"].Text,
             line["when"].Condition,
-            Confidential(line["class"])
+            ReadConfidentiality(line["class"])
         );
     }
 
@@ -183,7 +183,7 @@ internal sealed class DefinitionReader(Source source)
         )
         {
             Due = source["due"].Term,
-            Schedule = DeadlineReading.Schedule(source["schedule"]),
+            Schedule = DeadlineReader.Schedule(source["schedule"]),
             Watch = source["watch"].Flag,
             Without = source["without"].Texts,
             BreachReason = source["breachReason"].Text,
@@ -218,7 +218,7 @@ internal sealed class DefinitionReader(Source source)
             Consequence = source["consequence"].Words(),
             Who = StepReader.Who(source["who"]),
             At = source["at"].Texts,
-            Fields = FormReading.Fields(source["fields"]),
+            Fields = FieldReader.Fields(source["fields"]),
             BranchOnly = source["scope"].Text == "branch",
             ByRegister = source["byRegister"].Flag,
             TakesOver = source["takesOver"].Flag,

@@ -58,20 +58,20 @@ internal static class StepReader
         where T : HumanStep
     {
         var en = activity["en"];
-        var custom = FormReading.Fields(activity["fields"].Input, step.OwnFields);
-        var parts = FormReading.Parts(step.OwnParts, custom);
+        var custom = FieldReader.Fields(activity["fields"].Input, step.OwnFields);
+        var parts = FieldReader.Parts(step.OwnParts, custom);
         return step with
         {
             Who = Who(activity["who"].Input),
             Instructions = activity["instructions"].Input.Words(en["instructions"].Text),
             Basis = activity["basis"].Input.Text,
-            Class = DefinitionReader.Confidential(Class(activity)),
+            Class = DefinitionReader.ReadConfidentiality(Class(activity)),
             SecretUntil = activity["class"].Input["until"].Text,
             Neutral = activity["neutral"].Words(),
             Question = activity["question"].Input.Words(),
             Key = activity["key"].Input.Flag,
             Fields = parts.IsEmpty
-                ? FormReading.WithOwn(step.OwnFields, custom)
+                ? FieldReader.WithBuiltIn(step.OwnFields, custom)
                 : [.. parts.SelectMany(part => part.Fields).DistinctBy(field => field.Id)],
             Parts = parts,
             Dossier =
@@ -86,7 +86,7 @@ internal static class StepReader
             Outcomes = Outcomes(activity["outcomes"], kind),
             Checks = [.. activity["checks"].Input.Items.Select(Check).OfType<Check>()],
             EventDate = step.EventDate ?? activity["eventDate"].Input.Text,
-            Deadline = DeadlineReading.Read(activity["deadline"].Input),
+            Deadline = DeadlineReader.Read(activity["deadline"].Input),
             Together = SharedSheet.Read(activity["together"].Input),
             Effects = Effects(activity["effects"].Input),
             Foresees = activity["foresees"].Input.Text,
@@ -156,7 +156,7 @@ internal static class StepReader
             Document = source["document"].Text,
             MovesTo = source["movesTo"].Text,
             SuspendsUntil = source["suspendsUntil"].Term,
-            Class = DefinitionReader.Confidential(source["class"]),
+            Class = DefinitionReader.ReadConfidentiality(source["class"]),
             Neutral = source["neutral"].Words(),
             ClosesHost = source["closesHost"].Flag,
             ExtendsHost = source["extendsHost"].Term,

@@ -25,7 +25,7 @@ internal static class TermJson
                 );
         }
 
-        if (IsTerm(json) is not { } name)
+        if (ComputationName(json) is not { } name)
             throw new DefinitionException(
                 path,
                 "Phép tính này chưa chọn cách tính, hoặc chọn nhiều cách.",
@@ -162,7 +162,7 @@ internal static class TermJson
             : ImmutableSortedDictionary<string, Term>.Empty;
 
     /// <summary>Returns the name of the computation that a JSON object describes, or null.</summary>
-    public static string? IsTerm(JsonElement json)
+    public static string? ComputationName(JsonElement json)
     {
         string? found = null;
         foreach (var property in json.EnumerateObject())

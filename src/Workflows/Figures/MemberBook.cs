@@ -182,7 +182,7 @@ public sealed class MemberBook
                 last = current;
             }
             else if (before is { Counts: true } leaver)
-                Add(new(leaver, current.From, MemberMoves.Going(current), leaver.Cell, null));
+                Add(new(leaver, current.From, MemberMoves.KindOfDeparture(current), leaver.Cell, null));
         }
 
         void Add(MemberMove move)

@@ -46,7 +46,7 @@ public static class MemberMoves
         Out = [Deceased, Expelled, StruckOff, StruckOffProbationary, AdmissionCancelled, Left, Departed, OffList];
 
     /// <summary>Returns the kind of departure, from the person's state after it.</summary>
-    internal static string Going(CountedMember after) =>
+    internal static string KindOfDeparture(CountedMember after) =>
         MemberStates.HasEnded(after.State) ? after.State
         : after.State == MemberStates.Elsewhere || after.TemporaryHere ? Departed
         : OffList;

@@ -20,8 +20,8 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
     public bool CanWiden(OwnEntry entry) =>
         entry.Kind switch
         {
-            OwnRule.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key) || WidensRecords(entry.Key),
-            OwnCompetence.Kind => drawings.Any(definition =>
+            RuleOverride.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key) || WidensRecords(entry.Key),
+            CompetenceOverride.Kind => drawings.Any(definition =>
                 definition.Matter == entry.Key && RoutesSecretsByCompetence(definition)
             ),
             PostBook.Posts => !new GuardedPosts(before.Known.Roles, drawings).IsSameAs(
@@ -32,7 +32,8 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         };
 
     private bool LimitsAccess(string rule) =>
-        rule is SmallGroup or Involvement.ForHead || drawings.Any(definition => definition.Circle?.AfterClose == rule);
+        rule is SmallGroup or Involvement.HeadAccessRule
+        || drawings.Any(definition => definition.Circle?.AfterClose == rule);
 
     /// <summary>The rule changes a restricted kind of record, reads one, or lets sanctions end a record.</summary>
     private bool WidensRecords(string rule) =>

@@ -137,7 +137,7 @@ public sealed class MailKind : OwnKind
             ? new($"{text.Label.Vi}: tối đa {MaxLength} ký tự.", $"{text.Label.En}: at most {MaxLength} characters.")
         : words.Contains('\n', StringComparison.Ordinal)
             ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: write it on one line.")
-        : MailTemplate.Foreign(text, words) is { } unknownField
+        : MailTemplate.FirstUnknownField(text, words) is { } unknownField
             ? new(
                 $"{text.Label.Vi}: không có trường {{{unknownField}}}. {FieldsHint(mail, text).Vi}",
                 $"{text.Label.En}: there is no field {{{unknownField}}}. {FieldsHint(mail, text).En}"

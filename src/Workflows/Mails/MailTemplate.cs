@@ -60,7 +60,7 @@ public sealed partial record MailTemplate(
     public MailText? Find(string id) => Texts.FirstOrDefault(text => text.Id == id);
 
     /// <summary>Returns the first merge field that the text may not use, or null if there is none.</summary>
-    internal static string? Foreign(MailText text, string words) =>
+    internal static string? FirstUnknownField(MailText text, string words) =>
         Placeholder()
             .Matches(words)
             .Select(match => match.Groups["name"].Value)

@@ -18,7 +18,7 @@ internal static class CellLevels
             let before = TypeName(pair.First, facts.Today)
             let after = TypeName(pair.Second, facts.Today)
             where before != after
-            select Changes.Say(new(pair.First.Name, pair.First.NameEn), before, after);
+            select Changes.Describe(new(pair.First.Name, pair.First.NameEn), before, after);
         return decision with { Organisations = adjusted, Detail = Changes.Join(changes.Prepend(decision.Detail)) };
     }
 

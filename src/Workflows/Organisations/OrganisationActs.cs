@@ -31,7 +31,7 @@ public sealed record OrganisationDecision(
     Text Detail
 )
 {
-    internal static OrganisationDecision No(Refusal refusal) => new(refusal, [], [], null, new(""));
+    internal static OrganisationDecision Refuse(Refusal refusal) => new(refusal, [], [], null, new(""));
 }
 
 /// <summary>Decides manual changes to the tree. It stays a tree, nobody is left without a cell, and no code is used twice.</summary>
@@ -41,7 +41,7 @@ public static partial class OrganisationActs
     public static OrganisationDecision Decide(OrganisationAct act, OrganisationFacts facts)
     {
         if (Remarks.TooLongIn(act) is { } tooLong)
-            return OrganisationDecision.No(tooLong);
+            return OrganisationDecision.Refuse(tooLong);
         var decision = DecideByKind(act, facts);
         if (decision.Refusal is not null)
             return decision;
@@ -107,7 +107,7 @@ public static partial class OrganisationActs
             profile = profile with { Code = NextCode(facts.Directory, found.Parent, profile.Type, facts.Today) };
         Check(profile, default, facts, errors);
         if (found.From > facts.Today)
-            errors.Add("from", MemberActs.NotYet("from", found.From).Sentence);
+            errors.Add("from", MemberActs.FutureDate("from", found.From).Sentence);
         if (errors.Count > 0)
             return Refuse(errors);
         var created = Apply(
@@ -141,7 +141,7 @@ public static partial class OrganisationActs
         var wanted = Tidied(edit.Wanted);
         var fields = OrganisationField.Differing(edit.Seen, wanted);
         if (fields.IsEmpty)
-            return OrganisationDecision.No(MemberActs.Unchanged);
+            return OrganisationDecision.Refuse(MemberActs.Unchanged);
         var current = OrganisationProfile.Of(organisation, facts.Today);
         if (fields.FirstOrDefault(field => !Equals(field.Read(current), field.Read(edit.Seen))) is { } staleField)
             return Refuse(
@@ -154,7 +154,7 @@ public static partial class OrganisationActs
         if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
         if (edit.From > facts.Today)
-            errors.Add("from", MemberActs.NotYet("from", edit.From.Value).Sentence);
+            errors.Add("from", MemberActs.FutureDate("from", edit.From.Value).Sentence);
         if (edit.From < organisation.Founded)
             errors.TryAdd("from", TreeCheck.FoundedOn(organisation));
         var types = organisation.Types;
@@ -224,7 +224,7 @@ public static partial class OrganisationActs
                 )
             );
         if (move.From > facts.Today)
-            errors.TryAdd("from", MemberActs.NotYet("from", move.From).Sentence);
+            errors.TryAdd("from", MemberActs.FutureDate("from", move.From).Sentence);
         var parents =
             errors.Count > 0
                 ? organisation.Parents
@@ -236,7 +236,7 @@ public static partial class OrganisationActs
                 [organisation with { Parents = parents }],
                 [],
                 null,
-                Changes.Say(
+                Changes.Describe(
                     new("Trực thuộc", "Below"),
                     directory.LabelOf(directory.ParentAt(organisation.Id, facts.Today)!.Value),
                     directory.LabelOf(move.Parent)
@@ -252,7 +252,7 @@ public static partial class OrganisationActs
         if (organisation.Id == directory.Root)
             return Refuse("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
         if (from > facts.Today.AddDays(1))
-            errors.Add("lastDay", MemberActs.NotYet("lastDay", end.LastDay).Sentence);
+            errors.Add("lastDay", MemberActs.FutureDate("lastDay", end.LastDay).Sentence);
         if (end.LastDay < organisation.Founded)
             errors.TryAdd("lastDay", TreeCheck.FoundedOn(organisation));
         ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(organisation.Id, facts.Today)];
@@ -506,10 +506,10 @@ public static partial class OrganisationActs
         new($"Còn {members} đảng viên chưa có nơi sinh hoạt mới.", $"{members} members have no new place.");
 
     private static OrganisationDecision Refuse(string code, string vi, string en) =>
-        OrganisationDecision.No(new(code, vi, en));
+        OrganisationDecision.Refuse(new(code, vi, en));
 
     private static OrganisationDecision Refuse(Dictionary<string, Text> errors) =>
-        OrganisationDecision.No(MemberActs.Invalid(errors));
+        OrganisationDecision.Refuse(MemberActs.Invalid(errors));
 
     [GeneratedRegex(@"^[\p{L}0-9][\p{L}0-9.\-]{0,39}$")]
     private static partial Regex CodeForm();

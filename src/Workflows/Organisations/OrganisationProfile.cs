@@ -134,7 +134,8 @@ public sealed record OrganisationField(
             var other => new(other.ToString() ?? ""),
         };
 
-    public Text Change(OrganisationProfile from, OrganisationProfile to) => Changes.Say(Name, Print(from), Print(to));
+    public Text Change(OrganisationProfile from, OrganisationProfile to) =>
+        Changes.Describe(Name, Print(from), Print(to));
 }
 
 /// <summary>Khu vực.</summary>

@@ -8,11 +8,11 @@ internal static class OrganisationRestoration
     public static OrganisationDecision Decide(RestoreOrganisation restore, Organisation ended, OrganisationFacts facts)
     {
         if (ended.Dissolved is not { } lastDay)
-            return OrganisationDecision.No(
+            return OrganisationDecision.Refuse(
                 new("nothing-to-undo", "Tổ chức này đang hoạt động.", "This organisation has not ended.")
             );
         if (string.IsNullOrWhiteSpace(restore.Reason))
-            return OrganisationDecision.No(Refusal.At("reason", "invalid", Refusal.ReasonMissing.Sentence));
+            return OrganisationDecision.Refuse(Refusal.At("reason", "invalid", Refusal.ReasonMissing.Sentence));
 
         var directory = facts.Directory;
         var children = directory

@@ -15,7 +15,7 @@ public sealed record GivenNumber(string Number, DateOnly Date)
     public bool IsOfLapsedPaper { get; init; }
 
     /// <summary>Why the book cannot record the number; null if it can.</summary>
-    internal Text? WrongIn(PaperBook book, Facts facts)
+    internal Text? ErrorIn(PaperBook book, Facts facts)
     {
         if (PaperNumbers.SerialOf(Number) == 0 || Number.Length > MaxLength)
         {

@@ -229,7 +229,7 @@ public sealed class PaperFields
             :
             [
                 .. step
-                    .PaperWords.Where(word => !word.Path.Contains('*', StringComparison.Ordinal))
+                    .MergeFields.Where(word => !word.Path.Contains('*', StringComparison.Ordinal))
                     .Select(word => new PaperField(prefix + word.Path, word.Label, group)
                     {
                         IsAsked = word.Type == RecordPath.YesNo,

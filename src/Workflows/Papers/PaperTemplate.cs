@@ -39,7 +39,7 @@ public sealed partial record PaperTemplate(
         var parts = ImmutableArray.CreateBuilder<TemplatePart>();
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
         var open = new Stack<OpenBlock>();
-        var lines = new LineCount(text);
+        var lines = new LineCounter(text);
         var lastEnd = 0;
         foreach (Match mark in Mark().Matches(text))
         {
@@ -152,7 +152,7 @@ public sealed partial record PaperTemplate(
 }
 
 /// <summary>Finds the line number of a position in a text. If positions are asked for in order, it reads the text only once.</summary>
-internal sealed class LineCount(string text)
+internal sealed class LineCounter(string text)
 {
     private int line = 1,
         position;

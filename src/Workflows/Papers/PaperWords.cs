@@ -13,7 +13,7 @@ namespace Procedures.Papers;
 /// (who gets no case in the campaign, and why) and <c>quotas</c> (a sentence for each group). A step has its fields,
 /// <c>&lt;choice&gt;-&lt;option&gt;</c> and <c>&lt;yesNo&gt;-yes</c> (true if so chosen), <c>&lt;repeat&gt;-byName</c>, <c>outcome</c>,
 /// <c>outcome-&lt;id&gt;</c>, <c>eventDate</c>, <c>comment</c>, <c>times</c> and the results of its kind
-/// (<see cref="HumanStep.PaperWords"/>). An interrupt has <c>reason</c>, <c>on</c>, <c>organisation</c> and its fields.
+/// (<see cref="HumanStep.MergeFields"/>). An interrupt has <c>reason</c>, <c>on</c>, <c>organisation</c> and its fields.
 /// </summary>
 public static class PaperWords
 {
@@ -122,7 +122,7 @@ public static class PaperWords
         if (node is null)
             return definition.Interrupts.Any(interrupt => interrupt.Id == step) && rest is "eventDate" or "times";
         // a path below a repeat of the form can name only the repeat's own fields
-        return node.PaperWords.Any(word =>
+        return node.MergeFields.Any(word =>
                 word.Path == rest && node.Field(SplitHead(rest).Head)?.Type != FieldType.Repeat
             )
             || OfStep.Contains(rest)
@@ -153,7 +153,7 @@ public static class PaperWords
             return BlockedGradeColumns;
         if (
             definition.Nodes.GetValueOrDefault(step) is HumanStep node
-            && node.PaperWords.FirstOrDefault(path => path.Path == rest) is { Columns.IsEmpty: false } found
+            && node.MergeFields.FirstOrDefault(path => path.Path == rest) is { Columns.IsEmpty: false } found
         )
             return IsStepPath(definition, paper, step, rest)
                 ? [.. found.Columns.Select(column => new Field(column.Path, FieldType.Text, column.Label))]

@@ -45,7 +45,7 @@ internal static partial class TemplateHtml
         var faults = ImmutableArray.CreateBuilder<TemplateFault>();
         var open = new Stack<(string Name, int Line)>();
         var reportedTags = new HashSet<string>();
-        var lines = new LineCount(text);
+        var lines = new LineCounter(text);
         foreach (Match tag in Tag().Matches(text))
         {
             var line = lines.At(tag.Index);

@@ -44,7 +44,7 @@ internal sealed class TemplateLimits
 
     private TemplateFault? FaultOfMarks(string text)
     {
-        var lines = new LineCount(text);
+        var lines = new LineCounter(text);
         foreach (Match mark in PaperTemplate.Mark().Matches(text))
         {
             var sign = mark.Groups["sign"].Value;

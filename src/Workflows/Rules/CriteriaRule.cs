@@ -55,7 +55,7 @@ public sealed record Criterion(
     CriterionKind By = CriterionKind.Points,
     string? Of = null,
     ImmutableArray<Worth> Worth = default,
-    [property: JsonConverter(typeof(ConditionAsData))] Condition? When = null
+    [property: JsonConverter(typeof(ConditionConverter))] Condition? When = null
 )
 {
     public decimal Max { get; init; } = Max > 0 ? Max : throw new FormatException($"the criterion {Id} has no points");

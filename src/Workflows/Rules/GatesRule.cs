@@ -20,7 +20,7 @@ public sealed record GatesRule(ImmutableArray<Gate> Gates) : RuleContent
 public sealed record Gate(
     string Id,
     ImmutableArray<string> Blocks,
-    [property: JsonConverter(typeof(ConditionAsData))] Condition Unless,
+    [property: JsonConverter(typeof(ConditionConverter))] Condition Unless,
     string Vi,
     string En
 )

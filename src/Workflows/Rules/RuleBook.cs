@@ -31,12 +31,12 @@ public sealed class RuleBook
         values = shipped.values;
         this.own = own;
         var entered = own
-            .Entries.Where(entry => entry is { Kind: OwnRule.Kind, Content: not null })
-            .ToDictionary(entry => entry.Number, OwnRule.Value);
+            .Entries.Where(entry => entry is { Kind: RuleOverride.Kind, Content: not null })
+            .ToDictionary(entry => entry.Number, RuleOverride.Value);
         All = InOrder([
             .. shipped.All,
-            .. own.Keys(OwnRule.Kind)
-                .SelectMany(key => own.Standing(OwnRule.Kind, key))
+            .. own.Keys(RuleOverride.Kind)
+                .SelectMany(key => own.Standing(RuleOverride.Kind, key))
                 .Where(entry => entry.Content is not null)
                 .Select(entry => entered[entry.Number]),
         ]);
@@ -48,7 +48,7 @@ public sealed class RuleBook
 
     /// <summary>Returns the book with the office's overrides. Where an override applies, it replaces the shipped value.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public RuleBook Over(OwnLayer layer) => layer.Keys(OwnRule.Kind).Any() ? new(this, layer) : this;
+    public RuleBook Over(OwnLayer layer) => layer.Keys(RuleOverride.Kind).Any() ? new(this, layer) : this;
 
     /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
     public RuleValue? Find(string used) => recorded.GetValueOrDefault(used);
@@ -77,12 +77,12 @@ public sealed class RuleBook
 
     /// <summary>Whether the id is known at all, on any day. For the checks of a definition.</summary>
     public bool Knows(string id) =>
-        values.Keys.Any(key => key.Id == id) || own.Keys(OwnRule.Kind).Any(key => OwnRule.IdOf(key).Id == id);
+        values.Keys.Any(key => key.Id == id) || own.Keys(RuleOverride.Kind).Any(key => RuleOverride.IdOf(key).Id == id);
 
     private RuleValue? InScope(string id, string scope, DateOnly on)
     {
-        if (own.At(OwnRule.Kind, OwnRule.Key(id, scope), on) is { } entry)
-            return recorded[OwnRule.Recorded(entry)];
+        if (own.At(RuleOverride.Kind, RuleOverride.Key(id, scope), on) is { } entry)
+            return recorded[RuleOverride.Recorded(entry)];
         if (!values.TryGetValue((id, scope), out var group))
             return null;
         foreach (var value in group)

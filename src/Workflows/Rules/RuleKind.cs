@@ -13,7 +13,7 @@ internal sealed class RuleKind : OwnKind
         Brief = "short",
         Note = "note";
 
-    public override string Id => OwnRule.Kind;
+    public override string Id => RuleOverride.Kind;
     public override Text Name => new("Giá trị quy định", "Rule values");
     public override Text? New => new("Thêm quy định", "Add a rule");
     public override ImmutableArray<FieldOption> Variants =>
@@ -24,13 +24,13 @@ internal sealed class RuleKind : OwnKind
 
     private static Dictionary<string, ImmutableArray<Stretch>> Stretches(IEnumerable<RuleValue> values) =>
         values
-            .GroupBy(value => OwnRule.Key(value.Id, value.Scope))
+            .GroupBy(value => RuleOverride.Key(value.Id, value.Scope))
             .ToDictionary(
                 group => group.Key,
                 group =>
                     group
                         .OrderBy(value => value.From)
-                        .Select(value => new Stretch(value.From, value.To, OwnRule.Of(value).ToJson())
+                        .Select(value => new Stretch(value.From, value.To, RuleOverride.Of(value).ToJson())
                         {
                             Basis = value.Basis,
                             State = value.State,
@@ -40,24 +40,24 @@ internal sealed class RuleKind : OwnKind
 
     public override Text NameOf(string key, JsonElement content)
     {
-        var rule = OwnRule.Read(content);
+        var rule = RuleOverride.Read(content);
         return new(rule.Vi, rule.En);
     }
 
     public override Text Words(string key, JsonElement content, OwnLook look) => NameOf(key, content);
 
     public override Text? Short(string key, JsonElement content) =>
-        OwnRule.Read(content) is { ShortVi: { } own } rule
+        RuleOverride.Read(content) is { ShortVi: { } own } rule
             ? new(own, rule.ShortEn)
-            : RuleValue.InShort(OwnRule.Read(content).Content);
+            : RuleValue.InShort(RuleOverride.Read(content).Content);
 
     public override bool TellsRows => true;
 
-    public override string? NoteOf(JsonElement content) => OwnRule.Read(content).Note;
+    public override string? NoteOf(JsonElement content) => RuleOverride.Read(content).Note;
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look)
     {
-        var rule = now is { } content ? OwnRule.Read(content) : null;
+        var rule = now is { } content ? RuleOverride.Read(content) : null;
         var form = rule?.Content.Form ?? FormOf(key);
         return
         [
@@ -88,7 +88,7 @@ internal sealed class RuleKind : OwnKind
 
     public override JsonObject Fill(string key, JsonElement now, OwnLook look)
     {
-        var rule = OwnRule.Read(now);
+        var rule = RuleOverride.Read(now);
         var form = rule.Content.Form.Fill(rule.Content);
         form[Vi] = rule.Vi;
         form[En] = rule.En;
@@ -99,15 +99,15 @@ internal sealed class RuleKind : OwnKind
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var input = new Typed(typed);
-        var before = now is { } content ? OwnRule.Read(content) : null;
+        var input = new RuleInput(typed);
+        var before = now is { } content ? RuleOverride.Read(content) : null;
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         RuleContent newContent;
         try
         {
             newContent = (before?.Content.Form ?? FormOf(key)).Read(input, before?.Content);
         }
-        catch (WrongRule exception)
+        catch (RuleInputException exception)
         {
             return new(null, [exception.Error]);
         }
@@ -117,22 +117,22 @@ internal sealed class RuleKind : OwnKind
             return new(null, errors.ToImmutable());
         // if the user did not edit the English sentence, it gets the new value, or else the Vietnamese sentence replaces it
         var en =
-            input.Word(En) is { } english && english != before?.En ? english
-            : before is not null && input.Word(Vi) == before.Vi
-                ? RuleSentence.Follow(before.En, before.Content, newContent, Language.English) ?? vi!
+            input.TextOf(En) is { } english && english != before?.En ? english
+            : before is not null && input.TextOf(Vi) == before.Vi
+                ? RuleSentence.WithNewValue(before.En, before.Content, newContent, Language.English) ?? vi!
             : vi!;
         var briefEn =
-            before?.ShortEn is { } shortEn && input.Word(Brief) == before.ShortVi
-                ? RuleSentence.Follow(shortEn, before.Content, newContent, Language.English)
+            before?.ShortEn is { } shortEn && input.TextOf(Brief) == before.ShortVi
+                ? RuleSentence.WithNewValue(shortEn, before.Content, newContent, Language.English)
                 : null;
-        return new(new OwnRule(newContent, vi!, en, input.Word(Note), brief, briefEn).ToJson(), []);
+        return new(new RuleOverride(newContent, vi!, en, input.TextOf(Note), brief, briefEn).ToJson(), []);
 
         // puts the new value into a text that the user did not edit, or asks the user to rewrite it
         string? UpdatedText(string field, string? words)
         {
-            if (before is null || words is null || input.Word(field) != words)
-                return input.Word(field);
-            if (RuleSentence.Follow(words, before.Content, newContent, Language.Vietnamese) is { } updated)
+            if (before is null || words is null || input.TextOf(field) != words)
+                return input.TextOf(field);
+            if (RuleSentence.WithNewValue(words, before.Content, newContent, Language.Vietnamese) is { } updated)
                 return updated;
             errors.Add(
                 new(
@@ -149,18 +149,18 @@ internal sealed class RuleKind : OwnKind
 
     public override string KeyOf(JsonElement typed)
     {
-        var form = new Typed(typed);
-        return RecordForm.KeyOf(form) ?? $"own.{Slug.Of(form.Word(Vi) ?? "", [])}";
+        var form = new RuleInput(typed);
+        return RecordForm.KeyOf(form) ?? $"own.{Slug.Of(form.TextOf(Vi) ?? "", [])}";
     }
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {
         try
         {
-            var rule = OwnRule.Read(content);
+            var rule = RuleOverride.Read(content);
             // workflows expect a certain kind of content, so a share can never become a number of days
             return
-                look.Rules.All.FirstOrDefault(value => value.Id == OwnRule.IdOf(key).Id) is { } known
+                look.Rules.All.FirstOrDefault(value => value.Id == RuleOverride.IdOf(key).Id) is { } known
                 && known.Content.GetType() != rule.Content.GetType()
                 ? new(
                     $"Quy định này là “{known.Content.Form.Name.Vi}”, không phải “{rule.Content.Form.Name.Vi}”.",
@@ -182,8 +182,8 @@ internal sealed class RuleKind : OwnKind
     /// </summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key)
     {
-        var named = WithDependentRules(OwnRule.IdOf(key).Id, drawing.Facts.Rules);
-        foreach (var use in Checks.UnknownRule.Named(drawing).Where(use => named.Contains(use.Rule)))
+        var named = WithDependentRules(RuleOverride.IdOf(key).Id, drawing.Facts.Rules);
+        foreach (var use in Checks.UnknownRule.RulesIn(drawing).Where(use => named.Contains(use.Rule)))
             yield return new(
                 use.Node,
                 use.Path.EndsWith(".grounds", StringComparison.Ordinal)
@@ -198,7 +198,7 @@ internal sealed class RuleKind : OwnKind
             yield return new(node.Id);
     }
 
-    public override string? CountsBy(string key) => OwnRule.IdOf(key).Id;
+    public override string? CountsBy(string key) => RuleOverride.IdOf(key).Id;
 
     private static HashSet<string> WithDependentRules(string id, RuleBook? rules)
     {

@@ -9,7 +9,7 @@ namespace Procedures.Rules;
 internal static class RuleSentence
 {
     /// <summary>The sentence with the new value in place of the old one; null: it must be written anew.</summary>
-    public static string? Follow(string sentence, RuleContent before, RuleContent after, Language language)
+    public static string? WithNewValue(string sentence, RuleContent before, RuleContent after, Language language)
     {
         if (before.Equals(after) || !AppearsInSentence(after))
             return sentence;

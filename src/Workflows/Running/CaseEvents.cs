@@ -161,16 +161,16 @@ public sealed record WorkItemCompleted(
             Last = new LastCompletion(@case.Version + 1, WorkItem, Step, By),
         };
         if (Next is not { } next)
-            return done.With(Step, null) with { Visits = @case.Visits.SetItem(Step, NewVisit(@case)) };
+            return done.WithParts(Step, null) with { Visits = @case.Visits.SetItem(Step, NewVisit(@case)) };
         var part = new FinishedPart(Outcome, On, At, By, @case.Version + 1, Data) { Record = Record, Words = Words };
-        return done.With(Step, new PartsDone([.. @case.PartsOf(Step), part], next));
+        return done.WithParts(Step, new PartsDone([.. @case.PartsOf(Step), part], next));
     }
 
     private Visit NewVisit(CaseState @case)
     {
         var before = @case.Visits.GetValueOrDefault(Step);
         var outcomes = before?.Outcomes ?? ImmutableSortedDictionary<string, int>.Empty;
-        return new Visit((before?.Count ?? 0) + 1, Outcome, On, At, By, PartsDone.Together(@case.PartsOf(Step), Data))
+        return new Visit((before?.Count ?? 0) + 1, Outcome, On, At, By, PartsDone.MergeForms(@case.PartsOf(Step), Data))
         {
             From = From,
             Vote = Vote,
@@ -192,7 +192,7 @@ public sealed record WorkItemCompleted(
 public sealed record PartVoided(int WorkItem, string Step, string Part, int Entry, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
-        (@case with { WorkItems = @case.WorkItems.Remove(WorkItem), Last = null }).With(
+        (@case with { WorkItems = @case.WorkItems.Remove(WorkItem), Last = null }).WithParts(
             Step,
             new PartsDone(
                 [
@@ -214,7 +214,7 @@ public sealed record PartVoided(int WorkItem, string Step, string Part, int Entr
 public sealed record WorkItemClosed(int WorkItem, string Step, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
-        (@case with { WorkItems = @case.WorkItems.Remove(WorkItem) }).With(Step, null);
+        (@case with { WorkItems = @case.WorkItems.Remove(WorkItem) }).WithParts(Step, null);
 }
 
 /// <summary>The assignment of a work item changed: it was claimed, released, delegated, reassigned or re-routed.</summary>
@@ -638,7 +638,7 @@ public sealed record WorkItemRedrawn(WorkItem Item, string From) : CaseEvent
     {
         var redrawn = @case.WithWorkItem(Item);
         return From != Item.Step && @case.Parts?.GetValueOrDefault(From) is { } parts
-            ? redrawn.With(From, null).With(Item.Step, parts)
+            ? redrawn.WithParts(From, null).WithParts(Item.Step, parts)
             : redrawn;
     }
 }

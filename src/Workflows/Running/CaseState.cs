@@ -153,7 +153,7 @@ public sealed record CaseState
     /// <summary>Returns the finished parts of a step that is not done yet, including voided parts.</summary>
     internal ImmutableArray<FinishedPart> PartsOf(string step) => Parts?.GetValueOrDefault(step)?.Finished ?? [];
 
-    internal CaseState With(string step, PartsDone? done)
+    internal CaseState WithParts(string step, PartsDone? done)
     {
         if (done is not null)
             return this with

@@ -87,7 +87,7 @@ internal sealed class CaseValues(
     {
         using var lookup = run.Lookups.Begin(path);
         if (SystemPaths.Find(path, run.Facts.Organisations.Roles) is { } system)
-            return DayNames.Within(system.Label);
+            return DayNames.InSentence(system.Label);
         if (path.Split('.', 2) is not [var head, var rest])
             return null;
         if (head == "terms")
@@ -104,7 +104,7 @@ internal sealed class CaseValues(
             || other.Field(rest) is not { } field
         )
             return null;
-        var label = DayNames.Within(field.Label);
+        var label = DayNames.InSentence(field.Label);
         return head == step ? label : new($"{label.Vi} ở bước “{other.Label.Vi}”", $"{label.En} at “{other.Label.En}”");
     }
 
@@ -142,7 +142,7 @@ internal sealed class CaseValues(
                 _ => Value.Empty,
             },
             "move" => rest == "sameCommune" && run.Moves.MovesTo is { } to
-                ? Value.Of(run.Moves.SameCommune(to))
+                ? Value.Of(run.Moves.IsInSameCommune(to))
                 : Value.Empty,
             "from" => From(rest),
             "competence" => Competence(rest),
@@ -162,7 +162,7 @@ internal sealed class CaseValues(
                     ? new OrganisationId(named)
                     : null
             ),
-            "records" => run.RegisterValues.Noted(rest, member?.Id),
+            "records" => run.RegisterValues.RecordsAt(rest, member?.Id),
             Opening.RecordPath when State.Occasion?.Record is { } record && !run.Definition.Nodes.ContainsKey(head) =>
                 Value.At(record, rest),
             "previous" => run.RegisterValues.Previous(rest),
@@ -294,7 +294,7 @@ internal sealed class CaseValues(
             MemberPaths.BirthDate => Value.Of(SubjectFacts.Of(record).Born?.First),
             MemberPaths.HasLeft => Value.Of(MemberStates.HasLeft(record.State)),
             MemberPaths.IsWoman => Value.Of(record.Sex == "female"),
-            MemberPaths.Barred => Value.Of(run.Bars.MayNotRise(record.Id)),
+            MemberPaths.Barred => Value.Of(run.Bars.IsBarredFromPromotion(record.Id)),
             _ => Value.Empty,
         };
     }

@@ -22,7 +22,7 @@ public static class Engine
             {
                 return Dispatch(@case, NewRun(), command);
             }
-            catch (EndlessValue fault) when (command is TimePassed passed)
+            catch (EndlessValueException fault) when (command is TimePassed passed)
             {
                 // Nobody reads a refusal that the clock gets, and the timer would fire again and again.
                 return NewRun().Timers.GiveUp(passed, fault);
@@ -59,7 +59,7 @@ public static class Engine
             WithdrawQuestion withdraw => run.Talk.Withdraw(withdraw),
             // a span that outlives the case (the time to complain) is recounted too
             RecountDeadlines recount => run.Deadlines.Recount(recount),
-            AttemptBarred => run.Bars.HearOfAttempt(),
+            AttemptBarred => run.Bars.NotifyOfAttempt(),
             FollowLife => run.SubjectChanges.FollowLife(),
             JoinSubject join => run.SubjectChanges.JoinSubject(join),
             // Whatever their post or rights, people never handle their own case, except at steps that are configured for the subject.
@@ -105,7 +105,7 @@ public static class Engine
             RaiseInterrupt raise => run.Interrupts.Raise(raise),
             Claim claim => run.Assignment.Claim(claim),
             Release release => run.Assignment.Release(release),
-            Delegate lend => run.Assignment.Lend(lend),
+            Delegate lend => run.Assignment.DelegateTask(lend),
             CompleteWorkItem done => run.Completion.Complete(done),
             AnswerFromSystem answer => run.Systems.TakeAnswer(answer),
             AnswerAlike alike => run.Joining.FollowAnswer(alike),

@@ -187,14 +187,14 @@ public sealed class Facts(
         onRolls = before.onRolls;
         Drawings = before.Drawings;
         LatestDrawing = before.LatestDrawing;
-        AreInvented = before.AreInvented;
+        AreSimulated = before.AreSimulated;
         Source = before.Source;
     }
 
     /// <summary>
     /// Whether the people are invented for a simulation. They have no secrets, so whoever tests a workflow sees every reason.
     /// </summary>
-    internal bool AreInvented { get; init; }
+    internal bool AreSimulated { get; init; }
 
     /// <summary>Answers a missing fact at once, so that the decision need not start again. Only a simulation has all facts in memory.</summary>
     internal Func<FactKey, object?>? Source { get; init; }
@@ -238,14 +238,14 @@ public sealed class Facts(
     /// Returns the members that the cell counts. Temporary members are left out: they are counted, and vote, in their own cell.
     /// </summary>
     internal ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on) =>
-        [.. WhoMeets(cell, on).Where(member => !member.TemporaryHere)];
+        [.. MeetingMembers(cell, on).Where(member => !member.TemporaryHere)];
 
     /// <summary>Returns everybody who belongs to the cell's meetings, including temporary members.</summary>
-    internal ImmutableArray<RollMember> WhoMeets(OrganisationId cell, DateOnly on) =>
+    internal ImmutableArray<RollMember> MeetingMembers(OrganisationId cell, DateOnly on) =>
         (ImmutableArray<RollMember>)Get(new RollFact(cell, on))!;
 
     /// <summary>Returns the full records of all members that these cells count.</summary>
-    internal ImmutableArray<MemberRecord> In(ImmutableArray<OrganisationId> cells, DateOnly on)
+    internal ImmutableArray<MemberRecord> MembersIn(ImmutableArray<OrganisationId> cells, DateOnly on)
     {
         ImmutableArray<FactKey> missing =
         [

@@ -10,7 +10,7 @@ namespace Procedures.Running;
 internal sealed class LookupBudget
 {
     /// <summary>How many lookups may be open inside each other.</summary>
-    public const int MostDepth = 64;
+    public const int MaxDepth = 64;
 
     /// <summary>How many lookups one value may need: some thirty for each member of a large province.</summary>
     private const int MaxLookups = 5_000_000;
@@ -20,7 +20,7 @@ internal sealed class LookupBudget
     private int lookups;
 
     /// <summary>Begins the lookup of a path. The caller disposes of the result once it has the value.</summary>
-    /// <exception cref="EndlessValue">The value needs too many others.</exception>
+    /// <exception cref="EndlessValueException">The value needs too many others.</exception>
     public Lookup Begin(string path)
     {
         if (depth == 0)
@@ -29,8 +29,8 @@ internal sealed class LookupBudget
             lookups = 0;
         }
         lookups++;
-        if (depth >= MostDepth || lookups > MaxLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack())
-            throw new EndlessValue(outermost);
+        if (depth >= MaxDepth || lookups > MaxLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack())
+            throw new EndlessValueException(outermost);
         depth++;
         return new Lookup(this);
     }
@@ -42,7 +42,7 @@ internal sealed class LookupBudget
 }
 
 /// <summary>A value that is computed from itself, or from too many others.</summary>
-internal sealed class EndlessValue(string path)
+internal sealed class EndlessValueException(string path)
     : RuleFaultException(
         new(
             $"Không tính được giá trị “{path}”: cách tính dựa vào chính nó hoặc quá dài. Đề nghị báo quản trị sửa quy trình.",

@@ -18,7 +18,7 @@ public sealed record Occasion(Period? Period)
 
     /// <summary>Returns an error if the occasion has a planned date and the given day is outside its period.</summary>
     /// <param name="name">the label of the date: "Ngày họp"</param>
-    internal Text? Refuses(Text name, DateOnly on) =>
+    internal Text? DateError(Text name, DateOnly on) =>
         Planned is null || Period is not { } period || period.Contains(on)
             ? null
             : new(

@@ -32,7 +32,7 @@ internal sealed partial class Run
 
     internal StepDeadlines Deadlines => field ??= new(this);
     internal DeadlineCounting Counting => field ??= new(this);
-    internal ComputedDays ComputedDays => field ??= new(this);
+    internal ComputedDates ComputedDates => field ??= new(this);
     internal CaseSpans Spans => field ??= new(this);
     internal CaseTimers Timers => field ??= new(this);
     internal DeadlineReminders DeadlineReminders => field ??= new(this);
@@ -55,7 +55,7 @@ internal sealed partial class Run
 
     internal Corrections Corrections => field ??= new(this);
     internal CorrectionCheck CorrectionCheck => field ??= new(this);
-    internal CorrectedDays CorrectedDays => field ??= new(this);
+    internal CorrectedDates CorrectedDates => field ??= new(this);
 
     internal Talk Talk => field ??= new(this);
 

@@ -60,7 +60,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         if (events.Count == 0)
             return new Accepted(State, [], answer);
         Names.NameSubject();
-        Campaigns.NoteProgress();
+        Campaigns.RecordProgress();
         Circle.Update();
         var unseen = rulesUsed.Where(rule => !State.RulesUsed.Contains(rule)).ToImmutableArray();
         if (!unseen.IsEmpty)

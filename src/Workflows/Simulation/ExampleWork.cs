@@ -44,7 +44,7 @@ public sealed record ExampleWork
         if (RequiredOnly)
             AddRequired(province, @case, step, outcome, data);
         if (Told is { } shortForm)
-            step.Lay(data, shortForm);
+            step.ApplyShortForm(data, shortForm);
         if (FromExamples)
             RemoveOptional(province, @case, step, chosen, data, offer.Prefill);
         var form = JsonSerializer.SerializeToElement(data);
@@ -86,7 +86,7 @@ public sealed record ExampleWork
                 data[field.Id] = new JsonArray(SampleFile);
             else if (
                 field.ShownWhen is not null
-                && province.See(@case, run => ExampleIfShown(field, run)) is { } example
+                && province.Evaluate(@case, run => ExampleIfShown(field, run)) is { } example
             )
                 data[field.Id] = example;
         }
@@ -121,7 +121,7 @@ public sealed record ExampleWork
                 || Told?.ContainsKey(field.Id) == true
             )
                 continue;
-            var isRequired = province.See(@case, step, form, outcome?.Id, values =>
+            var isRequired = province.Evaluate(@case, step, form, outcome?.Id, values =>
                 field.RequiredWhen?.Holds(values) == true
             );
             // A reason for being late is asked for by the deadline, not by the field.
@@ -153,7 +153,7 @@ public sealed record ExampleWork
                 continue;
             if (
                 @case.Definition.DossierLine(line.Code)?.When is { } condition
-                && !province.See(@case, step, data, outcome, condition.Holds)
+                && !province.Evaluate(@case, step, data, outcome, condition.Holds)
             )
                 continue;
             lines = lines.Add(line.Code, new DossierTick(DossierState.Checked, null, null, null, null));
@@ -165,13 +165,19 @@ public sealed record ExampleWork
 public sealed partial class SimulatedProvince
 {
     /// <summary>Runs a function on the values that a form's conditions see.</summary>
-    internal T See<T>(SimulatedCase @case, HumanStep step, JsonElement data, string? outcome, Func<IValues, T> read) =>
+    internal T Evaluate<T>(
+        SimulatedCase @case,
+        HumanStep step,
+        JsonElement data,
+        string? outcome,
+        Func<IValues, T> read
+    ) =>
         WithFacts(@case, facts =>
             read(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now).Values(step, data, outcome))
         );
 
     /// <summary>Runs a function on the engine's own view of a case.</summary>
-    internal T See<T>(SimulatedCase @case, Func<Run, T> read) =>
+    internal T Evaluate<T>(SimulatedCase @case, Func<Run, T> read) =>
         WithFacts(@case, facts => read(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now)));
 
     /// <summary>What may be raised in a case now: withdrawal, moves, events.</summary>
@@ -188,7 +194,7 @@ public sealed partial class SimulatedProvince
     {
         if (@case.WorkItemOf(step) is not { } item)
             return Decision.Refuse(Refusal.AlreadyDone);
-        if (work?.Data is null && @case.Definition.Step(step).Automatic(item, work?.Told) is { } command)
+        if (work?.Data is null && @case.Definition.Step(step).AutomaticCommand(item, work?.Told) is { } command)
             return Handle(@case, command);
         if (by is null && item.Assignees.IsEmpty)
             return Decision.Refuse(
@@ -224,7 +230,7 @@ public sealed partial class SimulatedProvince
     /// In a simulation, completing it without input ends it as if everything that it waits for were done.
     /// </summary>
     public static bool EndsByItself(SimulatedCase @case, WorkItem item) =>
-        @case.Definition.Step(item.Step).Automatic(item, null) is not null;
+        @case.Definition.Step(item.Step).AutomaticCommand(item, null) is not null;
 
     public static Actor ActorOf(Assignee assignee) =>
         new(assignee.Person, assignee.Name, assignee.Role, assignee.Organisation);

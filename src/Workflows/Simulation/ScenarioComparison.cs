@@ -12,7 +12,7 @@ internal sealed record Topic(ImmutableArray<object> Path, string English, string
     /// <summary>Gives the name of a value that is an id.</summary>
     public Func<string, string> NameOf { get; init; } = ScenarioNames.Value;
 
-    public string Say(object? value, OrganisationDirectory organisations) =>
+    public string Describe(object? value, OrganisationDirectory organisations) =>
         value switch
         {
             OrganisationId id => organisations.NameOf(id),
@@ -46,7 +46,7 @@ internal sealed class ScenarioComparison(SimulatedProvince province, Action<stri
         JsonElement? written = found is null || topic.IsConverted ? null : JsonSerializer.SerializeToElement(found);
         fail(
             $"{topic.English} is {Print(found)}, not {Print(expected)}",
-            $"{topic.Vietnamese}: {topic.Say(found, organisations)}; kịch bản ghi {topic.Say(expected, organisations)}.",
+            $"{topic.Vietnamese}: {topic.Describe(found, organisations)}; kịch bản ghi {topic.Describe(expected, organisations)}.",
             new(topic.Path, written)
         );
     }

@@ -13,7 +13,7 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     private Definition? Definition => @case?.Definition;
 
     /// <summary>A sentence about where the case is now.</summary>
-    public string Standing
+    public string CurrentPosition
     {
         get
         {
@@ -63,7 +63,7 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     {
         if (step is null)
             return $"Hệ thống từ chối: {Of(refusal)}";
-        var why = refusal.Code == Refusal.AlreadyDone.Code ? Standing : Of(refusal);
+        var why = refusal.Code == Refusal.AlreadyDone.Code ? CurrentPosition : Of(refusal);
         return $"Không làm được bước {Step(step)}. {why}";
     }
 

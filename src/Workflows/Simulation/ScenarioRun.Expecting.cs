@@ -489,7 +489,7 @@ public sealed partial class ScenarioRun
             );
         if (expected.Base is { } @base)
         {
-            var found = Province.See(Current, run => run.Bodies.CellBase(@base.On, null));
+            var found = Province.Evaluate(Current, run => run.Bodies.CellBase(@base.On, null));
             compare.Same(
                 new(["base", "size"], $"the base on {@base.On:yyyy-MM-dd}", "Số người được tính khi biểu quyết"),
                 @base.Size,
@@ -508,7 +508,7 @@ public sealed partial class ScenarioRun
     {
         if (expected.Competence is not { } competence)
             return;
-        var table = Province.See(Current, run => run.Competence.On(competence.On)) is { IsByGrade: true } byGrade
+        var table = Province.Evaluate(Current, run => run.Competence.On(competence.On)) is { IsByGrade: true } byGrade
             ? byGrade
             : Province.CompetentIn(scenario.Procedure, Home, competence.On);
         compare.Same(

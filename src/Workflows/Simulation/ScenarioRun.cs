@@ -206,7 +206,7 @@ public sealed partial class ScenarioRun
         if (step is not { Do: "go", To: { } goal } || current is null)
             return $"Không thực hiện được như đã ghi ({cause})";
         var refusal = Refusal is null ? "" : $" {ScenarioNames.Of(Refusal)}";
-        return $"Hồ sơ không đi tới {Names.Step(goal)}. {Names.Standing}{refusal}";
+        return $"Hồ sơ không đi tới {Names.Step(goal)}. {Names.CurrentPosition}{refusal}";
     }
 
     private SimulatedCase Current => current ?? throw new InvalidOperationException("No case is open yet.");

@@ -15,7 +15,7 @@ public sealed partial class SimulatedProvince
     {
         var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
         {
-            AreInvented = true,
+            AreSimulated = true,
             // the engine's own tests load facts as a host does
             Source = ChecksReplay ? null : key => LoadFact(@case, key),
         };

@@ -31,7 +31,7 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
 
     public override IEnumerable<Use> Uses => [.. Use.Step("reroute", Reroute), .. Use.Decision("competent", Competent)];
 
-    internal override IEnumerable<RecordPath> PaperWords =>
+    internal override IEnumerable<RecordPath> MergeFields =>
         [
             new("paper.number", RecordPath.Text, new($"Số {Document.Name.Vi}", $"Number of {Document.Name.En}")),
             new("paper.date", RecordPath.Date, new($"Ngày {Document.Name.Vi}", $"Date of {Document.Name.En}")),

@@ -21,22 +21,22 @@ public abstract partial record HumanStep
     internal virtual ImmutableArray<Part> OwnParts => [];
 
     /// <summary>The part with which it begins when the case comes to it.</summary>
-    internal virtual Part? First(StepContext context) => Parts.FirstOrDefault();
+    internal virtual Part? FirstPart(StepContext context) => Parts.FirstOrDefault();
 
     /// <summary>
     /// Returns the day on which the current work is completed automatically, with the values that it has; null: it waits for a person.
     /// </summary>
-    internal virtual DateOnly? DoneByItselfOn(StepContext context) =>
-        Outcomes.Select(outcome => outcome.ByItself?.Of(Untouched(context)).Day).Min();
+    internal virtual DateOnly? AutomaticCompletionDate(StepContext context) =>
+        Outcomes.Select(outcome => outcome.ByItself?.Of(InitialValues(context)).Day).Min();
 
     /// <summary>
     /// Returns the case's values before anybody has typed anything. The form then holds the values that were given when the work opened.
     /// </summary>
-    internal static Definitions.IValues Untouched(StepContext context) =>
-        context.Item?.Prefill is { } given ? (context with { Typed = given }).Values : context.Standing;
+    internal static Definitions.IValues InitialValues(StepContext context) =>
+        context.Item?.Prefill is { } given ? (context with { Typed = given }).Values : context.StoredValues;
 
     /// <summary>The fields as they are asked now: those of the part now due.</summary>
-    internal virtual ImmutableArray<Field> Sheet(StepContext context) => context.Step.Fields;
+    internal virtual ImmutableArray<Field> CurrentFields(StepContext context) => context.Step.Fields;
 
     /// <summary>The day whose people and organisations the form offers.</summary>
     internal virtual DateOnly DayOfEvent(StepContext context) => context.On;
@@ -93,7 +93,7 @@ public abstract partial record HumanStep
     /// Reports what the form lacks as a whole while single fields are still wrong, so that the user corrects the form only once.
     /// </summary>
     /// <param name="data">as far as it could be read</param>
-    internal virtual void Miss(StepContext context, JsonElement data, Errors errors) { }
+    internal virtual void ReportMissing(StepContext context, JsonElement data, Errors errors) { }
 
     /// <summary>
     /// The step computes its outcome, and nobody may choose it. See <see cref="Steps.Outcome.Computed"/> for a step that computes only some
@@ -158,10 +158,10 @@ public abstract partial record HumanStep
     public virtual string? DecidesWith => null;
 
     /// <summary>Returns the ballot of a visit, from which the competence table finds who acts next; null: no ballot was held.</summary>
-    internal virtual LastBallot? Voted(Visit visit) => null;
+    internal virtual LastBallot? BallotOf(Visit visit) => null;
 
     /// <summary>Returns why an outcome cannot be chosen; null: the usual refusal for choosing a computed outcome applies.</summary>
-    internal virtual Refusal? NotByChoice(StepContext context, string outcome) => null;
+    internal virtual Refusal? RefusalToChoose(StepContext context, string outcome) => null;
 
     /// <summary>The rule with the grades among which a body votes here; null: nobody is graded.</summary>
     public virtual string? RuleOfGrades => null;
@@ -229,11 +229,11 @@ public abstract partial record HumanStep
     public virtual bool HasPrivateRecord => false;
 
     /// <summary>The paths that a template may use for the step's result, besides the fields: "step.present", "step.vote.needed".</summary>
-    internal virtual IEnumerable<RecordPath> PaperWords =>
+    internal virtual IEnumerable<RecordPath> MergeFields =>
         Field(VoteSheetFields.MinutesTaker) is null ? Paths : Paths.Add(MinutesPaths.Taker);
 
     /// <summary>Applies a scenario's short form of the step ("vote": {"for": 14, "of": 20}) to a valid example.</summary>
-    internal virtual void Lay(JsonObject example, JsonObject shortForm)
+    internal virtual void ApplyShortForm(JsonObject example, JsonObject shortForm)
     {
         foreach (var (name, value) in shortForm)
             example[name] = value?.DeepClone();
@@ -250,7 +250,7 @@ public abstract partial record HumanStep
     /// Returns the command with which the system completes the step after people have done their part. A scenario describes it as the
     /// step's completion. Null: a person completes the step.
     /// </summary>
-    internal virtual Command? Automatic(WorkItem item, JsonObject? shortForm) => null;
+    internal virtual Command? AutomaticCommand(WorkItem item, JsonObject? shortForm) => null;
 
     public override bool Holds => true;
 
@@ -262,7 +262,7 @@ public abstract partial record HumanStep
     /// Optional outcomes that are not connected are removed.
     /// </summary>
     /// <param name="nodes">all steps of the workflow; null: nobody had the case before</param>
-    internal HumanStep Returning(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node>? nodes = null)
+    internal HumanStep WithReturnTargets(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node>? nodes = null)
     {
         if (!Outcomes.Any(outcome => StaysHere(outcome) || outcome.GoesBack || outcome.Optional))
             return this;

@@ -4,7 +4,7 @@ namespace Procedures.Steps;
 
 /// <summary>
 /// A step at which somebody does something. The engine, the pages and the checks ask the step itself. A kind overrides the virtual members
-/// to behave differently from a Task (<see cref="HumanStep.Sheet"/>, <see cref="HumanStep.Offer"/>, <see cref="HumanStep.Settle"/> …, in
+/// to behave differently from a Task (<see cref="HumanStep.CurrentFields"/>, <see cref="HumanStep.Offer"/>, <see cref="HumanStep.Settle"/> …, in
 /// HumanStep.Kind.cs).
 /// </summary>
 public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label)

@@ -184,7 +184,7 @@ public sealed record IssuedDocument(
                     )
                 );
             else if (
-                context.Given?.WrongIn(book, context.Facts) is { } error
+                context.Given?.ErrorIn(book, context.Facts) is { } error
                 && !IsSamePaper(context, book, number, date ?? context.On)
                 && !IsOwnNumber(context, book, number)
             )

@@ -47,7 +47,8 @@ public abstract record Node(string Id, Text Label)
     internal virtual bool EndsItsCases(bool answered) => false;
 
     /// <summary>Every set of ports by which tokens may leave together. The default is each port alone.</summary>
-    internal virtual IEnumerable<ImmutableArray<string>> Ways => Ports.Select(port => ImmutableArray.Create(port));
+    internal virtual IEnumerable<ImmutableArray<string>> PortCombinations =>
+        Ports.Select(port => ImmutableArray.Create(port));
 
     /// <summary>Handles a token that arrives here. By default the token leaves by the only port.</summary>
     /// <param name="returned">who sent it back, and why</param>

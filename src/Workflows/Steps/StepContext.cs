@@ -72,7 +72,7 @@ internal sealed record StepContext
     public IValues Values => run.Values(Step, Typed, Chosen?.Id);
 
     /// <summary>The values without the form's data. The step's own fields come from its last visit.</summary>
-    public IValues Standing => run.Values();
+    public IValues StoredValues => run.Values();
 
     /// <summary>The rule's value on <see cref="On"/>; the case remembers that it was used.</summary>
     public RuleValue Rule(string id) => run.Rule(id, On);
@@ -108,10 +108,11 @@ internal sealed record StepContext
     public VoteBase Base(VotingBody body, string by, bool everybody) => run.Bodies.BaseOf(body, On, by, everybody);
 
     /// <summary>Whether a sanction keeps somebody from every post and seat on that day.</summary>
-    public bool MayHoldNoPost(PersonId person) => run.Bars.MayHoldNoPost(person, On);
+    public bool IsBarredFromPosts(PersonId person) => run.Bars.IsBarredFromPosts(person, On);
 
     /// <summary>Grades that are not open on <see cref="On"/>, each with the reason: by a rule of gates, or by the points at a path.</summary>
-    public ImmutableSortedDictionary<string, Text> Barred(string gates) => run.Scores.Barred(gates, Values, On);
+    public ImmutableSortedDictionary<string, Text> BarredGrades(string gates) =>
+        run.Scores.BarredGrades(gates, Values, On);
 
     /// <summary>
     /// Returns what the body may do with each grade; null for a grade that is not on its ballot. If the matter is not in the competence
@@ -178,7 +179,7 @@ internal sealed record StepContext
     }
 
     public ImmutableArray<FieldOption> OptionsOf(Field field) =>
-        FormReader.Options(field, Standing, new RunDirectory(run, On));
+        FormReader.Options(field, StoredValues, new RunDirectory(run, On));
 
     /// <summary>The last time that another step was done: data, record, day; null: not yet.</summary>
     public Visit? Visit(string step) => run.State.Visits.GetValueOrDefault(step);

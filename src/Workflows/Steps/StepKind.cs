@@ -54,13 +54,13 @@ public sealed record StepKind
     /// </summary>
     public ImmutableArray<RecordPath> Paths { get; init; } = [];
 
-    /// <summary>The key of the step's short form in a scenario ("vote"), for <see cref="HumanStep.Lay"/>; null: it has no short form.</summary>
+    /// <summary>The key of the step's short form in a scenario ("vote"), for <see cref="HumanStep.ApplyShortForm"/>; null: it has no short form.</summary>
     public string? ToldAs { get; init; }
 
     /// <summary>The properties that a new step starts with, as JSON; null: none.</summary>
     public string? Fresh
     {
-        get => field ?? FreshSteps.Of(TypeName);
+        get => field ?? StepDefaults.Of(TypeName);
         init;
     }
     public ImmutableArray<StepInput> Inputs { get; init; } = [];

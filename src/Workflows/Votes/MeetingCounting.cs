@@ -16,7 +16,7 @@ public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, 
 
     /// <summary>The error for counts that do not add up to the voters present. Use it only when <see cref="AddsUp"/> is false.</summary>
     public Text Refusal(Text motion) =>
-        MeetingCounting.Say(
+        MeetingCounting.Sentence(
             $"{motion.Vi}: cộng lại được {(long)For + Against + NoOpinion}, phải bằng {Voters} người có mặt được biểu quyết.",
             $"{motion.En}: the counts add up to {(long)For + Against + NoOpinion}, not to the {Voters} present who may vote."
         );
@@ -42,7 +42,7 @@ public static class MeetingCounting
                         "Không có ai được tính để biểu quyết: không đủ điều kiện họp.",
                         "Nobody is entitled to vote: no valid meeting."
                     )
-                    : Say(
+                    : Sentence(
                         $"Có {size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
                         $"The base is {size}, at least {minimum} are needed: no valid meeting."
                     )
@@ -54,7 +54,7 @@ public static class MeetingCounting
                 present,
                 needed,
                 IsValid: false,
-                Say(
+                Sentence(
                     $"Cần có mặt {needed}/{size}; có mặt {present}, thiếu {needed - present}: không đủ điều kiện họp.",
                     $"{needed} of {size} must be present; {present} are, {needed - present} lacking: no valid meeting."
                 )
@@ -64,7 +64,7 @@ public static class MeetingCounting
                 present,
                 needed,
                 IsValid: true,
-                Say($"Có mặt {present}/{size}, cần {needed}.", $"{present} of {size} present, {needed} needed.")
+                Sentence($"Có mặt {present}/{size}, cần {needed}.", $"{present} of {size} present, {needed} needed.")
             );
     }
 
@@ -78,7 +78,7 @@ public static class MeetingCounting
             : count with
             {
                 IsValid = false,
-                Words = Say(
+                Words = Sentence(
                     $"Cần có người dự của {needed}/{all} tổ chức trực thuộc; mới có {there}, thiếu {needed - there}: không đủ điều kiện họp.",
                     $"{needed} of {all} organisations must be represented; {there} are, {needed - there} lacking: no valid meeting."
                 ),
@@ -108,6 +108,6 @@ public static class MeetingCounting
         );
     }
 
-    internal static Text Say(FormattableString vi, FormattableString en) =>
+    internal static Text Sentence(FormattableString vi, FormattableString en) =>
         new(vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
 }

@@ -17,7 +17,7 @@ public sealed class AllowanceTests(AHost host)
     {
         var busy = await host.AsAsync(host.Secretary);
         var other = await host.AsAsync(host.UserWith("administrator"));
-        Scan[] scans = [.. Enumerable.Range(0, Allowances.MostAtOnce).Select(_ => new Scan(300_000))];
+        Scan[] scans = [.. Enumerable.Range(0, RequestLimiter.MaxConcurrent).Select(_ => new Scan(300_000))];
         var sendings = scans.Select(scan => busy.PostAsync(Address, scan)).ToArray();
         await Task.WhenAll(scans.Select(scan => scan.Begun));
 

@@ -14,7 +14,7 @@ public sealed class BearerHost : IAsyncLifetime
 {
     private WebApplication _host = null!;
 
-    public byte[] Key { get; } = RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets);
+    public byte[] Key { get; } = RandomNumberGenerator.GetBytes(AccessTokenKey.MinBytes);
     public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 1, 5, 1, 0, 0, 400, TimeSpan.Zero));
     public HttpClient Http { get; private set; } = null!;
 

@@ -46,7 +46,7 @@ public sealed class BulkRequestTests(ReachableHost host)
         (await administrator.GetAsync("/api/outbox?kind=password&state=queued").JsonAsync())
             .Items()
             .Length.ShouldBe(10);
-        await host.Get<Application.Mailing.OutboxSender>().SendDueAsync();
+        await host.Get<Application.Notifications.OutboxSender>().SendDueAsync();
     }
 
     [Fact]

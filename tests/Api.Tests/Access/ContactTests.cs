@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
@@ -102,7 +102,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
     [Fact]
     public async Task An_officer_who_keeps_addresses_confirms_a_slip_and_never_a_password_that_went_by_email()
     {
-        var confirmation = new { userName = Owner, code = Confirmations.CodeOf(before) };
+        var confirmation = new { userName = Owner, code = AccountConfirmations.CodeOf(before) };
         await host.Get<AccountStore>().SaveAsync(before with { Unconfirmed = new(SeenBy: null) });
         await host.TryAsync(Commune, "/api/approvals/confirm-account", confirmation).ProblemAsync(403, "not-allowed");
 

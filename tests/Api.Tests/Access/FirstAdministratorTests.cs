@@ -46,7 +46,7 @@ public abstract class FirstAdministratorTests
         (post.Role, post.Organisation, directory.TypeAt(directory.Root, post.From)).ShouldBe(
             (Roles.Administrator, directory.Root, OrganisationTypes.Province)
         );
-        (await host.GetRequiredService<UserStore>().ProtocolAsync())
+        (await host.GetRequiredService<UserStore>().AuditLogAsync())
             .Items.ShouldHaveSingleItem()
             .Act.ShouldBe("administrator-created");
 
@@ -90,7 +90,7 @@ public abstract class FirstAdministratorTests
                 )
         );
         codes.Count(code => code == 0).ShouldBe(1);
-        (await host.GetRequiredService<UserStore>().ProtocolAsync()).Items.Length.ShouldBe(1);
+        (await host.GetRequiredService<UserStore>().AuditLogAsync()).Items.Length.ShouldBe(1);
     }
 
     private async Task<ServiceProvider> StartAsync()

@@ -130,7 +130,7 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         }
         finally
         {
-            await host.Provider.BeHonestAsync();
+            await host.Provider.RestoreTokensAsync();
         }
         (await second.WhoAmIAsync()).ShouldBeNull();
     }

@@ -68,7 +68,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
         await host.ConfirmAddressAsync(SecretaryOf(21), "bay@example.org");
         var (page, code) = await host.ForgetAsync(SecretaryOf(21), "bay@example.org");
 
-        for (var tries = 0; tries < Guesses.MostCodes; tries++)
+        for (var tries = 0; tries < SignInThrottle.MostCodes; tries++)
             await page.ChooseAsync(("code", "1"));
         await page.ChooseAsync(("code", code));
 
@@ -80,7 +80,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     {
         var page = await host.OpenAsync("/sign-in/forgotten");
         await page.SendAsync(("userName", "nguoi.la"));
-        for (var sent = 1; sent < Guesses.MostSentToAccount; sent++)
+        for (var sent = 1; sent < SignInThrottle.MostSentToAccount; sent++)
             await page.ActAsync("send");
         page.Errors.ShouldBeNull();
 

@@ -47,6 +47,6 @@ public sealed class PasswordTests
     public void A_user_name_is_suggested_from_the_name(string name, string suggested)
     {
         UserNames.Suggest(name).ShouldBe(suggested);
-        UserNames.IsGood(suggested).ShouldBeTrue();
+        UserNames.IsValid(suggested).ShouldBeTrue();
     }
 }

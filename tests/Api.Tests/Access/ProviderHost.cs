@@ -63,7 +63,7 @@ public class ProviderHost : AHost, IAsyncLifetime
         }
         finally
         {
-            await Provider.BeHonestAsync();
+            await Provider.RestoreTokensAsync();
         }
         return string.Join('\n', Log.Entries);
     }

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
@@ -121,7 +121,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         var accounts = host.Get<AccountStore>();
         await accounts.SaveAsync(before with { Unconfirmed = new(null) });
         await OpenCaseAsync(await host.AsAsync(Keeper)).ProblemAsync(403, "unconfirmed");
-        var code = Confirmations.CodeOf(before);
+        var code = AccountConfirmations.CodeOf(before);
 
         await accounts.SaveAsync(head with { Unconfirmed = new(null) });
         await accounts.SaveAsync(administrator with { Unconfirmed = new(null) });

@@ -91,7 +91,7 @@ public abstract class SessionTests(AccountsHost host)
     public async Task A_session_cannot_guess_the_password_by_trying_to_change_it()
     {
         var program = await host.ProgramAsync(user);
-        for (var guess = 0; guess < Guesses.MostAtOnePlace; guess++)
+        for (var guess = 0; guess < SignInThrottle.MaxFromOnePlace; guess++)
             await ChangeAsync("wrong").ProblemAsync(422, "invalid");
         await ChangeAsync("demo").ProblemAsync(429, "locked");
 
@@ -149,7 +149,7 @@ public abstract class SessionTests(AccountsHost host)
         for (var guess = 0; guess < 20; guess++)
             await host.TrySignInAsync(user, "wrong");
 
-        var failures = Enumerable.Repeat("sign-in-failed", Guesses.MostAtOnePlace);
+        var failures = Enumerable.Repeat("sign-in-failed", SignInThrottle.MaxFromOnePlace);
         (await host.SignInActsAsync(user)).ShouldBe(["signed-in", .. failures, "sign-in-locked"]);
         (await host.AuditLogAsync($"person={(await host.AccountAsync(user)).Person.Value}")).ShouldBeEmpty();
         (await host.AuditLogAsync("")).Select(entry => entry.Text("act")).Intersect(SignInActs.All).ShouldBeEmpty();
@@ -163,7 +163,7 @@ public abstract class SessionTests(AccountsHost host)
         await Task.WhenAll(
             Enumerable
                 .Range(1, 20)
-                .Select(number => log.RecordFailureAsync(SignInWords.Failed, account, new("", $"192.0.2.{number}")))
+                .Select(number => log.RecordFailureAsync(SignInAudit.Failed, account, new("", $"192.0.2.{number}")))
         );
         await host.ProgramAsync(user);
         await host.TrySignInAsync(user, "wrong");
@@ -180,7 +180,7 @@ public abstract class SessionTests(AccountsHost host)
 
         var entries = await host
             .Factory.Services.GetRequiredService<UserStore>()
-            .ProtocolAsync(new PersonId(0), act: SignInActs.Filter);
+            .AuditLogAsync(new PersonId(0), act: SignInActs.Filter);
         entries.Items.ShouldHaveSingleItem().ToString().ShouldNotContain("mistake");
     }
 

@@ -31,7 +31,7 @@ public sealed class SignInTests(AHost host)
     {
         var name = TheRecords.SecretaryOf(24);
         var known = await PortalSession.SignInAsync(host, name);
-        for (var i = 0; i < Guesses.MostAtOnePlace; i++)
+        for (var i = 0; i < SignInThrottle.MaxFromOnePlace; i++)
             await host
                 .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "guess" })
                 .ProblemAsync(401, "wrong-password");
@@ -40,7 +40,7 @@ public sealed class SignInTests(AHost host)
             .ProblemAsync(429, "locked");
         // his own browser, in which he was signed in before, is not touched by it, and has a lock of its own
         await known.SignInAsync(name);
-        for (var i = 0; i < Guesses.MostAtOnePlace; i++)
+        for (var i = 0; i < SignInThrottle.MaxFromOnePlace; i++)
             await known.PostAsync(
                 "/sign-in",
                 await known.GetAsync("/sign-in"),
@@ -66,12 +66,12 @@ public sealed class SignInTests(AHost host)
     [Fact]
     public void Many_addresses_are_no_way_round_the_lock_and_do_not_reach_a_known_browser()
     {
-        using var guesses = new Guesses();
-        for (var i = 0; i < Guesses.MostOfStrangers; i++)
-            guesses.Count("thuy", new SignInPlace($"10.0.{i / 250}.{i % 250}", false));
-        guesses.AreSpent("thuy", new SignInPlace("10.9.9.9", false)).ShouldBeTrue();
-        guesses.AreSpent("thuy", new SignInPlace("her own", true)).ShouldBeFalse();
-        guesses.AreSpent("huy", new SignInPlace("10.9.9.9", false)).ShouldBeFalse();
+        using var guesses = new SignInThrottle();
+        for (var i = 0; i < SignInThrottle.MaxFromUnknownPlaces; i++)
+            guesses.RecordFailure("thuy", new SignInPlace($"10.0.{i / 250}.{i % 250}", false));
+        guesses.IsLockedOut("thuy", new SignInPlace("10.9.9.9", false)).ShouldBeTrue();
+        guesses.IsLockedOut("thuy", new SignInPlace("her own", true)).ShouldBeFalse();
+        guesses.IsLockedOut("huy", new SignInPlace("10.9.9.9", false)).ShouldBeFalse();
     }
 
     [Fact]

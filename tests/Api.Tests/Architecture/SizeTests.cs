@@ -19,8 +19,8 @@ public sealed partial class SizeTests
     [
         "ImportCommands",
         "PaperRegisterQueries",
-        "PublishingWork",
-        "UnitBooks",
+        "PublishingCommands",
+        "UnitMetricsReader",
         "WorkItemQueries",
     ];
 

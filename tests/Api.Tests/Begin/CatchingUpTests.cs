@@ -90,7 +90,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
 
         var @case = await host.StateAsync(row.Id);
         var statutory = @case.Deadlines.Values.Single(deadline => deadline.Statutory);
-        var context = host.Get<Views>().Context(viewer, Language.Vietnamese);
+        var context = host.Get<ViewContexts>().Context(viewer, Language.Vietnamese);
         var shown = DeadlineViews.Of(statutory, @case, host.Get<DefinitionStore>().Latest("recognition")!, context);
 
         statutory.Start.ShouldBe(new DateOnly(2027, 2, 16));
@@ -118,7 +118,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
             By = new Actor(handler.Person, handler.Name, handler.Role, handler.Organisation),
         };
 
-        var result = await host.Runner.HandleAsync(row.Id, accept);
+        var result = await host.Runner.RunAsync(row.Id, accept);
 
         var @case = result.ShouldBeOfType<RunResult.Done>(result.ToString()).Case;
         var dueDays = @case.WorkItems.Values.Select(item => @case.Deadlines[item.Deadline!.Value].Due);

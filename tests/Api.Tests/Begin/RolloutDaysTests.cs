@@ -135,8 +135,8 @@ public sealed class RolloutDaysTests(PostgresServer server)
         (await Create<RolloutCommands>(host).ChangeAsync(ActingUser.Of(administrator), change)).ShouldBeNull();
     }
 
-    private static Task<List<LateItem>> LateAsync(TimersHost host) =>
-        host.Get<LateWorkStore>().WithinAsync(OrganisationDirectory.Everywhere, host.Clock.Today);
+    private static Task<List<OverdueItem>> LateAsync(TimersHost host) =>
+        host.Get<OverdueTaskStore>().WithinAsync(OrganisationDirectory.Everywhere, host.Clock.Today);
 
     private static Task<List<T>> ReadAsync<T>(TimersHost host, string sql, Func<Row, T> read) =>
         host.Get<IDatabase>().ListAsync(new Statement(sql).With(), read);

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Health;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Designer;

@@ -108,9 +108,11 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
             )
             .ProblemAsync(422, "no-backup-key");
         var definitions = withoutKey.Services.GetRequiredService<ReferenceDataCache>().Current.Definitions;
-        (definitions.IsOff(Procedure), definitions.Latest(Procedure), definitions.LatestDrawn(Procedure)?.Id).ShouldBe(
-            (true, null, Procedure)
-        );
+        (
+            definitions.IsOff(Procedure),
+            definitions.Latest(Procedure),
+            definitions.LatestEvenIfOff(Procedure)?.Id
+        ).ShouldBe((true, null, Procedure));
         var told = await withoutKey
             .Administrator.PostAsJsonAsync(
                 $"/api/procedures/{Procedure}/simulate",

@@ -30,12 +30,12 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
     {
         await BeginWithAsync(Cadre);
         var id = await OpenAppointmentAsync();
-        await Prepare.BringAsync(id, "decision-vote");
-        await Prepare.StepAsync(id);
+        await Prepare.AdvanceToAsync(id, "decision-vote");
+        await Prepare.CompleteNextAsync(id);
         await ShouldBeKeptByBoardAsync(id);
 
-        await Prepare.BringAsync(id, "decision");
-        await Prepare.StepAsync(id);
+        await Prepare.AdvanceToAsync(id, "decision");
+        await Prepare.CompleteNextAsync(id);
         await Office.WaitUntilAsync(Office.Today.AddMonths(3));
 
         await ShouldBeKeptByBoardAsync(id);
@@ -61,9 +61,9 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
     {
         await BeginWithAsync(Cadre);
         var id = await OpenAppointmentAsync();
-        await Prepare.BringAsync(id, "decision");
+        await Prepare.AdvanceToAsync(id, "decision");
 
-        await Prepare.StepAsync(id, new { firstDay = "2027-05-01" });
+        await Prepare.CompleteNextAsync(id, new { firstDay = "2027-05-01" });
 
         await Office.Factory.Services.GetRequiredService<ReferenceDataCache>().RefreshAsync();
         var heads = Office.Reference.Directory.PostAt(SceneTree.Commune, Roles.OrganisationHead, new(2027, 5, 1));
@@ -77,7 +77,7 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
     public async Task A_review_that_opens_after_the_vote_stops_the_decision_without_a_reason()
     {
         await BeginWithAsync(Cadre);
-        var decision = await Prepare.BringAsync(await OpenAppointmentAsync(), "decision");
+        var decision = await Prepare.AdvanceToAsync(await OpenAppointmentAsync(), "decision");
         await Prepare.OpenAboutAsync("member-discipline", new(Inspector), SceneTree.Cell, Cadre);
 
         var answer = await SendAsync(
@@ -103,11 +103,11 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
         var notice = await Prepare.OpenAboutAsync("reappointment", new(Officer), SceneTree.Cell, Cadre);
         var id = await OpenAppointmentAsync();
 
-        await Prepare.BringAsync(id, "decision");
-        await Prepare.StepAsync(id);
+        await Prepare.AdvanceToAsync(id, "decision");
+        await Prepare.CompleteNextAsync(id);
 
         (await Office.ReadAsync(id)).State.Outcome.ShouldBe("appointed");
-        var decision = await Prepare.BringAsync(notice.Case, "decision");
+        var decision = await Prepare.AdvanceToAsync(notice.Case, "decision");
         var answer = await SendAsync(Officer, decision, new { number = "02-QĐ/ĐU", signedOn = Office.Today })
             .ProblemAsync(422, "invalid");
         answer.GetProperty("errors").Items("signedOn").Single().ToString().ShouldContain("đã thay đổi");
@@ -126,7 +126,7 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
             new(year + 1, 3, 9)
         );
         await BeginAsync(records: [sanction]);
-        var proposal = await Prepare.WorkInAsync(await OpenAppointmentAsync());
+        var proposal = await Prepare.FirstTaskAsync(await OpenAppointmentAsync());
 
         var page = await PageAsync(Officer, $"/work-items/{proposal}");
 
@@ -138,14 +138,14 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
     {
         await BeginWithAsync(F);
         var selection = await Prepare.OpenAsync("cadre-selection", new(Officer), SceneTree.Commune);
-        var poll = await Prepare.BringAsync(selection.Case, "last-poll");
+        var poll = await Prepare.AdvanceToAsync(selection.Case, "last-poll");
 
         var page = await AtSittingAsync(poll);
 
         page.ValueOf(FieldPath.Name("summoned")).ShouldBe("9");
         page.ValueOf(FieldPath.Name("present")).ShouldBe("7");
         (await PageAsync(F, $"/cases/{poll.Case}")).Status.ShouldBe(HttpStatusCode.NotFound);
-        await Prepare.BringAsync(poll.Case, "submission");
+        await Prepare.AdvanceToAsync(poll.Case, "submission");
         (await VoteOfAsync(poll)).Sitting.ShouldNotBeNull();
     }
 
@@ -154,12 +154,12 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
     {
         await BeginWithAsync(F);
         var notice = await Prepare.OpenAboutAsync("reappointment", new(Officer), SceneTree.Offices, F);
-        var vote = await Prepare.BringAsync(notice.Case, "leadership");
+        var vote = await Prepare.AdvanceToAsync(notice.Case, "leadership");
 
         var page = await AtSittingAsync(vote);
 
         page.ValueOf(FieldPath.Name("present")).ShouldBe("6");
-        await Prepare.BringAsync(vote.Case, "submission");
+        await Prepare.AdvanceToAsync(vote.Case, "submission");
         await ShouldCountAsync(vote, "reached", @base: 8, present: 6, @for: 6);
         (await VoteOfAsync(vote)).Sitting.ShouldNotBeNull();
     }
@@ -191,8 +191,8 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
             approvedOn = "2026-03-31",
             termUntil = "2030-08-31",
         };
-        await Prepare.StepAsync(entry.Case, new { tenures = new[] { TermOf(member) }, plans = new[] { plan } });
-        await Prepare.StepAsync(entry.Case);
+        await Prepare.CompleteNextAsync(entry.Case, new { tenures = new[] { TermOf(member) }, plans = new[] { plan } });
+        await Prepare.CompleteNextAsync(entry.Case);
     }
 
     private static object TermOf(int member) =>

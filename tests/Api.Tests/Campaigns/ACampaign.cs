@@ -80,7 +80,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
     {
         var campaign = await PlannedAsync(host, heldBy, secret: secret, about: about);
         Done(await campaign.LaunchAsync());
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         return campaign;
     }
 
@@ -166,7 +166,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
     private async Task<RunResult> CompleteAsync(CaseState @case, string step, string? outcome, Actor by, object data)
     {
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
-        return await host.Runner.HandleAsync(
+        return await host.Runner.RunAsync(
             @case.Id,
             new CompleteWorkItem(
                 item.Id,

@@ -55,7 +55,7 @@ internal sealed class ACongressYear
         );
         foreach (var step in (string[])["launch-approval", "guidance", Step])
             await year.DoAsync(year.Campaign.Id, step);
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         return year;
     }
 
@@ -114,8 +114,6 @@ internal sealed class ACongressYear
     public async Task<RunResult[]> TwiceAsync(CaseId id, string step)
     {
         var work = await forms.WorkAsync(id, step);
-        return await Task.WhenAll(
-            Enumerable.Range(0, 2).Select(_ => Task.Run(() => host.Runner.HandleAsync(id, work)))
-        );
+        return await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(() => host.Runner.RunAsync(id, work))));
     }
 }

@@ -70,7 +70,7 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
     public async Task LaunchAsync()
     {
         await DoAsync(RatingProcedures.Step, null, Planner, new { });
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
     }
 
     public static Task<RunResult> OpenAsync(TimersHost host) =>
@@ -191,7 +191,7 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
         {
             By = by,
         };
-        var result = await host.Runner.HandleAsync(@case.Id, command);
+        var result = await host.Runner.RunAsync(@case.Id, command);
         result.ShouldBeOfType<RunResult.Done>(
             result is RunResult.Refused refused
                 ? $"{step}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value.Select(text => $"{error.Key}: {text}")))}"

@@ -49,7 +49,7 @@ public sealed class AskingTests
                 asked = cells.Select(cell => new { organisation = cell.Value }),
             }
         );
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         return await host.StateAsync(opened.Id);
     }
 
@@ -64,7 +64,7 @@ public sealed class AskingTests
     {
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
         Done(
-            await host.Runner.HandleAsync(
+            await host.Runner.RunAsync(
                 @case.Id,
                 new CompleteWorkItem(
                     item.Id,
@@ -147,7 +147,7 @@ public sealed class AskingTests
                 },
             }
         );
-        await host.Get<CampaignKeeper>().RunAsync();
+        await host.Get<CampaignMonitor>().RunAsync();
         (await OfAsync(host, cells[2])).Outcome.ShouldBe("silent");
         (await OfAsync(host, cells[1])).Outcome.ShouldBe("changes");
     }
@@ -158,12 +158,9 @@ public sealed class AskingTests
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         var asking = await AskAsync(host, DemoProvince.MainCell, DemoProvince.OneAccountCell);
         (
-            await host.Runner.HandleAsync(
-                asking.Id,
-                new Withdraw("Không ban hành nữa", host.Clock.Today) { By = Officer }
-            )
+            await host.Runner.RunAsync(asking.Id, new Withdraw("Không ban hành nữa", host.Clock.Today) { By = Officer })
         ).ShouldBeOfType<RunResult.Done>();
-        await host.Get<CampaignKeeper>().RunAsync();
+        await host.Get<CampaignMonitor>().RunAsync();
         (await OfAsync(host, DemoProvince.MainCell)).Status.ShouldBe(CaseStatus.Withdrawn);
     }
 

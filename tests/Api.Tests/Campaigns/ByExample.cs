@@ -36,10 +36,10 @@ internal sealed class ByExample(TimersHost host)
 
     /// <summary>As before; where a second person is asked for, the counts wait for him.</summary>
     public async Task<RunResult> EnterAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
-        await host.Runner.HandleAsync(id, await WorkAsync(id, step, typed, outcome));
+        await host.Runner.RunAsync(id, await WorkAsync(id, step, typed, outcome));
 
     private Task<RunResult> ConfirmAsync(CaseId id, WorkItem asked) =>
-        host.Runner.HandleAsync(
+        host.Runner.RunAsync(
             id,
             new CompleteWorkItem(
                 asked.Id,

@@ -50,7 +50,7 @@ public sealed class CampaignEndpointTests(AHost host) : IClassFixture<AHost>
             )
         ).GetProperty("case");
         await CompleteAsync(officer, launching, null, new { });
-        await services.GetRequiredService<Launching>().RunAsync();
+        await services.GetRequiredService<CampaignLauncher>().RunAsync();
 
         var board = await officer.GetAsync($"/api/campaigns/{id}").JsonAsync();
         var total = board.GetProperty("total");

@@ -42,7 +42,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         );
         board.Reasons.Single().Words.ShouldBe("Dưới 3 đảng viên chính thức");
         (await campaign.ListAsync("excluded.small")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
-        (await host.Get<Launching>().RunAsync()).ShouldBe(0);
+        (await host.Get<CampaignLauncher>().RunAsync()).ShouldBe(0);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         (await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(campaign.LaunchAsync))))
             .Count(result => result is RunResult.Done)
             .ShouldBe(1);
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => host.Get<Launching>().RunAsync())));
+        await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => host.Get<CampaignLauncher>().RunAsync())));
         (await host.CasesAsync(CampaignProcedures.Congress)).Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
         before.WorkItems.Values.Single().Part.ShouldBe("launch");
         (await campaign.StateAsync()).WorkItems.Values.Single().Part.ShouldBe("adjust");
@@ -78,7 +78,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             .ShouldBeOfType<RunResult.Done>()
             .Case.Number;
         await campaign.LaunchAsync();
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
 
         (await campaign.ListAsync("excluded"))
             .Single(row => row.Organisation.Id == DemoProvince.MainCell.Value)
@@ -123,7 +123,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host, scheduledBy: "2026-01-09");
         (await campaign.LaunchAsync()).ShouldBeOfType<RunResult.Done>();
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         (await ToldAsync("2026-01-12")).ShouldBe(1, "all are late");
         (await ToldAsync("2026-01-13")).ShouldBe(0);
         (await ToldAsync("2026-01-19")).ShouldBe(0, "nothing has changed");
@@ -245,7 +245,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
                 ACampaign.Row(DemoProvince.GrassrootsCell, "remove", "dissolved")
             )
         ).ShouldBeOfType<RunResult.Done>();
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
 
         var board = await campaign.BoardAsync();
         board.ScopeWords.ShouldBe("Phạm vi lúc phát động 25, thêm 1, bớt 2, nay 24");
@@ -268,7 +268,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         {
             By = TimersHost.As(Roles.CellSecretary, DemoProvince.MainCell),
         };
-        (await host.Runner.HandleAsync(first.Id, withdraw)).ShouldBeOfType<RunResult.Done>();
+        (await host.Runner.RunAsync(first.Id, withdraw)).ShouldBeOfType<RunResult.Done>();
 
         foreach (var change in new[] { "remove", "add" })
         {
@@ -276,7 +276,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             (
                 await campaign.AdjustAsync(ACampaign.Row(DemoProvince.MainCell, change, ground))
             ).ShouldBeOfType<RunResult.Done>();
-            await host.Get<Launching>().RunAsync();
+            await host.Get<CampaignLauncher>().RunAsync();
         }
 
         (await host.CasesAsync(CampaignProcedures.Congress))
@@ -296,8 +296,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
                 .. cells.Where(cell => cell != DemoProvince.MainCell).Select(cell => ACampaign.Row(cell, "remove")),
             ])
         ).ShouldBeOfType<RunResult.Done>();
-        await host.Get<Launching>().RunAsync();
-        (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(0);
+        await host.Get<CampaignLauncher>().RunAsync();
+        (await host.Get<CampaignMonitor>().RunAsync()).ShouldBe(0);
         await campaign.DoAsync(
             DemoProvince.MainCell,
             "schedule",
@@ -306,8 +306,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         );
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-05");
 
-        (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(1);
-        (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(0);
+        (await host.Get<CampaignMonitor>().RunAsync()).ShouldBe(1);
+        (await host.Get<CampaignMonitor>().RunAsync()).ShouldBe(0);
         var ended = await campaign.StateAsync();
         (ended.Outcome, ended.Visits[CampaignProcedures.Step].Outcome).ShouldBe(("closed", "complete"));
         ended.Visits[CampaignProcedures.Step].Record!.Value.GetProperty("share").GetString().ShouldBe("100 %");
@@ -319,9 +319,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(0);
+        (await host.Get<CampaignMonitor>().RunAsync()).ShouldBe(0);
         await MoveAsync(host, "2026-08-31T08:00");
-        (await host.Get<CampaignKeeper>().RunAsync()).ShouldBe(1);
+        (await host.Get<CampaignMonitor>().RunAsync()).ShouldBe(1);
         (await campaign.StateAsync()).Visits[CampaignProcedures.Step].Outcome.ShouldBe("incomplete");
         (await campaign.OfAsync(DemoProvince.MainCell)).Status.ShouldBe(CaseStatus.Running);
     }
@@ -519,7 +519,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         List<string>? faults = null;
         // the rows are written, and their sums are not
         watch.Arm(1, async () => faults = await SubCaseVerification.SumsAsync(host.Get<IStore>(), default));
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         faults.ShouldNotBeNull().ShouldBeEmpty();
     }
 
@@ -530,8 +530,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var launching = host.Get<Launching>();
-        launching.Block = 5;
+        var launching = host.Get<CampaignLauncher>();
+        launching.BatchSize = 5;
         // the first block is open, and that cell is not in it
         watch.Arm(2, () => MoveCellAsync(host, DemoProvince.DelegatedCell, DemoProvince.MainCommittee));
         await launching.RunAsync();
@@ -555,9 +555,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var launching = host.Get<Launching>();
+        var launching = host.Get<CampaignLauncher>();
         var last = default(OrganisationId);
-        launching.Block = 5;
+        launching.BatchSize = 5;
         // the second block is decided already, as if nobody else took a number
         watch.Arm(2, async () =>
         {
@@ -632,9 +632,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
                 )
             ).ShouldBeOfType<RunResult.Done>();
         await campaign.LaunchAsync();
-        host.Get<Launching>().Block = block;
+        host.Get<CampaignLauncher>().BatchSize = block;
 
-        (await host.Get<Launching>().RunAsync()).ShouldBe(cells.Length - early.Length);
+        (await host.Get<CampaignLauncher>().RunAsync()).ShouldBe(cells.Length - early.Length);
 
         var cases = (await host.CasesAsync(CampaignProcedures.Congress))
             .OrderBy(row => row.Number, StringComparer.Ordinal)
@@ -661,11 +661,11 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             await using var host = await StartAsync(watch, join: command > 1);
             if (command == 1)
                 (await (await ACampaign.PlannedAsync(host)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
-            host.Get<Launching>().Block = block;
+            host.Get<CampaignLauncher>().BatchSize = block;
             watch.Arm(command);
             try
             {
-                await host.Get<Launching>().RunAsync();
+                await host.Get<CampaignLauncher>().RunAsync();
             }
             catch (Exception) when (watch.Died)
             {
@@ -688,9 +688,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
         var asReadBefore = (await host.Get<CampaignStore>().UnfinishedAsync()).Single();
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
 
-        await host.Get<Launching>().CarryOutAsync(asReadBefore, default);
+        await host.Get<CampaignLauncher>().CarryOutAsync(asReadBefore, default);
 
         (await campaign.BoardAsync()).Opened.ShouldBe(ACampaign.Cells - ACampaign.Small);
         await VerifyAsync(host);
@@ -703,9 +703,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var launching = host.Get<Launching>();
+        var launching = host.Get<CampaignLauncher>();
         var acts = host.Get<CampaignCommands>();
-        launching.Block = 5;
+        launching.BatchSize = 5;
         watch.Arm(2, () => acts.StopAsync(campaign.Province, campaign.Id, null, stop: true));
         (await launching.RunAsync()).ShouldBe(5);
         (await launching.RunAsync()).ShouldBe(0);
@@ -730,7 +730,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
         var acts = host.Get<CampaignCommands>();
-        var launching = host.Get<Launching>();
+        var launching = host.Get<CampaignLauncher>();
         (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
             .ShouldNotBeNull()
             .Errors.Keys.ShouldBe(["reason"]);
@@ -801,7 +801,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
                     Column.Int,
                     Column.Int
                 ).With(cell, to),
-                ReferenceDataCache.MoveVersion.With(),
+                ReferenceDataCache.IncrementVersion.With(),
             ]);
         await host.Get<UnitPathStore>().RewriteAsync(host.Clock.Today);
     }

@@ -35,7 +35,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             .ShouldBe([$"{ACongressYear.OfficialsOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
 
         var sheet = (
-            await TypedCases.SheetAsync(
+            await CampaignTableInput.SheetAsync(
                 await year.Campaign.ListAsync("all", officer),
                 host.Get<BulkCompletionQueries>(),
                 officer,
@@ -48,7 +48,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             (DemoProvince.OneAccountCell, "10/04/2027", null),
             (DemoProvince.MainCell, "17/04/2027", "true")
         );
-        var (saved, errors) = await TypedCases.SaveAsync(
+        var (saved, errors) = await CampaignTableInput.SaveAsync(
             sheet,
             form,
             host.Get<WorkItemCommands>(),
@@ -144,11 +144,11 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBe(columns);
 
         await using var file = new MemoryStream();
-        var (name, refusal) = await host.Get<TakenLists>()
+        var (name, refusal) = await host.Get<ListExporter>()
             .WriteAsync(
                 year.Campaign.Province,
-                BoardList.Campaign,
-                new([new(BoardList.Campaign, $"{year.Campaign.Id}")]),
+                BoardExport.Campaign,
+                new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
                 null,
                 Language.Vietnamese,
                 file
@@ -159,11 +159,11 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             sheet.ShouldContain(word);
 
         await using var own = new MemoryStream();
-        await host.Get<TakenLists>()
+        await host.Get<ListExporter>()
             .WriteAsync(
                 year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune),
-                BoardList.Campaign,
-                new([new(BoardList.Campaign, $"{year.Campaign.Id}")]),
+                BoardExport.Campaign,
+                new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
                 null,
                 Language.Vietnamese,
                 own
@@ -199,7 +199,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             form[SheetForm.Name("take", line.Key)] = "true";
             foreach (var field in sheet.Own)
                 if (line.Field(field.Id)?.Value is { } value)
-                    form[FieldPath.Name(SheetForm.Path(line, field.Id))] = JsonWords.Plain(value);
+                    form[FieldPath.Name(SheetForm.Path(line, field.Id))] = FormJson.ToText(value);
             if (
                 typed.FirstOrDefault(one => one.Cell.Value == line.Item.Case.Organisation.Id)
                 is not { PlannedOn: { } day } row

@@ -90,7 +90,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await year.BringAsync(DemoProvince.DelegatedCell, "approval");
         var id = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
         (
-            await host.Runner.HandleAsync(
+            await host.Runner.RunAsync(
                 id,
                 (await new ByExample(host).WorkAsync(id, "approval", outcome: "return")) with
                 {
@@ -279,7 +279,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         {
             By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
         };
-        (await host.Runner.HandleAsync(id, merged)).ShouldBeOfType<RunResult.Done>();
+        (await host.Runner.RunAsync(id, merged)).ShouldBeOfType<RunResult.Done>();
         (await host.StateAsync(id)).Outcome.ShouldBe("not-held");
         (await host.Get<ScopeProposals>().OfAsync(year.Campaign.Id, "congresses"))
             .ShouldNotBeNull()

@@ -109,7 +109,7 @@ public abstract class KilledLaunchTests
         await DieAsync(database, "update campaigns set state = 'running':1");
 
         var last = await FaultHost.StartAsync(database);
-        await last.Get<Launching>().RunAsync();
+        await last.Get<CampaignLauncher>().RunAsync();
         return last;
     }
 

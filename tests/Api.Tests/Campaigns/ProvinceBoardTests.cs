@@ -79,7 +79,7 @@ public sealed class ProvinceBoardTests(AWholeProvince host) : IClassFixture<AWho
             }
         );
         await CompleteAsync(planned.GetProperty("case"), null, new { });
-        await host.Factory.Services.GetRequiredService<Launching>().RunAsync();
+        await host.Factory.Services.GetRequiredService<CampaignLauncher>().RunAsync();
         return opened.Text("id");
 
         async Task<JsonElement> CompleteAsync(JsonElement @case, string? outcome, object data) =>

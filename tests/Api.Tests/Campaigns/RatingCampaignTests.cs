@@ -44,7 +44,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
         board.Reasons.Select(reason => (reason.Id, reason.Count)).ShouldBe([("new", board.Total.Excluded)]);
         var notRated = await RecordsAsync(host, "new");
         notRated.ShouldBe(board.Total.Excluded);
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         (await RecordsAsync(host, "new")).ShouldBe(notRated);
         await VerifyAsync(host);
     }
@@ -83,7 +83,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
             .Select(row => row.Case)
             .ShouldBe(cell.Take(2).Select(row => row.Id.ToString()), ignoreOrder: true);
 
-        var figures = new RatingFigures(new RatingStore(host.Get<IStore>()), host.Get<Views>());
+        var figures = new RatingFigures(new RatingStore(host.Get<IStore>()), host.Get<ViewContexts>());
         var counted = (
             await figures.OfAsync(year.Province, new RatingQuery(2026), RatingFigures.ByUnit, Language.Vietnamese)
         ).ShouldNotBeNull();
@@ -92,7 +92,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
             .Grades.Zip(counted.Total.Grades, (grade, count) => (grade.Id, count.Count, count.Share))
             .Take(2)
             .ShouldBe([("excellent", 2, "18,18 %"), ("good", 9, "81,81 %")]);
-        var lists = new RatingLists(new RatingStore(host.Get<IStore>()), figures, host.Get<Views>());
+        var lists = new RatingLists(new RatingStore(host.Get<IStore>()), figures, host.Get<ViewContexts>());
         (
             await lists.OfAsync(
                 year.Province,
@@ -114,7 +114,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
         await using var host = await StartAsync();
         var year = await ARatingYear.LaunchedAsync(host);
         await MoveAsync(host, "2026-03-14T08:00");
-        await host.Get<CampaignKeeper>().RunAsync();
+        await host.Get<CampaignMonitor>().RunAsync();
         (await year.BoardAsync()).State.ShouldBe("ended");
         await year.DoAsync(
             "close",
@@ -124,10 +124,10 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
             "Mưa lũ kéo dài."
         );
         (await host.StateAsync(year.Id)).WorkItems.Values.Single().Part.ShouldBe("adjust");
-        await host.Get<CampaignKeeper>().RunAsync();
+        await host.Get<CampaignMonitor>().RunAsync();
         (await year.BoardAsync()).State.ShouldBe("running");
         await MoveAsync(host, "2026-04-10T08:00");
-        await host.Get<CampaignKeeper>().RunAsync();
+        await host.Get<CampaignMonitor>().RunAsync();
         (await year.BoardAsync()).State.ShouldBe("ended");
         await year.DoAsync("close", "close", new(Roles.ProvincialOrganisationHead), new { });
         (await host.StateAsync(year.Id)).WorkItems.Values.Single().Step.ShouldBe("report");

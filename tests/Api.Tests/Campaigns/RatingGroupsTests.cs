@@ -55,7 +55,7 @@ public sealed class RatingGroupsTests
 
         var officer = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var viewer = Viewer.Of("", officer.Person!.Value, "", officer.Name, directory, today);
-        var figures = new RatingFigures(new RatingStore(store), host.Get<Views>());
+        var figures = new RatingFigures(new RatingStore(store), host.Get<ViewContexts>());
         async Task<string> StandsAsync() =>
             (
                 await figures.OfAsync(

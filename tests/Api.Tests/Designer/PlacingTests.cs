@@ -22,7 +22,7 @@ public sealed class PlacingTests(AHost host)
         var definition = WorkflowDocument
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")))
             .ToDefinition();
-        var spots = Placing.Of(definition);
+        var spots = DefaultLayout.Of(definition);
         spots.Keys.ShouldBe(definition.Nodes.Keys, ignoreOrder: true);
         spots[definition.First].ShouldBe(new Spot(0, 0));
         foreach (var (id, spot) in spots)

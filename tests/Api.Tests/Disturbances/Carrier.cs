@@ -141,7 +141,7 @@ internal sealed class Carrier(Desk desk)
 
     private async Task CountSubCasesAsync()
     {
-        await desk.Office.Get<CampaignKeeper>().RunAsync();
+        await desk.Office.Get<CampaignMonitor>().RunAsync();
         await desk.FollowAsync(about: null);
     }
 

@@ -113,7 +113,7 @@ public sealed class DisturbanceTests(WaitingOffice waiting, PostgresServer postg
         office.Line!.LoseNextCommit();
         var results = await office
             .Get<CaseRunner>()
-            .HandleInOrderAsync([(id, new AddComment(Turn.Reason) { By = Actor.Clock })]);
+            .RunInOrderSkippingRefusedAsync([(id, new AddComment(Turn.Reason) { By = Actor.Clock })]);
 
         office.Line.HasLost.ShouldBeTrue();
         results.ShouldHaveSingleItem().ShouldBeOfType<RunResult.Done>().Entry.ShouldBe(version + 1);

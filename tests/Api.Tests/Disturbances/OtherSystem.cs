@@ -19,7 +19,7 @@ internal static class OtherSystem
     {
         var data = JsonSerializer.SerializeToElement(new { shelf = "Kệ 7" });
         var answer = new AnswerFromSystem(turn.Item()!.Id, data) { By = Actor.Clock };
-        var result = await turn.Office.Get<CaseRunner>().HandleAsync(turn.Case.Id, answer);
+        var result = await turn.Office.Get<CaseRunner>().RunAsync(turn.Case.Id, answer);
         await turn.Desk.FollowAsync(turn.Case.Id);
         return new(result is RunResult.Done ? HttpStatusCode.OK : HttpStatusCode.Conflict, "");
     }

@@ -24,7 +24,7 @@ internal sealed class WaitingStates(Carrier carrier)
 
     private IEnumerable<Definition> Drawings =>
         desk
-            .Office.Reference.Definitions.Drawn.OrderBy(drawn => drawn.Nodes.Count)
+            .Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(drawn => drawn.Nodes.Count)
             .ThenBy(drawn => drawn.Id, StringComparer.Ordinal);
 
     public async Task<Waiting[]> PrepareAsync()

@@ -36,7 +36,7 @@ public sealed class CorrectedListTests
         foreach (var member in members)
         {
             var list = await host.Get<PaperQueries>()
-                .OneAsync(clerk, rating.Of(member.Id), "decision-1", Language.Vietnamese);
+                .FindAsync(clerk, rating.Of(member.Id), "decision-1", Language.Vietnamese);
             list!.Sheet.ShouldContain("số 08-QĐ/ĐU");
             list.Corrections.ShouldHaveSingleItem().Html.ShouldContain("Ghi nhầm");
         }

@@ -132,7 +132,7 @@ public sealed class DisciplinePaperTests
         var @case = province.Cases[0];
         var paper = SimulatedPapers
             .Of(province, ToldPapers.Citations)
-            .First(printed => printed.Paper.Drawn.Code == "KL-8")
+            .First(printed => printed.Paper.Definition.Code == "KL-8")
             .Paper;
         var made = @case.Entries.Single(entry => entry.Number == paper.Entry);
         var before = province.Organisations;
@@ -151,7 +151,7 @@ public sealed class DisciplinePaperTests
         var province = ToldPapers.After("member-discipline/scenarios/10-expelled.json");
         var (_, decision, writer) = SimulatedPapers
             .Of(province, ToldPapers.Citations)
-            .Last(made => made.Paper.Drawn.Code == "KL-8");
+            .Last(made => made.Paper.Definition.Code == "KL-8");
         var amendment = new PaperAmendment(decision.Number!, "200", "20", "Gõ nhầm");
         var correction = decision with { Correction = new(decision, amendment.Reason, Step: null, amendment) };
 
@@ -161,7 +161,7 @@ public sealed class DisciplinePaperTests
         string Print(MergeFieldRevision revision) =>
             CorrectionSheet.Print(
                 correction,
-                writer.Write(),
+                writer.Build(),
                 ToldPapers.Press,
                 definition: null!,
                 context: null!,

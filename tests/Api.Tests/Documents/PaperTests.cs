@@ -74,7 +74,7 @@ public sealed class PaperTests
         foreach (var paper in printed)
         {
             // the examples name no place of a meeting, and minutes leave a line for it
-            Regex.Replace(paper.Html, "Địa điểm: …+", "").ShouldNotContain(PaperPress.Blank);
+            Regex.Replace(paper.Html, "Địa điểm: …+", "").ShouldNotContain(TemplateCatalogue.Blank);
             paper.Html.ShouldNotContain("{{");
             paper.Html.ShouldNotContain("#0");
             Regex.IsMatch(paper.Html, @"#\d").ShouldBeFalse("a member is named, not numbered: " + paper.Html);
@@ -271,9 +271,9 @@ public sealed class PaperTests
     public void What_a_template_may_name_is_never_empty_because_of_where_it_stands()
     {
         var words = new Dictionary<string, object?> { ["for"] = "14" };
-        PaperWriter.Put(words, "count.good", "3");
-        PaperWriter.Put(words, "count.not-completed", "1");
-        PaperWriter.Put(words, "for", "15");
+        MergeFieldBuilder.Put(words, "count.good", "3");
+        MergeFieldBuilder.Put(words, "count.not-completed", "1");
+        MergeFieldBuilder.Put(words, "for", "15");
         words["count"]
             .ShouldBeOfType<Dictionary<string, object?>>()
             .ShouldBe(new Dictionary<string, object?> { ["good"] = "3", ["not-completed"] = "1" }, ignoreOrder: true);

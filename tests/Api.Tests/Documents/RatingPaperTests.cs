@@ -71,7 +71,7 @@ public sealed class RatingPaperTests
         var province = ToldPapers.After("member-rating/scenarios/01-typed-three-days-later.json");
         var rated = province.Cases.Single(@case => @case.Definition.Id == "member-rating");
         var papers = SimulatedPapers.Of(province, ToldPapers.Citations, rated).Select(printed => printed.Paper);
-        var own = papers.Single(paper => paper.Drawn.Code == "BC-XL");
+        var own = papers.Single(paper => paper.Definition.Code == "BC-XL");
         var ofAnotherCell = own with { Issuer = new(own.Issuer.Value + 1) };
 
         ListedCases.StepsOn(own, rated.State, rated.Definition).ShouldBe([own.Step]);

@@ -16,7 +16,7 @@ public sealed class ShippedTemplateTests
 {
     private static readonly (string Fault, Regex Shows)[] Rules =
     [
-        ("an empty merge field", new($@"{PaperPress.Blank}+|[:;,] *[.;,]|\(\)")),
+        ("an empty merge field", new($@"{TemplateCatalogue.Blank}+|[:;,] *[.;,]|\(\)")),
         ("a raw code", new(@"\{|#\d|\b[a-z]{2,}(-[a-z]{2,}|[A-Z][a-z])|\b(True|False|true|false|null|System)\b")),
         (
             "a date of another form",
@@ -134,7 +134,7 @@ public sealed class ShippedTemplateTests
             any with
             {
                 Template = TemplateTexts.Plain,
-                Html = ToldPapers.Press.Print(null, any.Writer.Write()),
+                Html = ToldPapers.Press.Print(null, any.Writer.Build()),
             }
         );
         return papers.ToLookup(paper => paper.Template);
@@ -143,7 +143,7 @@ public sealed class ShippedTemplateTests
     /// <summary>Prints a paper as it is after a clerk has filled in what its check page may ask for.</summary>
     private static string FilledIn(ToldPapers.Told paper)
     {
-        var printed = ToldPapers.Press.PrintMarked(paper.Template, paper.Writer.Write());
+        var printed = ToldPapers.Press.PrintMarked(paper.Template, paper.Writer.Build());
         var asked = BlankMarks
             .In(printed)
             .Where(place => place.IsBlank && paper.HasCheckPage)

@@ -24,7 +24,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     public async ValueTask InitializeAsync()
     {
         var data = host.Get<ReferenceDataCache>().Current;
-        if (data.Own.Keys("template").Any())
+        if (data.Overrides.Keys("template").Any())
             return;
         var administrator = await host.AsAsync(Administrator);
         foreach (var name in (string[])["meeting-minutes", "vote-minutes", "paper"])

@@ -66,13 +66,13 @@ public sealed class TemplateLimitTests(AHost host)
         var words = new { rows = Enumerable.Range(0, 100).ToList() };
 
         new TemplateEngine(own).Print("list", words).Fault.ShouldNotBeNull().En.ShouldContain(said);
-        new PaperType(own, new PaperType(shipped, null)).Print("list", words).ShouldBe("<p>Bản chung</p>");
+        new TemplateSet(own, new TemplateSet(shipped, null)).Print("list", words).ShouldBe("<p>Bản chung</p>");
     }
 
     [Fact]
     public void Every_shipped_template_keeps_the_limits_and_compiles_as_an_offices_own()
     {
-        var texts = host.Get<PaperPress>().On(OwnLayer.Empty, default).Texts;
+        var texts = host.Get<TemplateCatalogue>().On(OwnLayer.Empty, default).Texts;
         var engine = new TemplateEngine(texts);
         foreach (var name in texts.Names)
             engine.Print(name, new { }).Fault.ShouldBeNull(name);
@@ -110,7 +110,7 @@ public sealed class TemplateLimitTests(AHost host)
     {
         var register = host.Get<ReferenceDataCache>();
         var longAgo = new DateOnly(2025, 1, 1);
-        var number = register.Current.Own.Last;
+        var number = register.Current.Overrides.Last;
         var calls = new List<Call> { ReferenceDataCache.Invalidating() };
         foreach (var (name, html) in templates)
         {

@@ -50,7 +50,7 @@ public sealed class TemplateTests(AnOffice office)
         );
         office
             .Services.GetRequiredService<ReferenceDataCache>()
-            .Current.Own.Standing("template", "admission-decision")
+            .Current.Overrides.Standing("template", "admission-decision")
             .ShouldBeEmpty();
     }
 
@@ -86,9 +86,9 @@ public sealed class TemplateTests(AnOffice office)
                 }
             )
             .JsonAsync();
-        var press = office.Services.GetRequiredService<PaperPress>();
+        var press = office.Services.GetRequiredService<TemplateCatalogue>();
         var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
-        string On(DateOnly day) => press.On(register.Own, day).TextOf("redo-letter");
+        string On(DateOnly day) => press.On(register.Overrides, day).TextOf("redo-letter");
         On(NextMonth.AddDays(-1)).ShouldBe(register.Shipped.Templates["redo-letter"]);
         On(NextMonth).ShouldBe("<h1>Thư của xã</h1>\n");
         On(NextMonth.AddMonths(5)).ShouldBe(register.Shipped.Templates["redo-letter"]);

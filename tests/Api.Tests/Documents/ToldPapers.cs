@@ -19,7 +19,7 @@ internal static class ToldPapers
     public static readonly string Folder = Repository.Workflows;
     public static readonly ShippedFiles Files = new(Folder, null);
     public static readonly Citations Citations = new(Files.Shipped);
-    public static readonly PaperType Press = new PaperPress(Files.Shipped).On(OwnLayer.Empty, default);
+    public static readonly TemplateSet Press = new TemplateCatalogue(Files.Shipped).On(OwnLayer.Empty, default);
     private static readonly SimulationTables Tables = new(
         Files.Shipped.Competence,
         Files.Shipped.Rules,
@@ -39,7 +39,7 @@ internal static class ToldPapers
         string[] Assumed,
         OrganisationId Issuer,
         string Template,
-        PaperWriter Writer,
+        MergeFieldBuilder Writer,
         DateOnly Date,
         OrganisationDirectory Tree
     )
@@ -54,7 +54,7 @@ internal static class ToldPapers
 
     /// <summary>The remarks that papers of the case know in the end.</summary>
     public static IReadOnlyDictionary<string, string> Comments(string procedure, string given, string steps) =>
-        PaperWriter.CommentsIn(Run(procedure, given, steps).Case!.Entries, int.MaxValue);
+        MergeFieldBuilder.CommentsIn(Run(procedure, given, steps).Case!.Entries, int.MaxValue);
 
     /// <summary>The province at the end of the first story in a file.</summary>
     public static SimulatedProvince After(string file)
@@ -122,19 +122,19 @@ internal static class ToldPapers
                 .Of(province, Citations)
                 .Select(one => new Told(
                     one.Procedure,
-                    one.Paper.Drawn.Code,
+                    one.Paper.Definition.Code,
                     one.Paper.Number,
                     one.Paper.LapsedOn is not null,
                     one.Paper.Step,
-                    Press.Print(one.Paper.Drawn.Template, one.Writer.Write()),
+                    Press.Print(one.Paper.Definition.Template, one.Writer.Build()),
                     [
                         .. one
-                            .Writer.Assumed(Press.TextOf(one.Paper.Drawn.Template))
+                            .Writer.Assumed(Press.TextOf(one.Paper.Definition.Template))
                             .Select(value => value.Words.Vi)
                             .Distinct(),
                     ],
                     one.Paper.Issuer,
-                    one.Paper.Drawn.Template ?? TemplateTexts.Plain,
+                    one.Paper.Definition.Template ?? TemplateTexts.Plain,
                     one.Writer,
                     one.Paper.Date,
                     province.Organisations

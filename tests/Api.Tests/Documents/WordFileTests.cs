@@ -196,7 +196,7 @@ public sealed class WordFileTests
                         )
                 );
             },
-            new WordPaper("<table><tr><td>01-QĐ/ĐU</td><td>phân công nhiệm vụ</td></tr></table>", IsAcross: true)
+            new WordPaper("<table><tr><td>01-QĐ/ĐU</td><td>phân công nhiệm vụ</td></tr></table>", IsLandscape: true)
         );
         size.ShouldBe((16838u, 11906u, PageOrientationValues.Landscape));
         width.ShouldBe(14_287);

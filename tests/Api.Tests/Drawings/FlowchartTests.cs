@@ -16,8 +16,8 @@ public sealed class FlowchartTests(AHost host)
 {
     private ViewContext Context =>
         host
-            .Factory.Services.GetRequiredService<Views>()
-            .Context(host.Factory.Services.GetRequiredService<DemoHand>().Viewer(new(1)), Language.Vietnamese);
+            .Factory.Services.GetRequiredService<ViewContexts>()
+            .Context(host.Factory.Services.GetRequiredService<DemoActor>().Viewer(new(1)), Language.Vietnamese);
 
     private static readonly Definition[] Shipped =
     [
@@ -171,9 +171,9 @@ public sealed class FlowchartTests(AHost host)
     public void A_word_that_is_wider_than_a_card_is_broken()
     {
         var word = new string('a', 50);
-        var lines = Lettering.Name.Wrap(word, width: 100);
+        var lines = TextMetrics.Name.Wrap(word, width: 100);
         string.Concat(lines).ShouldBe(word);
-        lines.Max(Lettering.Name.WidthOf).ShouldBeLessThanOrEqualTo(100);
+        lines.Max(TextMetrics.Name.WidthOf).ShouldBeLessThanOrEqualTo(100);
     }
 
     [Fact]

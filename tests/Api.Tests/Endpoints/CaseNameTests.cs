@@ -19,7 +19,11 @@ public sealed class CaseNameTests
     {
         var directory = DemoProvince.Small().Directory();
 
-        CaseNames.FromStoredName(Language.English, stored, DemoProvince.MainCell, directory).ShouldBe(english);
-        CaseNames.FromStoredName(Language.Vietnamese, stored, DemoProvince.MainCell, directory).ShouldBe(stored);
+        CaseNameTranslation
+            .FromStoredName(Language.English, stored, DemoProvince.MainCell, directory)
+            .ShouldBe(english);
+        CaseNameTranslation
+            .FromStoredName(Language.Vietnamese, stored, DemoProvince.MainCell, directory)
+            .ShouldBe(stored);
     }
 }

@@ -27,7 +27,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             .Factory.Services.GetRequiredService<IStore>()
             .WriteAsync([
                 new Statement(change, Column.Int).With(last.GetProperty(key).GetInt32()),
-                ReferenceDataCache.MoveVersion.With(),
+                ReferenceDataCache.IncrementVersion.With(),
             ]);
 
         var seen = first.Concat(await RestAsync(next.ShouldNotBeNull("there is a second page"))).Select(Name).ToArray();

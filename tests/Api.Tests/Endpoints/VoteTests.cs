@@ -110,7 +110,7 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
 
         var formerTeller = new ReadScope(second.Person, [], false)
         {
-            Lost = [(Roles.Teller, state.Organisation), (second.Role, state.Organisation)],
+            LostPosts = [(Roles.Teller, state.Organisation), (second.Role, state.Organisation)],
         };
 
         (await cases.FindAsync(formerTeller, id)).ShouldNotBeNull();

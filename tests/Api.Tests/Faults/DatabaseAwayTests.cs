@@ -35,7 +35,7 @@ public sealed class DatabaseAwayTests
     public async Task A_PostgreSQL_that_is_stopped_and_started_is_worked_with_again()
     {
         await using var server = new PostgresServer { IsDurable = true };
-        await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), server.BeAwayAsync);
+        await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), server.WhileStoppedAsync);
     }
 
     [Fact, Trait("needs", "postgres"), Trait("part", "faults")]

@@ -85,7 +85,9 @@ public sealed class DefinitionTests(AHost host)
         var publish = new Statement(
             "update definitions set published = true, published_at = created_at where procedure = 'cycle'"
         );
-        await services.GetRequiredService<IStore>().WriteAsync([publish.With(), ReferenceDataCache.MoveVersion.With()]);
+        await services
+            .GetRequiredService<IStore>()
+            .WriteAsync([publish.With(), ReferenceDataCache.IncrementVersion.With()]);
 
         var secretary = await host.AsAsync(host.Secretary);
         var subject = new

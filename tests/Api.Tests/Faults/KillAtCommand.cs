@@ -91,13 +91,13 @@ internal sealed class KillStartup : IHostingStartup
 }
 
 /// <summary>The few cells of the demo become several blocks of a launch, so that one can die between two of them.</summary>
-internal sealed class SmallBlocks(Launching launching) : IHostedService
+internal sealed class SmallBlocks(CampaignLauncher launching) : IHostedService
 {
     public const int Size = 5;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        launching.Block = Size;
+        launching.BatchSize = Size;
         return Task.CompletedTask;
     }
 

@@ -34,7 +34,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database, Lock);
         await UntilWaitingAsync(database, 2);
 
-        await LookAsync(LockWatch.SilentLooks - 1);
+        await LookAsync(LockWatch.SilentCheckLimit - 1);
         waiter.IsCompleted.ShouldBeFalse();
         await LookAsync(1);
 
@@ -55,7 +55,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database, Lock);
         await UntilWaitingAsync(database, 1);
 
-        await LookAsync(LockWatch.SilentLooks);
+        await LookAsync(LockWatch.SilentCheckLimit);
 
         await waiter;
         line.Resume();
@@ -74,7 +74,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
 
         // a row of one field with 65,536 letters
         byte[] row = [0, 1, 0, 1, 0, 0, .. Enumerable.Repeat((byte)'a', 65_536)];
-        for (var rows = 1; rows <= 2 * LockWatch.SilentLooks; rows++)
+        for (var rows = 1; rows <= 2 * LockWatch.SilentCheckLimit; rows++)
         {
             await copy.WriteAsync(row);
             await copy.FlushAsync();
@@ -87,7 +87,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         }
         waiter.IsCompleted.ShouldBeFalse();
 
-        await LookAsync(LockWatch.SilentLooks);
+        await LookAsync(LockWatch.SilentCheckLimit);
         await waiter;
         await Should.ThrowAsync<NpgsqlException>(copy.DisposeAsync().AsTask());
     }
@@ -97,7 +97,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
     {
         await using var holder = await HoldingAsync(database + Frozen);
 
-        await LookAsync(2 * LockWatch.SilentLooks);
+        await LookAsync(2 * LockWatch.SilentCheckLimit);
 
         await holder.AskAsync("commit");
     }
@@ -109,7 +109,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database + Frozen, Lock);
         await UntilWaitingAsync(database, 1);
 
-        await LookAsync(2 * LockWatch.SilentLooks);
+        await LookAsync(2 * LockWatch.SilentCheckLimit);
 
         await holder.AskAsync("commit");
         await waiter;
@@ -124,14 +124,14 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database, Lock);
         await UntilWaitingAsync(database, 1);
 
-        for (var statement = 0; statement < 2 * LockWatch.SilentLooks; statement++)
+        for (var statement = 0; statement < 2 * LockWatch.SilentCheckLimit; statement++)
         {
             await holder.AskAsync("select 1");
             await LookAsync(1);
         }
         var longStatement = holder.AskAsync("select pg_advisory_xact_lock(2)");
         await UntilWaitingAsync(database, 2);
-        await LookAsync(2 * LockWatch.SilentLooks);
+        await LookAsync(2 * LockWatch.SilentCheckLimit);
         await gate.CloseAsync();
 
         await longStatement;
@@ -149,6 +149,6 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
     private async Task LookAsync(int times)
     {
         for (var look = 0; look < times; look++)
-            await watch.LookAsync();
+            await watch.CheckAsync();
     }
 }

@@ -25,15 +25,15 @@ public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
     [Theory, InlineData("write"), InlineData("step"), InlineData("copy")]
     public async Task A_holder_writes_nothing_after_it_has_lost_its_turn(string way)
     {
-        var late = store.BeforeOtherHostsAsync("list", async () =>
+        var late = store.WithLockAsync("list", async () =>
         {
             await NoteAsync(way, "in time");
             await EndTurnAsync(database);
             return await NoteAsync(way, "late");
         });
 
-        store.IsPassing(await Should.ThrowAsync<NpgsqlException>(late)).ShouldBeTrue();
-        await store.BeforeOtherHostsAsync("list", () => NoteAsync(way, "next"));
+        store.IsTransient(await Should.ThrowAsync<NpgsqlException>(late)).ShouldBeTrue();
+        await store.WithLockAsync("list", () => NoteAsync(way, "next"));
         (await AskAsync(database, "select string_agg(words, ', ' order by words) from notes")).ShouldBe(
             "in time, next"
         );
@@ -42,7 +42,7 @@ public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
     [Fact]
     public async Task Work_that_was_stored_is_a_success_even_if_the_turn_is_lost_afterwards()
     {
-        var isStored = await store.BeforeOtherHostsAsync("list", async () =>
+        var isStored = await store.WithLockAsync("list", async () =>
         {
             await NoteAsync("write", "in time");
             await EndTurnAsync(database);
@@ -53,7 +53,7 @@ public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
     }
 
     [Fact]
-    public Task A_long_turn_shows_that_its_host_is_alive() => store.BeforeOtherHostsAsync("list", async () =>
+    public Task A_long_turn_shows_that_its_host_is_alive() => store.WithLockAsync("list", async () =>
         {
             await UntilAsync(database, 1, "state = 'idle in transaction' and query = 'select 1'");
             return true;

@@ -45,7 +45,7 @@ public sealed class StandbyTests : IAsyncLifetime
         var version = $"select version from cases where id = '{@case}'";
         (await DoctorAsync(database)).ShouldMatch("ok +replication.*The standby confirms");
 
-        await standby.BeAwayAsync(async () =>
+        await standby.WhileStoppedAsync(async () =>
         {
             await officials.SendAsync(step).ProblemAsync(503, "outcome-unknown");
             (await AskAsync(database, version)).ShouldBe(2, "the primary shows the step");

@@ -287,5 +287,5 @@ internal sealed class ABusyYear(Installation office)
     private string PathOf(Organisation one) => office.Directory.PathAt(one.Id, Today);
 
     private string VersionOf(string procedure) =>
-        office.Get<ReferenceDataCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId;
+        office.Get<ReferenceDataCache>().Current.Definitions.LatestEvenIfOff(procedure)!.VersionId;
 }

@@ -50,8 +50,8 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         counts.Keeping.ShouldBe(new(1, 2));
         var root = office.Directory.Root;
         var inNovember = new DateOnly(2026, 11, 20);
-        var year = UnitMeetingBook.MonthsUntil(inNovember);
-        var book = new UnitMeetingBook(
+        var year = MeetingMetrics.MonthsUntil(inNovember);
+        var book = new MeetingMetrics(
             await office.Get<FigureStore>().OwedAsync("/", year, inNovember),
             year,
             office.Get<ReferenceDataCache>().Current,
@@ -65,7 +65,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
             office.Get<MeetingStore>(),
             office.Get<ReferenceDataCache>(),
             office.Get<ProvinceSums>(),
-            office.Get<Views>()
+            office.Get<ViewContexts>()
         ).OfAsync(office.Administrator, 2026, Language.Vietnamese);
         (page.Keeping.Part, page.Keeping.Whole).ShouldBe((1, 2));
     }
@@ -79,7 +79,9 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
             .MeetingsAsync("/", FigurePeriod.Year(2026), office.Get<CaseClock>().Today, default);
         counts.Keeping.IsKnown.ShouldBeFalse();
         var root = office.Directory.Root;
-        (await office.Get<UnitBooks>().ReadAsync(root)).Find(root, UnitFigure.Met).Number.IsKnown.ShouldBeFalse();
+        (await office.Get<UnitMetricsReader>().ReadAsync(root))
+            .Find(root, UnitFigure.Met)
+            .Number.IsKnown.ShouldBeFalse();
     }
 
     private static Task MeetAsync(
@@ -97,7 +99,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
                 id,
                 $"SH-{id}",
                 procedure,
-                office.Get<ReferenceDataCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId,
+                office.Get<ReferenceDataCache>().Current.Definitions.LatestEvenIfOff(procedure)!.VersionId,
                 cell.Id,
                 office.Directory.PathAt(cell.Id, at.Day),
                 Subject.OrganisationKind,

@@ -49,14 +49,14 @@ public sealed class UpgradedPaperTests
 
         await host.ShouldPrintAsAsync(Fixture);
 
-        var reader = host.Get<Views>().ProvinceReader();
+        var reader = host.Get<ViewContexts>().ProvinceReader();
         foreach (var (found, paper) in await host.PapersAsync())
         {
             var name = $"{found.State.Number} {paper.Id}";
             var content = await host.Get<FrozenPapers>().ReadAsync(paper, found, reader);
             content.IsReworded.ShouldBe(asFrozen[name] != asIssued[name], name);
             var printed = await host.Get<PaperQueries>()
-                .OneAsync(reader, found.State.Id, paper.Id, Language.Vietnamese);
+                .FindAsync(reader, found.State.Id, paper.Id, Language.Vietnamese);
             var hasNotice = WebUtility.HtmlDecode(printed!.Sheet).Contains("khác bản đã ký", StringComparison.Ordinal);
             hasNotice.ShouldBe(content.IsReworded, name);
         }

@@ -51,7 +51,7 @@ public sealed class DaysTests
     [InlineData("không rõ", null)]
     [InlineData("12/5/96/4", null)]
     public void A_day_is_read_as_people_write_it(string text, string? meant) =>
-        (Days.Of(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(meant);
+        (DateParser.Of(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(meant);
 
     [Fact]
     public void A_day_is_the_same_in_every_form()
@@ -75,7 +75,10 @@ public sealed class DaysTests
                 (after, form) =>
                 {
                     var day = new DateOnly(1900, 1, 1).AddDays(after);
-                    return Days.Of(day.ToDateTime(default).ToString(forms[form], CultureInfo.InvariantCulture), Today)
+                    return DateParser.Of(
+                            day.ToDateTime(default).ToString(forms[form], CultureInfo.InvariantCulture),
+                            Today
+                        )
                             is [var read]
                         && read == new KnownDay(day);
                 }
@@ -90,7 +93,7 @@ public sealed class DaysTests
         Check.One(
             Seeded.WithMaxTest(1_000),
             Prop.ForAll(Gen.Choose(0, Signs.Length - 1).ArrayOf().ToArbitrary(), letters =>
-                Days.Of(string.Concat(letters.Select(at => Signs[at])), Today) is not { } days
+                DateParser.Of(string.Concat(letters.Select(at => Signs[at])), Today) is not { } days
                 || days.All(day => day.First.Year is >= 1900 and <= 2100)
             )
         );
@@ -111,7 +114,7 @@ public sealed class DaysTests
                 fields =>
                 {
                     var line = string.Join(';', fields.Select(field => $"\"{field.Replace("\"", "\"\"")}\""));
-                    var read = DelimitedBook
+                    var read = DelimitedFile
                         .Records(new StringReader($"{line}\r\n{line}"), ';')
                         .Select(record => record.ToArray())
                         .ToList();
@@ -128,9 +131,9 @@ public sealed class DaysTests
         {
             // TCVN3 has no capitals with a tone: a font of capitals shows the small ones
             OldFonts
-                .Decode(letter.Value[0].GetString()!, Letters.Tcvn3)
+                .Decode(letter.Value[0].GetString()!, FontEncoding.Tcvn3)
                 .ShouldBeOneOf(letter.Name, letter.Name.ToLowerInvariant());
-            OldFonts.Decode(letter.Value[1].GetString()!, Letters.Vni).ShouldBe(letter.Name);
+            OldFonts.Decode(letter.Value[1].GetString()!, FontEncoding.Vni).ShouldBe(letter.Name);
         }
     }
 }

@@ -146,7 +146,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     {
         await using var office = await installations.WithOrganisationsAsync();
         var import = await office.ReadAsync(ListKind.Members, "members.xlsx");
-        (await office.Get<ImportCommands>().LeaveAsync(office.Administrator, import.Number)).ShouldBeNull();
+        (await office.Get<ImportCommands>().AbandonAsync(office.Administrator, import.Number)).ShouldBeNull();
         (await FilesAsync(office)).ShouldBe(0);
         (await office.RowsAsync(import, RowState.New)).ShouldBeEmpty();
         (await office.Get<ImportCommands>().ConfirmAsync(office.Administrator, import.Number)).Refusal!.Code.ShouldBe(

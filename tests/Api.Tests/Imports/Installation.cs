@@ -118,7 +118,7 @@ public sealed class Installation : IAsyncDisposable
     }
 
     public async Task<ImportView> ViewAsync(int number) =>
-        (await Get<ImportQueries>().OneAsync(Administrator, number, Language.Vietnamese))!;
+        (await Get<ImportQueries>().FindAsync(Administrator, number, Language.Vietnamese))!;
 
     public async Task<ImportView> ConfirmAsync(ImportView import)
     {

@@ -76,10 +76,10 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
 
         (
             await office
-                .Get<TakenLists>()
+                .Get<ListExporter>()
                 .WriteAsync(
                     secretary,
-                    MemberList.Members,
+                    MemberExport.Members,
                     new([new("organisation", $"{other}")]),
                     null,
                     Language.Vietnamese,
@@ -87,7 +87,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                 )
         ).Refusal!.Code.ShouldBe("not-found");
         var told = (
-            await new UserStore(office.Store, office.Get<ReferenceDataCache>(), office.Get<CaseClock>()).ProtocolAsync()
+            await new UserStore(office.Store, office.Get<ReferenceDataCache>(), office.Get<CaseClock>()).AuditLogAsync()
         ).Items[0];
         (told.Act, told.OtherName, told.ByName, told.Detail).ShouldBe(
             ("list-exported", "danh sách đảng viên", "Trần Thị Bình", "Chi bộ thôn 2; 6 đảng viên")
@@ -117,7 +117,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                     Suspended: Has(8),
                     TransferPending: Has(16)
                 );
-                var (read, said, gone) = MemberWords.State(MemberList.StateWords(one))!.Value;
+                var (read, said, gone) = MemberWords.State(MemberExport.StateWords(one))!.Value;
                 var listed = new ListedMember("Mẫu", null, [], State: read, Marks: said);
                 gone.ShouldBeFalse();
                 listed
@@ -133,7 +133,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                         one.Cell,
                         12
                     )
-                    .ShouldBe(one, MemberList.StateWords(one));
+                    .ShouldBe(one, MemberExport.StateWords(one));
             }
     }
 
@@ -141,7 +141,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         office.Directory.All.First(one => one.Name == name).Id;
 
     private static IEnumerable<string> Texts(string path) =>
-        new XlsxBook(path)
+        new XlsxFile(path)
             .Rows(0)
             .SelectMany(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray());
 
@@ -155,8 +155,8 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         var path = folder.File($"{Guid.NewGuid():N}.xlsx");
         await using var to = File.Create(path);
         var (name, refusal) = await office
-            .Get<TakenLists>()
-            .WriteAsync(viewer, MemberList.Members, new(filter), purpose, Language.Vietnamese, to);
+            .Get<ListExporter>()
+            .WriteAsync(viewer, MemberExport.Members, new(filter), purpose, Language.Vietnamese, to);
         refusal.ShouldBeNull(refusal?.Sentence.Vi);
         return (name, path);
     }

@@ -20,12 +20,12 @@ public sealed class OrganisationListTests(Installations installations) : IClassF
         await using (var to = File.Create(path))
             (
                 await office
-                    .Get<TakenLists>()
+                    .Get<ListExporter>()
                     .WriteAsync(office.Administrator, "organisations", new([]), null, Language.English, to)
             ).ShouldBe(("to-chuc-dang_dang-bo-tinh-mau_2026-12-17.xlsx", null));
         string[][] rows =
         [
-            .. new XlsxBook(path)
+            .. new XlsxFile(path)
                 .Rows(0)
                 .Select(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray()),
         ];

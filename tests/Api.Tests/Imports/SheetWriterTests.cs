@@ -55,7 +55,7 @@ public sealed class SheetWriterTests : IDisposable
             using var writer = new SheetWriter(to, "A/B: [Mẫu]", [new("Tên")]);
             writer.Row(text);
         });
-        new XlsxBook(Path).Rows(0).Select(row => row[0].Text).Last().ShouldBe(text);
+        new XlsxFile(Path).Rows(0).Select(row => row[0].Text).Last().ShouldBe(text);
         using var zip = ZipFile.OpenRead(Path);
         using var sheet = zip.GetEntry("xl/worksheets/sheet1.xml")!.Open();
         var cell = XDocument.Load(sheet).Descendants().Last(e => e.Name.LocalName == "c");
@@ -143,7 +143,7 @@ public sealed class SheetWriterTests : IDisposable
             using var writer = new SheetWriter(to, "Danh sách 🌸", [new("Họ và tên")]);
             writer.Row(Name);
         });
-        new XlsxBook(Path).Rows(0).Last()[0].Text.ShouldBe(Name);
+        new XlsxFile(Path).Rows(0).Last()[0].Text.ShouldBe(Name);
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public sealed class SheetWriterTests : IDisposable
                     using var writer = new SheetWriter(to, "Mẫu", [.. texts.Select(_ => new SheetColumn("Tên"))]);
                     writer.Row([.. texts.Select(text => (SheetValue)text)]);
                 });
-                var row = new XlsxBook(Path).Rows(0).Last();
+                var row = new XlsxFile(Path).Rows(0).Last();
                 return texts.Index().All(text => row[text.Index].Text.Trim() == text.Item);
             })
         );
@@ -182,7 +182,7 @@ public sealed class SheetWriterTests : IDisposable
         var again = ListFiles.Open(Path, "", ListKind.Members, Samples.Context(new DateOnly(2027, 6, 30)));
         again.Head.Unused.ShouldBe(["Lý do"]);
         again.Members().Select(line => line.Faults[0].Words.Vi).ShouldBe(reasons.Values);
-        var rows = new XlsxBook(Path).Rows(0).Select(row => row.Copy()).ToList();
+        var rows = new XlsxFile(Path).Rows(0).Select(row => row.Copy()).ToList();
         rows[1][3].Text.ShouldBe("31/02/1972");
         (rows[1][10].Kind, rows[1][15].Text).ShouldBe((CellKind.Day, "31/02/1972 không phải là ngày."));
     }
@@ -223,7 +223,7 @@ public sealed class SheetWriterTests : IDisposable
             );
             writer.Row(at, SheetValue.Share(1465, 1576), SheetValue.Share(0, 0), (DateOnly?)new DateOnly(2026, 12, 17));
         });
-        var row = new XlsxBook(Path).Rows(0).Last();
+        var row = new XlsxFile(Path).Rows(0).Last();
         (row[0].Kind, row[0].Number).ShouldBe((CellKind.Day, 46_373.34375));
         (row[1].Kind, row[1].Text).ShouldBe((CellKind.Number, "92.95"));
         row[2].IsEmpty.ShouldBeTrue();

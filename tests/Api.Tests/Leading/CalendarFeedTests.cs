@@ -48,7 +48,7 @@ public abstract class CalendarFeedTests(AHost host)
             "node",
             [Path.Combine(Repository.Peers, "calendar.mjs"), folder.File("feed.ics")]
         );
-        await reader.EndAsync();
+        await reader.WaitForExitAsync();
         reader.ExitCode.ShouldBe(0, string.Join('\n', reader.Lines));
         return reader.Lines;
     }

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Mail.Gateway;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Tests.Endpoints;

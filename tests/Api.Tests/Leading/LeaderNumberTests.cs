@@ -47,7 +47,8 @@ public sealed class LeaderNumberTests : IAsyncLifetime
         await CheckAsync();
         var campaign = new OpenCaseRequest("congress-campaign", DemoProvince.Province.Value, null, null);
         (
-            await host.Get<DemoHand>().OpenAsync(Procedures.Organisations.Roles.ProvincialOrganisationOfficer, campaign)
+            await host.Get<DemoActor>()
+                .OpenAsync(Procedures.Organisations.Roles.ProvincialOrganisationOfficer, campaign)
         ).ShouldBeTrue();
         await LiveUntilAsync(new(2026, 6, 1));
         await host.DoAsync(
@@ -95,11 +96,13 @@ public sealed class LeaderNumberTests : IAsyncLifetime
             foreach (var @case in (await cases.StatesAsync(running, default)).Values.OrderBy(@case => @case.Number))
             foreach (
                 var item in @case
-                    .WorkItems.Values.Where(item => host.Get<Views>().Definition(@case)[item.Step].Campaign is null)
+                    .WorkItems.Values.Where(item =>
+                        host.Get<ViewContexts>().Definition(@case)[item.Step].Campaign is null
+                    )
                     .Take(1)
             )
                 if (chance.Next(3) > 0 || @case.Organisation == DemoProvince.Province)
-                    await host.Get<DemoHand>().DoAsync(@case, item, null);
+                    await host.Get<DemoActor>().CompleteAsync(@case, item, null);
             await host.MoveClockAsync($"{day:O}");
         }
     }

@@ -156,7 +156,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
 
         await page.OpenAsync(page.Values("a[href$='only=returned']", "href")[0]);
 
-        var reasons = DemoCase.All.Select(story => $"Trả lại: {story.Turn?.Reason}");
+        var reasons = DemoAdmission.All.Select(story => $"Trả lại: {story.Turn?.Reason}");
         reasons.ShouldContain(page.Texts(".rows .urged")[0]);
     }
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Seeds;

@@ -22,7 +22,7 @@ public sealed class RestrictedLateWorkTests
         await host.MoveToAsync("2026-02-23T08:00");
         var leader = TimersHost.As(Roles.CommitteeSecretary, DemoProvince.MainCommittee);
 
-        var refusal = await host.Runner.HandleAllAsync(_ =>
+        var refusal = await host.Runner.RunUnlessAnyRefusedAsync(_ =>
             Task.FromResult(new ManyCommands([HandOver(ordinary), HandOver(secret)], []))
         );
 

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;

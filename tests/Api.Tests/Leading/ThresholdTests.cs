@@ -21,7 +21,7 @@ public sealed class ThresholdTests
         LatePoor = 10,
         LapseDays = 110,
         LaunchDays = 14,
-        UrgingDays = 30,
+        FollowUpDays = 30,
     };
 
     [Theory]

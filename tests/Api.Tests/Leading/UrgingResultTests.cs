@@ -25,7 +25,7 @@ public abstract class UrgingResultTests(AHost host)
         await host.Factory.Services.SwitchOffAllButAsync();
         var page = await Visitor.AtAsync(host, Leader, "/");
         page.Texts(".urged-sum a").ShouldBe(["Đã đôn đốc 1 người, 1 đã trả lời"]);
-        const string Answer = $"trả lời, hẹn 09/01: “{DemoEvents.UrgingAnswer}”";
+        const string Answer = $"trả lời, hẹn 09/01: “{DemoEvents.FollowUpAnswer}”";
         page.Texts(".urged-sum small").ShouldHaveSingleItem().ShouldEndWith(Answer);
         await page.OpenAsync("/units/1/below");
         page.Texts(".heat .follow a").ShouldBe(["Hẹn 09/01", "Đôn đốc"]);
@@ -43,7 +43,7 @@ public abstract class UrgingResultTests(AHost host)
         page.Texts(".follow .missed").ShouldBe(["Lỡ hẹn 09/01"]);
         await page.FollowAsync(Tally);
         page.Texts(".rows > li > a").ShouldBe(["Lỡ hẹn 09/01", "Chờ trả lời"]);
-        page.Text.ShouldContain(DemoEvents.UrgingAnswer);
+        page.Text.ShouldContain(DemoEvents.FollowUpAnswer);
         await page.OpenAsync($"/units/{DemoProvince.MainCell}/urgings");
         page.Text.ShouldContain("Đã đôn đốc 1 người, chưa ai trả lời");
 
@@ -55,7 +55,7 @@ public abstract class UrgingResultTests(AHost host)
         await page.OpenAsync("/late?organisation=2");
         page.Texts(".late-steps .urged").ShouldContain("Đã đôn đốc ngày 12/01");
 
-        var promised = host.Get<DemoHand>()
+        var promised = host.Get<DemoActor>()
             .Holder(Procedures.Organisations.Roles.CellSecretary, DemoProvince.DelegatedCell)
             .Person;
         await page.OpenAsync($"/late/urge?holder={promised}");

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;

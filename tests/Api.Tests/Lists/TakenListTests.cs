@@ -23,7 +23,7 @@ public sealed class TakenListTests(AHost host)
         await ACaseAsync();
         foreach (
             var list in host
-                .Factory.Services.GetRequiredService<TakenLists>()
+                .Factory.Services.GetRequiredService<ListExporter>()
                 .All.Where(list => !NotHis.Contains(list.Id))
         )
         {
@@ -34,7 +34,7 @@ public sealed class TakenListTests(AHost host)
             taken.Header.ShouldAllBe(title => title.Length > 0);
             var told = (await administrator.GetAsync("/api/users/protocol?act=list-exported").JsonAsync()).Items()[0];
             told.Text("sentence").ShouldStartWith($"Tải về Excel {list.Name.Vi}: ");
-            told.Text("sentence").ShouldContain($"{taken.Rows.Count} {list.Lines.Vi}");
+            told.Text("sentence").ShouldContain($"{taken.Rows.Count} {list.RowNoun.Vi}");
             told.Text("reason").ShouldBe("Kiểm tra");
         }
     }
@@ -81,7 +81,7 @@ public sealed class TakenListTests(AHost host)
             "Đề nghị ghi danh sách dùng vào việc gì."
         );
         using var file = await officer.PostAsync(address, officer.Page, "", ("purpose", "Đại hội"));
-        (await Workbook.OfAsync(file, "members")).Rows.Count.ShouldBeGreaterThan(TakenLists.WithoutPurpose);
+        (await Workbook.OfAsync(file, "members")).Rows.Count.ShouldBeGreaterThan(ListExporter.MaxPeopleWithoutPurpose);
 
         var secretary = await PortalSession.SignInAsync(host, host.Secretary);
         using var own = await secretary.PostAsync(
@@ -89,7 +89,9 @@ public sealed class TakenListTests(AHost host)
             await secretary.GetAsync("/members"),
             ""
         );
-        (await Workbook.OfAsync(own, "members")).Rows.Count.ShouldBeLessThanOrEqualTo(TakenLists.WithoutPurpose);
+        (await Workbook.OfAsync(own, "members")).Rows.Count.ShouldBeLessThanOrEqualTo(
+            ListExporter.MaxPeopleWithoutPurpose
+        );
     }
 
     [Fact]
@@ -103,16 +105,16 @@ public sealed class TakenListTests(AHost host)
                 clock.Now,
                 new PersonId(person),
                 name,
-                TakenLists.Act,
+                ListExporter.Act,
                 new(Other: "danh sách đảng viên", People: people)
             );
         await TakenAsync(901, "Người tải nhiều", 15_000);
         await TakenAsync(902, "Người tải ít", 20_000);
-        var taken = host.Factory.Services.GetRequiredService<TakenPeople>();
-        (await taken.ManySinceAsync(clock.Today)).ShouldBeEmpty();
+        var taken = host.Factory.Services.GetRequiredService<ExportMonitor>();
+        (await taken.AboveThresholdSinceAsync(clock.Today)).ShouldBeEmpty();
 
         await TakenAsync(901, "Người tải nhiều", 5_001);
-        (await taken.ManySinceAsync(clock.Today))
+        (await taken.AboveThresholdSinceAsync(clock.Today))
             .ShouldHaveSingleItem()
             .ShouldBe(new(new PersonId(901), "Người tải nhiều", clock.Today, 20_001, 2));
         var administrator = await PortalSession.SignInAsync(host, host.UserWith(Roles.Administrator));

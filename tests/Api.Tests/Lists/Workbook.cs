@@ -37,7 +37,7 @@ internal sealed record Workbook(
             await answer.Content.CopyToAsync(to);
         string[][] rows =
         [
-            .. new XlsxBook(path)
+            .. new XlsxFile(path)
                 .Rows(0)
                 .Select(row => Enumerable.Range(0, row.Width).Select(column => row[column].Text).ToArray()),
         ];

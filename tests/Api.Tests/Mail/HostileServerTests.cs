@@ -54,7 +54,7 @@ public sealed class HostileServerTests
             [.. Plain, "<", "> 250 ok", "<", "> 250 ok", "<", "> 354 go ahead", ".", "…", "> 250 queued at last"]
         );
         (result.Verdict, result.Code, result.Text).ShouldBe((MailVerdict.Accepted, 250, "queued at last"));
-        SmtpSession.ForTheWholeMail.ShouldBe(TimeSpan.FromMinutes(10), "RFC 5321 4.5.3.2.6");
+        SmtpSession.ContentTimeout.ShouldBe(TimeSpan.FromMinutes(10), "RFC 5321 4.5.3.2.6");
     }
 
     [Fact]

@@ -1,5 +1,5 @@
 using Ical.Net;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -65,7 +65,7 @@ public sealed class InvitationTests
         );
         (await host.Get<IDatabase>().WriteAsync([unaddress.With(person)]))[0].ShouldBe(2);
         var now = host.Clock.Now;
-        host.Clock.LiveAt(Instant.StartOf(on));
+        host.Clock.Backdate(Instant.StartOf(on));
         await host.Get<UserTransactions>()
             .RunAsync(async changes =>
             {
@@ -73,7 +73,7 @@ public sealed class InvitationTests
                 await changes.CommitAsync(person, "");
                 return true;
             });
-        host.Clock.LiveAt(now);
+        host.Clock.Backdate(now);
         return await host.Sender.SendDueAsync();
     }
 

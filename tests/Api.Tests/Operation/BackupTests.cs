@@ -54,7 +54,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             ["--map-root-user", "--mount", "sh", "-c", OnFullDisk, "sh", .. command],
             folder.Path
         );
-        await program.EndAsync();
+        await program.WaitForExitAsync();
 
         new Answer(program.ExitCode, string.Join('\n', program.Lines)).ShouldSay(0, "Backed up to");
         (await RunAsync("verify", backup, Key)).ShouldSay(0, "everything agrees");
@@ -340,7 +340,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     private async Task<Answer> RunBesideAsync(params string[] line)
     {
         await using var program = ChildProcess.StartGuarded("dotnet", [AppProcess.Program, .. line], folder.Path);
-        await program.EndAsync();
+        await program.WaitForExitAsync();
         return new(program.ExitCode, string.Join('\n', program.Lines));
     }
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Health;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
@@ -145,7 +145,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
             },
             async () =>
             {
-                await host.Smtp.TakeAllAsync();
+                await host.Smtp.AcceptAllAsync();
                 host.Time.Advance(TimeSpan.FromSeconds(61));
                 await host.Get<OutboxSender>().SendDueAsync();
             }
@@ -225,12 +225,12 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         var notice = await years.FormAsync(2028) with { Issuer = "Bộ Mẫu", Number = "1/TB", Date = "1/10/2027" };
         try
         {
-            clock.LiveAt(Instant.StartOf(new(2027, 10, 2)));
+            clock.Backdate(Instant.StartOf(new(2027, 10, 2)));
             (await host.Get<Doctor>().CheckAsync())
                 .Single(check => check.Id == "holidays")
                 .Urgency.ShouldBe(Urgency.Fine);
 
-            clock.LiveAt(Instant.StartOf(new(2027, 10, 3)));
+            clock.Backdate(Instant.StartOf(new(2027, 10, 3)));
             await TurnsAsync(
                 "holidays",
                 Urgency.ThisWeek,
@@ -240,7 +240,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         }
         finally
         {
-            clock.LiveAt(now);
+            clock.Backdate(now);
         }
     }
 

@@ -32,7 +32,7 @@ public sealed class FlushedBackupTests
         ];
 
         await using var program = ChildProcess.Start("strace", [.. tracing, "dotnet", AppProcess.Program, .. backup]);
-        await program.EndAsync();
+        await program.WaitForExitAsync();
 
         program.ExitCode.ShouldBe(0, string.Join('\n', program.Lines));
         var calls = File.ReadLines(folder.File("calls")).Where(call => call.Contains("/backups")).ToArray();

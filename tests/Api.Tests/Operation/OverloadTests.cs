@@ -77,7 +77,7 @@ public sealed class OverloadTests(AHostWithOnePlace host) : IClassFixture<AHostW
         {
             var files = new List<Pipe>();
             var uploads = new List<Task>();
-            while (files.Count < Allowances.MostAtOnce)
+            while (files.Count < RequestLimiter.MaxConcurrent)
             {
                 files.Add(new Pipe());
                 uploads.Add(UploadAsync(clerk, files[^1]));

@@ -75,7 +75,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
             await take.ExecuteNonQueryAsync();
 
         var migration = SqlMigrations.Postgres.ApplyAsync(migrating);
-        var analysis = store.MeasureAsync(default);
+        var analysis = store.UpdateStatisticsAsync(default);
         var sealing = new AnchorStore(store).TakeAsync(Instant.StartOf(new DateOnly(2100, 1, 1)));
         var verification = InProcess.RunAsync("verify", "--postgres", database + ShortTimeout);
         const string waitingLonger = """

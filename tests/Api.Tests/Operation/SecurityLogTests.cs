@@ -47,7 +47,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
     {
         var user = host.UserWith("clerk");
         var browser = await PortalSession.SignInAsync(host, user);
-        for (var guess = 0; guess <= Guesses.MostAtOnePlace; guess++)
+        for (var guess = 0; guess <= SignInThrottle.MaxFromOnePlace; guess++)
             await host.TrySignInAsync(user, "a guessed password");
         using var form = new FormUrlEncodedContent([new("_handler", "end-session")]);
 
@@ -64,10 +64,10 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
     {
         var program = await host.ProgramAsync(host.Secretary);
 
-        for (var request = 0; request < RefusalLog.MostInMinute + 10; request++)
+        for (var request = 0; request < RefusalLog.MaxPerMinute + 10; request++)
             await program.GetAsync("/api/users");
 
-        Refusals.Length.ShouldBe(RefusalLog.MostInMinute);
+        Refusals.Length.ShouldBe(RefusalLog.MaxPerMinute);
         host.Lines.Count(line => line.Contains("The rest is not logged", StringComparison.Ordinal)).ShouldBe(1);
     }
 

@@ -30,7 +30,7 @@ public sealed class SeveralServersTests(PostgresServer postgres) : IDisposable
 
         var fault = await Should.ThrowAsync<NpgsqlException>(() => store.MigrateAsync(CancellationToken.None));
 
-        StartFaults.SentenceOf(fault).ShouldNotBeNull().ShouldContain("the server refuses the sign-in");
+        StartFaults.MessageOf(fault).ShouldNotBeNull().ShouldContain("the server refuses the sign-in");
     }
 
     public void Dispose() => closedPort.Dispose();

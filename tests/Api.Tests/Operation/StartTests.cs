@@ -156,7 +156,7 @@ public sealed class StartTests : IDisposable
         if (!settings.ContainsKey("urls"))
             arguments.Add($"--urls=http://localhost:{Repository.FreePort()}");
         await using var program = ChildProcess.StartGuarded("dotnet", arguments, folder.Path);
-        await program.EndAsync();
+        await program.WaitForExitAsync();
         var said = string.Join('\n', program.Lines);
         program.ExitCode.ShouldBe(1, said);
         said.ShouldContain(setting);

@@ -45,7 +45,7 @@ public sealed class WorkBesideTests
         }
     }
 
-    private sealed class Endless : WorkBeside
+    private sealed class Endless : BackgroundWork
     {
         private readonly TaskCompletionSource begun = new();
 

@@ -264,13 +264,13 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             store.Get<ReferenceDataCache>(),
             store.Get<CaseClock>(),
             rerouting,
-            new CampaignFollowing(
+            new SubCaseUpdates(
                 store.Get<OpenCaseStore>(),
                 store.Runner,
                 store.Looks,
                 store.Get<ReferenceDataCache>(),
                 store.Get<CaseClock>(),
-                Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance
+                Microsoft.Extensions.Logging.Abstractions.NullLogger<SubCaseUpdates>.Instance
             ),
             store.Runner,
             store.Get<TwoPersonRule>()

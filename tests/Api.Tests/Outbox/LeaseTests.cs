@@ -25,7 +25,7 @@ public sealed class LeaseTests
         host.Time.Advance(TimeSpan.FromSeconds(30));
         var taken = (await outbox.ClaimAsync(1)).ShouldHaveSingleItem();
 
-        await outbox.GiveBackAsync(mails, lease, why: null);
+        await outbox.ReleaseAsync(mails, lease, why: null);
         (await outbox.ClaimAsync(1)).ShouldBeEmpty("the late host gives back only what it still has");
         await outbox.AcceptedAsync(taken.Id, "<1@demo.example>", "250 OK");
         await outbox.BouncedAsync(mails[0].Id, "550 No");

@@ -1,5 +1,5 @@
 using AngleSharp.Html.Parser;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Infrastructure;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
@@ -78,7 +78,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
             var waiting = (await host.EnvelopesAsync()).Where(mail => mail.State == "queued");
             waiting.Max(mail => mail.Attempts).ShouldBe(0, reply);
 
-            await server.TakeAllAsync();
+            await server.AcceptAllAsync();
             server.Connections.ShouldBe(connectionsBefore + 1, reply);
             await SendAllAsync(every: Minute);
             await EachArrivedOnceAsync(10 * (round + 1));
@@ -145,7 +145,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await StartAsync(mails: 3);
         await server.RefuseAllAsync("sender", TooFast);
         await host.Sender.SendDueAsync();
-        await server.TakeAllAsync();
+        await server.AcceptAllAsync();
 
         host.Time.AdjustTime(host.Time.GetUtcNow().AddHours(-7));
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(3);
@@ -198,7 +198,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
             (++ticks).ShouldBeLessThan(500);
             (await host.Sender.SendDueAsync()).Failed.ShouldBe(0);
             host.Time.Advance(every);
-            await server.PassAsync(every);
+            await server.AdvanceClockAsync(every);
         }
         log.WriteLine($"{server.Mails.Count} mails in {ticks * every} over {server.Connections} connections");
         return ticks * every;
@@ -209,7 +209,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         var mails = await server.MailsAsync(count);
         mails.Count.ShouldBe(count);
         mails.Select(mail => mail.MessageId).ShouldBeUnique();
-        server.MostOpen.ShouldBeLessThanOrEqualTo(3);
+        server.PeakConnections.ShouldBeLessThanOrEqualTo(3);
     }
 
     private async Task<string?> FaultAsync() => (await host.Get<MailServerStore>().ReadAsync()).Fault;

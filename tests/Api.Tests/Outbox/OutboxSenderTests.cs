@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Tests.Timers;

@@ -59,7 +59,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
         var newestFirst = (await host.Get<Outbox>().ListAsync(ReadScope.ForSystem, "bounced")).Items;
         var account = (await host.Get<AccountStore>().OfAsync(Officer))!;
         await host.Get<AccountStore>().SaveAsync(account with { Email = "corrected@demo.example" });
-        await server.TakeAllAsync();
+        await server.AcceptAllAsync();
 
         await (await host.AsAsync(host.Secretary))
             .PostAsJsonAsync(SendAgain, new { all = true })

@@ -151,14 +151,14 @@ public abstract class OwnRuleHostTests
         var keeper = As(host, Roles.Administrator);
         await host.Get<OverrideCommands>()
             .EnterAsync(keeper, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
-        var file = OwnFile.Write(host.Get<ReferenceDataCache>().Current.Own, "Tỉnh ủy", host.Clock.Today);
+        var file = OwnFile.Write(host.Get<ReferenceDataCache>().Current.Overrides, "Tỉnh ủy", host.Clock.Today);
 
         await using var commune = await StartAsync();
         var exchange = commune.Get<OverrideExchange>();
         (await exchange.PreviewAsync(keeper, "quy-dinh.json", file, Language.Vietnamese))
             .Lines!.ShouldHaveSingleItem()
             .Known.ShouldBeFalse();
-        (await exchange.TakeAsync(keeper, "quy-dinh.json", file, null, null)).ShouldBe((1, null));
+        (await exchange.ImportAsync(keeper, "quy-dinh.json", file, null, null)).ShouldBe((1, null));
         commune.Get<ReferenceDataCache>().Current.Rules.At(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
 
         (

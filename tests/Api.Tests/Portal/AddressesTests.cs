@@ -20,12 +20,12 @@ public sealed class AddressesTests
     [Fact]
     public void Words_searched_for_travel_sealed_and_only_this_host_opens_them()
     {
-        var words = new SealedWords(new EphemeralDataProtectionProvider());
+        var words = new SearchProtector(new EphemeralDataProtectionProvider());
         var seal = words.Seal("  Nguyễn Văn Mẫu ")!;
         seal.ShouldNotContain("Nguy", Case.Sensitive);
         words.Open(seal).ShouldBe("Nguyễn Văn Mẫu");
         words.Open(seal[..^2]).ShouldBeNull();
-        new SealedWords(new EphemeralDataProtectionProvider()).Open(seal).ShouldBeNull();
+        new SearchProtector(new EphemeralDataProtectionProvider()).Open(seal).ShouldBeNull();
         words.Seal("   ").ShouldBeNull();
     }
 }

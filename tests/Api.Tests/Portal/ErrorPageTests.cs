@@ -71,7 +71,7 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
         var form = await browser.GetAsync(item);
         var seen = "";
         var kept = "";
-        await server.BeAwayAsync(async () =>
+        await server.WhileStoppedAsync(async () =>
         {
             seen = await AwayAsync(browser.Client.GetAsync(item));
             kept = await AwayAsync(

@@ -95,8 +95,8 @@ public sealed class PostedFormTests
         data = FormEdits.AddRow(data, "sponsors");
         data = FormEdits.Put(data, "sponsors[1].member", 2);
         data.GetRawText().ShouldBe("""{"sponsors":[{"member":1},{"member":2}]}""");
-        FormEdits.LeaveOut(data, "sponsors", 0).GetRawText().ShouldBe("""{"sponsors":[{"member":2}]}""");
-        FormEdits.LeaveOut(data, "sponsors", 9).GetRawText().ShouldBe(data.GetRawText());
+        FormEdits.RemoveRow(data, "sponsors", 0).GetRawText().ShouldBe("""{"sponsors":[{"member":2}]}""");
+        FormEdits.RemoveRow(data, "sponsors", 9).GetRawText().ShouldBe(data.GetRawText());
     }
 
     private static FieldView Field(string id, FieldType type, params FieldView[] inside) =>

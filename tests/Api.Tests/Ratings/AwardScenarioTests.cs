@@ -103,7 +103,11 @@ public sealed class AwardScenarioTests
         async Task<(string, string)[]> DueAsync()
         {
             var reads = new RatingStore(host.Get<IStore>());
-            var lists = new RatingLists(reads, new RatingFigures(reads, host.Get<Views>()), host.Get<Views>());
+            var lists = new RatingLists(
+                reads,
+                new RatingFigures(reads, host.Get<ViewContexts>()),
+                host.Get<ViewContexts>()
+            );
             return
             [
                 .. (await lists.DueAsync(Officer(), new RatingQuery(2026), null, Language.Vietnamese))

@@ -37,7 +37,7 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
         Starters
             .PlacesOf(
                 host.Get<DefinitionStore>().Latest("leader-rating")!,
-                host.Get<Views>().Context(As(officer), Language.Vietnamese)
+                host.Get<ViewContexts>().Context(As(officer), Language.Vietnamese)
             )
             .ShouldContain(cell);
 
@@ -113,7 +113,7 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
             Starters
                 .PlacesOf(
                     host.Get<DefinitionStore>().Latest(procedure)!,
-                    host.Get<Views>().Context(head, Language.Vietnamese)
+                    host.Get<ViewContexts>().Context(head, Language.Vietnamese)
                 )
                 .Contains(DemoProvince.MainCell)
                 .ShouldBe(vacant);

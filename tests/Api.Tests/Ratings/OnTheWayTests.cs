@@ -132,7 +132,14 @@ public sealed class OnTheWayTests
         foreach (var readsCopy in new[] { false, true })
         {
             var view = await host.Get<WorkItemQueries>()
-                .WorkItemAsync(secretary with { ReadsCopy = readsCopy }, new(@case.Id, item.Id), Language.Vietnamese);
+                .WorkItemAsync(
+                    secretary with
+                    {
+                        IsOfflineCopy = readsCopy,
+                    },
+                    new(@case.Id, item.Id),
+                    Language.Vietnamese
+                );
             var json = JsonSerializer.Serialize(view.ShouldNotBeNull());
             json.Contains(JsonEncodedText.Encode("bị kỷ luật").Value, StringComparison.Ordinal).ShouldBe(!readsCopy);
         }

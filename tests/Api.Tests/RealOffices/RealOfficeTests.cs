@@ -80,7 +80,7 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
                 await ShouldFinishAsync(PlannedCase.Of(earlier));
         }
         var walker = new Walker(office, log) { HasExamples = false, Period = $"{RealOffice.FirstDay.Year - 1}" };
-        var drawing = office.Reference.Definitions.LatestDrawn(planned.Procedure)!;
+        var drawing = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
 
         var started = await walker.StartAsync(drawing, organisation, member);
         var id = started.ShouldNotBeNull($"Nobody can start {planned.Procedure}. {string.Join('\n', log.Faults)}");

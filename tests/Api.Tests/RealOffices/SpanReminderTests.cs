@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
@@ -106,14 +106,14 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         var (organisation, member) = await office.FindAsync(planned.About);
         foreach (var earlier in planned.After)
             await walker.CarryAsync(await StartAsync(walker, PlannedCase.Of(earlier)));
-        var drawing = office.Reference.Definitions.LatestDrawn(planned.Procedure)!;
+        var drawing = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
         return (await walker.StartAsync(drawing, organisation, member)).ShouldNotBeNull();
     }
 
     private async Task RunOutAsync(CaseId id, Deadline limit)
     {
         var found = await office.ReadAsync(id);
-        var span = found.Drawing.Spans.Single(drawn => drawn.Id == limit.Of);
+        var span = found.Definition.Spans.Single(drawn => drawn.Id == limit.Of);
         var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
         // a span that a secret step has started reminds nobody, so its step repeats the limit
         if (span is { ComesByItself: false, Ladder: null })
@@ -185,9 +185,9 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
                 log.Report("span-emails", $"--- {why}: {delivery.Reason ?? "a count"}");
                 continue;
             }
-            var arrived = own.Find(mail => mail.ItemAbout(reminded, found.State, found.Drawing) is not null)
+            var arrived = own.Find(mail => mail.ItemAbout(reminded, found.State, found.Definition) is not null)
                 .ShouldNotBeNull(why);
-            var item = arrived.ItemAbout(reminded, found.State, found.Drawing)!;
+            var item = arrived.ItemAbout(reminded, found.State, found.Definition)!;
             log.Report("span-emails", $"--- {why}\n{item}");
             item.ShouldContain($"{reminded.Due:dd/MM/yyyy}");
             if (mayWait)

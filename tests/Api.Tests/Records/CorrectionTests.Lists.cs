@@ -106,7 +106,7 @@ public abstract partial class CorrectionTests
     [Fact]
     public void A_corrected_count_is_named_by_its_grade()
     {
-        var views = host.Get<Views>();
+        var views = host.Get<ViewContexts>();
         var context = views.Context(views.ProvinceReader(), Language.Vietnamese);
         var discipline = ToldPapers.All.Single(drawing => drawing.Id == "member-discipline");
         var correction = new StepCorrected("cell-vote", Entry: 1, Votes(12), Votes(11), "Đếm nhầm");
@@ -122,7 +122,7 @@ public abstract partial class CorrectionTests
     private async Task<IReadOnlyList<string>> FollowsOfReopeningAsync(string id, object values)
     {
         var me = await host.GetAsync(Province, "/api/me");
-        var officer = host.Get<Views>().ProvinceReader() with { Person = new(me.Id("person")) };
+        var officer = host.Get<ViewContexts>().ProvinceReader() with { Person = new(me.Id("person")) };
         var reopening = new StepCorrection("cell-vote", JsonSerializer.SerializeToElement(values), "Đếm nhầm")
         {
             Reopens = true,
@@ -168,15 +168,15 @@ public abstract partial class CorrectionTests
 
     private async Task<PrintedPaperView> PaperAsync(string id, string paper)
     {
-        var reader = host.Get<Views>().ProvinceReader();
-        return (await host.Get<PaperQueries>().OneAsync(reader, new(Guid.Parse(id)), paper, Language.Vietnamese))!;
+        var reader = host.Get<ViewContexts>().ProvinceReader();
+        return (await host.Get<PaperQueries>().FindAsync(reader, new(Guid.Parse(id)), paper, Language.Vietnamese))!;
     }
 
     private async Task<List<VoidRow>> VoidRowsAsync(string id, Viewer reader)
     {
         var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(id))))!;
-        var context = host.Get<Views>().Context(reader, Language.Vietnamese);
-        var papers = CasePapers.Of(found.Entries, found.Drawing, context);
+        var context = host.Get<ViewContexts>().Context(reader, Language.Vietnamese);
+        var papers = CasePapers.Of(found.Entries, found.Definition, context);
         var decision = papers.Single(paper => paper.Step == "decision");
         return await host.Get<VoidRows>().OfAsync(new(decision, found, papers), context);
     }

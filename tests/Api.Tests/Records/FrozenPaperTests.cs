@@ -46,11 +46,11 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         );
         await administrator.PostAsJsonAsync($"/api/rules/{Template}", entry).DoneAsync(Host);
         var (meeting, _) = await IssuedAsync(21);
-        var views = Host.Get<Views>();
+        var views = Host.Get<ViewContexts>();
         var printer = Host.Get<PaperPrinter>();
         var reader = views.ProvinceReader();
         var found = (await Host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(meeting))))!;
-        var paper = CasePapers.Of(found.Entries, found.Drawing, views.Context(reader, Language.Vietnamese))[^1];
+        var paper = CasePapers.Of(found.Entries, found.Definition, views.Context(reader, Language.Vietnamese))[^1];
         var stored = await Host.Get<FrozenPapers>().ReadAsync(paper, found, reader);
 
         await Host.DoAsync(

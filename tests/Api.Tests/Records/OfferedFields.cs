@@ -80,7 +80,7 @@ internal sealed class OfferedFields(AHost host)
         {
             null => refusal!.Errors.IsEmpty ? refusal.Sentence.En : null,
             { Help: { Colleagues: [], Others: [] } help } => $"nobody is named. {help.Why}",
-            { Way: FixWay.Reopen or FixWay.ProposeReopening }
+            { Way: FixMethod.Reopen or FixMethod.ProposeReopening }
                 when field is { Type: FieldType.Text or FieldType.LongText, Value: not null }
                     && !Copied.Contains($"{step}.{field.Id}") => "a text costs a reopening",
             _ => null,

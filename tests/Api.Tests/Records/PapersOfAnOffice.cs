@@ -24,21 +24,21 @@ internal static class PapersOfAnOffice
         bool withEarlierIds = false
     )
     {
-        var reader = host.Get<Views>().ProvinceReader();
+        var reader = host.Get<ViewContexts>().ProvinceReader();
         var texts = new Dictionary<string, string>();
         foreach (var (found, paper) in await host.PapersAsync())
         {
             var content = stored
                 ? await host.Get<FrozenPapers>().ReadAsync(paper, found, reader)
                 : await host.Get<PaperPrinter>().PrintAsync(paper, found, reader);
-            texts[$"{found.State.Number} {(withEarlierIds ? paper.Earlier : paper.Id)}"] = content.Html;
+            texts[$"{found.State.Number} {(withEarlierIds ? paper.LegacyId : paper.Id)}"] = content.Html;
         }
         return texts;
     }
 
     public static async Task<List<(FoundCase Case, CasePaper Paper)>> PapersAsync(this AHost host)
     {
-        var context = host.Get<Views>().Context(host.Get<Views>().ProvinceReader(), Language.Vietnamese);
+        var context = host.Get<ViewContexts>().Context(host.Get<ViewContexts>().ProvinceReader(), Language.Vietnamese);
         var papers = new List<(FoundCase, CasePaper)>();
         foreach (
             var id in await host.Get<IDatabase>()
@@ -46,7 +46,7 @@ internal static class PapersOfAnOffice
         )
         {
             var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
-            papers.AddRange(CasePapers.Of(found.Entries, found.Drawing, context).Select(paper => (found, paper)));
+            papers.AddRange(CasePapers.Of(found.Entries, found.Definition, context).Select(paper => (found, paper)));
         }
         return papers;
     }
@@ -56,7 +56,7 @@ internal static class PapersOfAnOffice
     {
         var register = await host.Get<ReferenceDataCache>().RefreshAsync();
         // saving a template checks every drawing, so only those are saved by which a paper here is printed
-        var drawn = (await host.PapersAsync()).Select(printed => printed.Paper.Drawn).ToArray();
+        var drawn = (await host.PapersAsync()).Select(printed => printed.Paper.Definition).ToArray();
         var used = register.Shipped.Templates.Where(template =>
             template.Key[0] == TemplateKind.Part || drawn.Any(paper => paper.Template == template.Key)
         );

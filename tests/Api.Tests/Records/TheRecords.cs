@@ -130,9 +130,9 @@ internal static class TheRecords
     /// <summary>The text of a paper without its notices and corrections.</summary>
     public static async Task<string> FrozenTextAsync(this AHost host, string @case, string paper)
     {
-        var reader = host.Get<Views>().ProvinceReader();
+        var reader = host.Get<ViewContexts>().ProvinceReader();
         var printed = await host.Get<PaperQueries>()
-            .OneAsync(reader, new(Guid.Parse(@case)), paper, Language.Vietnamese);
+            .FindAsync(reader, new(Guid.Parse(@case)), paper, Language.Vietnamese);
         return printed!.Html;
     }
 

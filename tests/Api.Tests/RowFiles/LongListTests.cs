@@ -200,7 +200,9 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
         await office
             .Factory.Services.GetRequiredService<DefinitionStore>()
             .ImportAsync(copy.ToJsonString(), publish: true);
-        id = (await walker.StartAsync(office.Reference.Definitions.LatestDrawn("copy")!, Province)).ShouldNotBeNull();
+        id = (
+            await walker.StartAsync(office.Reference.Definitions.LatestEvenIfOff("copy")!, Province)
+        ).ShouldNotBeNull();
         var page = await OpenAsync("plan");
         await page.ActAsync("example");
 
@@ -208,7 +210,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
 
         (await Workbook.OfAsync(saved, "positions")).Rows.Count.ShouldBe(rows);
         (
-            await office.CountAsync($"select count(*) from administration_acts where act = '{TakenLists.Act.Code}'")
+            await office.CountAsync($"select count(*) from administration_acts where act = '{ListExporter.Act.Code}'")
         ).ShouldBe(rows);
     }
 
@@ -246,7 +248,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
 
     private async Task StartAsync()
     {
-        var drawing = office.Reference.Definitions.LatestDrawn("recruitment")!;
+        var drawing = office.Reference.Definitions.LatestEvenIfOff("recruitment")!;
         await office.BeginAsync(Province, drawing);
         id = (await walker.StartAsync(drawing, Province)).ShouldNotBeNull();
     }

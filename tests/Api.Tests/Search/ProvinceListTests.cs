@@ -79,7 +79,7 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
     [Fact]
     public async Task The_campaigns_of_other_communes_do_not_push_ones_own_off_the_first_page()
     {
-        await host.Factory.Services.GetRequiredService<Launching>().RunAsync();
+        await host.Factory.Services.GetRequiredService<CampaignLauncher>().RunAsync();
         var province = await (await host.AsAsync("chuyenvien.tinh")).GetAsync("/api/campaigns").JsonAsync();
         var commune = await (await host.AsAsync("tochuc.xa01")).GetAsync("/api/campaigns").JsonAsync();
 

@@ -59,8 +59,8 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
             cases.Insert(0, (await RequestAsync(new { reason = "Thắp sáng ngõ xóm" })).Id);
 
         (await FindAsync(new(TextKind.Typed, "thắp sáng"), most: 3)).ShouldBe(cases[..3]);
-        await store.Store.MeasureAsync(default);
-        await store.Store.MeasureGrownAsync(default);
+        await store.Store.UpdateStatisticsAsync(default);
+        await store.Store.UpdateStaleStatisticsAsync(default);
         (await TypedAsync("thắp sáng")).ShouldBe(cases);
     }
 
@@ -72,10 +72,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
 
         var corrected = JsonSerializer.SerializeToElement(new { reason = "Trồng phi lao" });
         Done(
-            await store.Runner.HandleAsync(
-                @case.Id,
-                new CorrectStep("request", corrected, "Ghi nhầm") { By = Secretary }
-            )
+            await store.Runner.RunAsync(@case.Id, new CorrectStep("request", corrected, "Ghi nhầm") { By = Secretary })
         );
 
         (await TypedAsync("bạch đàn")).ShouldBeEmpty();

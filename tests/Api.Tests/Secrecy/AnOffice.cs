@@ -107,7 +107,7 @@ internal sealed class AnOffice : IAsyncDisposable
     }
 
     /// <summary>What campaigns do in the background is done.</summary>
-    public Task SettleAsync() => Host.Factory.Services.GetRequiredService<Launching>().RunAsync();
+    public Task SettleAsync() => Host.Factory.Services.GetRequiredService<CampaignLauncher>().RunAsync();
 
     /// <param name="wholeCase">what is secret is a case, not a step of one</param>
     /// <param name="personnel">the secret cases are a plan and an appointment</param>
@@ -289,7 +289,7 @@ internal sealed class AnOffice : IAsyncDisposable
     {
         var prepare = new Preparation(Host.Factory.Services);
         var committee = DemoProvince.MainCommittee;
-        var ordinary = new OwnVote("praise", Bodies.FullCommittee);
+        var ordinary = new VoteProcedure("praise", Bodies.FullCommittee);
         var restricted = ordinary with
         {
             Id = "blame",
@@ -343,7 +343,7 @@ internal sealed class AnOffice : IAsyncDisposable
                 await officer.CompleteAsync(item, ACase.Examples(item), part == 0 ? "accept" : null).JsonAsync()
             ).GetProperty("case");
         }
-        await services.GetRequiredService<Launching>().RunAsync();
+        await services.GetRequiredService<CampaignLauncher>().RunAsync();
         return @case.Text("id");
     }
 

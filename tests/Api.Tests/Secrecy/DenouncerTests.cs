@@ -120,7 +120,7 @@ public sealed class DenouncerTests
     {
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
         return Done(
-            await host.Runner.HandleAsync(
+            await host.Runner.RunAsync(
                 @case.Id,
                 new CompleteWorkItem(
                     item.Id,

@@ -123,7 +123,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
         var person = new PersonId(await WaysIn.PersonAsync(Host, "chuyenvien.tinh"));
         var reader = Viewer.Of("", person, "", "", Get<ReferenceDataCache>().Current.Directory, new(2026, 1, 5));
         // the demo has fewer than 500 members
-        await Get<MemberReads>().NoteAsync(reader, Enumerable.Range(10_000, 498));
+        await Get<MemberReads>().RecordAsync(reader, Enumerable.Range(10_000, 498));
 
         await officer.GetAsync("/api/members/16").JsonAsync();
         await officer.GetAsync("/api/members/16").JsonAsync();

@@ -34,8 +34,8 @@ internal static class PersonnelScenes
         var prepare = new Preparation(services);
         var officer = prepare.Holder(Roles.OrganisationOfficer, DemoProvince.Commune);
         var other = await prepare.OpenAsync("other-papers", officer, DemoProvince.Commune);
-        await prepare.StepAsync(other.Case);
-        await prepare.StepAsync(other.Case);
+        await prepare.CompleteNextAsync(other.Case);
+        await prepare.CompleteNextAsync(other.Case);
     }
 
     public static async Task SwitchOnAsync(AHost host)
@@ -68,9 +68,9 @@ internal static class PersonnelScenes
         };
 
         var plan = await prepare.OpenAsync("planning", officer, DemoProvince.Commune);
-        await prepare.StepAsync(plan.Case, new { names = new[] { candidate } });
+        await prepare.CompleteNextAsync(plan.Case, new { names = new[] { candidate } });
         var past = await SceneAsync(prepare, plan.Case, "decision");
-        await prepare.StepAsync(plan.Case);
+        await prepare.CompleteNextAsync(plan.Case);
 
         var proposal = Preparation.Merged(
             new
@@ -87,13 +87,13 @@ internal static class PersonnelScenes
             new("member", member, null, null),
             proposal
         );
-        await prepare.StepAsync(appointment.Case, proposal);
+        await prepare.CompleteNextAsync(appointment.Case, proposal);
         return (await SceneAsync(prepare, appointment.Case, "decision-vote"), past);
     }
 
     private static async Task<Scene> SceneAsync(Preparation prepare, CaseId id, string step)
     {
-        var key = await prepare.BringAsync(id, step);
+        var key = await prepare.AdvanceToAsync(id, step);
         var state = (await prepare.ReadAsync(id)).State;
         var item = state.WorkItems[key.Item];
         return new(default, 0, 0)

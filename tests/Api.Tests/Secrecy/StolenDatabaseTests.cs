@@ -105,7 +105,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
 
         var settings = new Dictionary<string, string?> { ["Database:Postgres"] = connection, ["Database:Key"] = First };
         await using var restored = await Installation.StartAsync(settings);
-        restored.Get<CaseClock>().LiveAt(Services.GetRequiredService<CaseClock>().Now);
+        restored.Get<CaseClock>().Backdate(Services.GetRequiredService<CaseClock>().Now);
         await UpgradeAsync(restored.Store, First);
         await new DatabaseEncryption(restored.Store, new(Keys(Second, oldKey: First))).ChangeKeyAsync();
 
@@ -141,7 +141,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     {
         var log = new Log();
         var walker = new Walker(office, log);
-        var drawing = office.Reference.Definitions.LatestDrawn(procedure)!;
+        var drawing = office.Reference.Definitions.LatestEvenIfOff(procedure)!;
         var id = (await walker.StartAsync(drawing, ground with { Member = subject.Id })).ShouldNotBeNull();
         (await walker.CarryAsync(id, isEnough)).ShouldBeTrue(string.Join('\n', log.Faults));
         cases.Add((subject, (await office.ReadAsync(id)).State));

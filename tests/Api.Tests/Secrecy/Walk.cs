@@ -222,7 +222,10 @@ internal sealed partial class Walk
                         ? json.GetProperty("schema")
                         : (JsonElement?)null
             );
-        var lists = office.Host.Factory.Services.GetRequiredService<TakenLists>().All.Select(list => list.Id).ToArray();
+        var lists = office
+            .Host.Factory.Services.GetRequiredService<ListExporter>()
+            .All.Select(list => list.Id)
+            .ToArray();
         var steps = new List<Step>();
         foreach (
             var endpoint in office
@@ -369,7 +372,9 @@ internal sealed partial class Walk
         if (step.Query.StartsWith(SealedQuery, StringComparison.Ordinal))
             return step.Route
                 + SealedQuery
-                + office.Host.Factory.Services.GetRequiredService<SealedWords>().Seal(step.Query[SealedQuery.Length..]);
+                + office
+                    .Host.Factory.Services.GetRequiredService<SearchProtector>()
+                    .Seal(step.Query[SealedQuery.Length..]);
         return string.Join('/', parts)
             + step.Query.Replace("{case}", scene.CaseOf(names).ToString(), StringComparison.Ordinal)
                 .Replace("{member}", Number(office.Somebody), StringComparison.Ordinal)

@@ -116,7 +116,7 @@ public abstract class LivedInTests(AHost host)
         var cases = (await CasesAsync("&procedure=admission"))
             .Concat(await CasesAsync("&procedure=recognition"))
             .ToDictionary(one => one.GetProperty("subject").Text("name"));
-        foreach (var left in DemoCase.All)
+        foreach (var left in DemoAdmission.All)
         {
             var @case = await AskAsync("quantri", $"/api/cases/{cases[left.Applicant].Text("id")}");
             @case.Items("faults").ShouldBeEmpty(left.Applicant);
@@ -182,7 +182,7 @@ public abstract class LivedInTests(AHost host)
         var prefixes = late.Select(item => item.Text("number").Split(' ')[0]).ToArray();
         prefixes.Distinct().Count().ShouldBeGreaterThan(2);
         prefixes.Count(prefix => prefix == "XQ").ShouldBeLessThan(late.Length / 4, "ratings of leaders");
-        late.ShouldContain(item => item.Items("urgings").Any(line => $"{line}".Contains(DemoEvents.UrgingAnswer)));
+        late.ShouldContain(item => item.Items("urgings").Any(line => $"{line}".Contains(DemoEvents.FollowUpAnswer)));
         (await AskAsync("quantri", "/api/outbox?kind=reminder")).Items().ShouldNotBeEmpty();
     }
 

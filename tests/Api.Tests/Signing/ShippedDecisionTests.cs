@@ -93,13 +93,13 @@ public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(share
         var prepare = new Preparation(Host.Factory.Services);
         await Host.DoAsync(ProvinceSigner, $"/api/organisations/{province}/signing", new { on = true });
         var id = await OpenAsync("recruitment", "chuyenvien.tinh", province);
-        var vote = await prepare.BringAsync(new(Guid.Parse(id)), "plan-vote");
+        var vote = await prepare.AdvanceToAsync(new(Guid.Parse(id)), "plan-vote");
         var sitting = await prepare.SittingAsync(province, [vote]);
-        await prepare.StepAsync(
+        await prepare.CompleteNextAsync(
             sitting.Case,
             new { items = new[] { new { item = vote, way = "block" } }, noObjection = true }
         );
-        await prepare.StepAsync(sitting.Case, outcome: "confirm");
+        await prepare.CompleteNextAsync(sitting.Case, outcome: "confirm");
         (await Host.CaseAsync(id)).Items("openWorkItems")[0].GetProperty("step").Text("id").ShouldBe("plan-paper");
 
         await SignAsync("plan-paper", "2026-01-05");

@@ -26,7 +26,7 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
         H = 2208,
         I = 2209;
 
-    protected static readonly OwnVote Praise = new("praise");
+    protected static readonly VoteProcedure Praise = new("praise");
 
     private Officials officials = null!;
 
@@ -46,13 +46,13 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
         );
         await office.BeginAsync(
             Ground.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables),
-            known.Definitions.LatestDrawn("member-discipline")!
+            known.Definitions.LatestEvenIfOff("member-discipline")!
         );
         officials = new(office.Anonymous);
     }
 
     /// <summary>Cases of an office's own drawing, which wait for their vote.</summary>
-    protected async Task<WorkItemKey[]> VotesAsync(int count, OwnVote? drawing = null, int about = 10)
+    protected async Task<WorkItemKey[]> VotesAsync(int count, VoteProcedure? drawing = null, int about = 10)
     {
         drawing ??= Praise;
         if (office.Reference.Definitions.Latest(drawing.Id) is null)

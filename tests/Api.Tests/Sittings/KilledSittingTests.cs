@@ -60,7 +60,7 @@ public sealed class KilledSittingTests(PostgresServer server)
         var votes = await prepare.AdmissionsAsync(4, DemoProvince.MainCell, "grassroots-vote");
         var sitting = await prepare.SittingAsync(committee, votes, Bodies.FullCommittee);
         var secondPerson = prepare.Holder(Roles.CommitteeSecretary, committee).Value;
-        await prepare.StepAsync(
+        await prepare.CompleteNextAsync(
             sitting.Case,
             new { secondPerson, items = votes.Select(item => new { item, way = "block" }) }
         );

@@ -21,7 +21,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var votes = await VotesAsync(2);
         var sitting = (await Prepare.SittingAsync(SceneTree.Commune, votes[..1], day: April(20))).Case;
         await ShouldWaitAsync(E, until: April(14));
-        await Prepare.StepAsync(sitting, new { place = "Hội trường" });
+        await Prepare.CompleteNextAsync(sitting, new { place = "Hội trường" });
         await ShouldWaitAsync(B, until: April(27));
 
         await Office.WaitUntilAsync(April(15));
@@ -42,7 +42,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
             alone: () => EachAsync(votes, Preparation.Merged(ByHands(9, 9), new { place = "Hội trường" })),
             together: async () =>
                 await RecordAsync(
-                    await Prepare.WorkInAsync(sitting),
+                    await Prepare.FirstTaskAsync(sitting),
                     Roll(9),
                     Items(votes.Select(InBlock)),
                     new { tasks }
@@ -50,7 +50,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         );
         await ShouldWaitAsync(E, until: April(23));
 
-        await Prepare.StepAsync(sitting);
+        await Prepare.CompleteNextAsync(sitting);
         await Office.WaitUntilAsync(April(20));
         (await Office.BusySubCasesAsync(sitting)).Length.ShouldBe(2);
         var ended = await GetAsync(E, $"/api/cases/{sitting}");
@@ -267,9 +267,9 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var votes = await VotesAsync(3);
         var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
         var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
-        await Prepare.BringAsync(opened.Case, "screen");
-        await Prepare.StepAsync(opened.Case, new { conflicts = Array.Empty<object>() });
-        var discipline = await Prepare.BringAsync(opened.Case, "decision-vote");
+        await Prepare.AdvanceToAsync(opened.Case, "screen");
+        await Prepare.CompleteNextAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        var discipline = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
         var sitting = await SittingAsync(votes);
         await PostAsync(
                 A,
@@ -308,9 +308,9 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var votes = await VotesAsync(6);
         var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
         var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
-        await Prepare.BringAsync(opened.Case, "screen");
-        await Prepare.StepAsync(opened.Case, new { conflicts = Array.Empty<object>() });
-        var discipline = await Prepare.BringAsync(opened.Case, "decision-vote");
+        await Prepare.AdvanceToAsync(opened.Case, "screen");
+        await Prepare.CompleteNextAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        var discipline = await Prepare.AdvanceToAsync(opened.Case, "decision-vote");
         var sitting = await SittingAsync(votes);
         var agenda = $"/api/cases/{sitting.Case}/agenda";
         // E issues the decision and so comes into the circle. The clerk above never does.
@@ -420,7 +420,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         await ShouldCountAsync(vote, outcome, @base: 9, present: answers, @for: agree);
         (await RecordOfVoteAsync()).ShouldBe(alone);
         var history = (await Office.ReadAsync(vote.Case)).Entries;
-        WrittenAsking.In(history, int.MaxValue).Values.ShouldBe([new(SentOn: April(28), Asked: 9)]);
+        WrittenVoteRequest.In(history, int.MaxValue).Values.ShouldBe([new(SentOn: April(28), Asked: 9)]);
         await Office.ShouldVerifyAsync();
 
         // the answers are entries of the case, so the vote has a later number

@@ -17,7 +17,7 @@ namespace Procedures.Api.Tests.Sittings;
 
 public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) : AtACommittee(office)
 {
-    private static readonly OwnVote Secret = new("secret") { More = "\"forms\": [\"secret-ballot\"]," };
+    private static readonly VoteProcedure Secret = new("secret") { More = "\"forms\": [\"secret-ballot\"]," };
 
     [Fact]
     public async Task A_secret_ballot_is_not_taken_in_a_block_by_hands_or_in_writing()
@@ -223,7 +223,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
             .ShouldBe("Hoàn thành tốt nhiệm vụ, 6/8 phiếu");
     }
 
-    private static OwnVote WithQuota =>
+    private static VoteProcedure WithQuota =>
         new("quota")
         {
             Grades = "rating.grades",
@@ -247,7 +247,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         entered.Items("unrecorded").ShouldBeEmpty();
 
         var services = Office.Factory.Services;
-        var context = services.GetRequiredService<Views>().Context(Prepare.Viewer(new(B)), Language.Vietnamese);
+        var context = services.GetRequiredService<ViewContexts>().Context(Prepare.Viewer(new(B)), Language.Vietnamese);
         var other = (await Office.ReadAsync(votes[1].Case)).State;
         var form = Preparation.Merged(Head, tellers, new { present = 9, votes = excellent });
         var by = Actors.For(context.Viewer, other, other.WorkItems[votes[1].Item], context);
@@ -274,7 +274,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
             counted.SetResult();
             // the sitting has this long to overtake
             await Task.WhenAny(confirming, Task.Delay(TimeSpan.FromSeconds(2)));
-            return await services.GetRequiredService<CaseRunner>().HandleAsync(other.Id, command);
+            return await services.GetRequiredService<CaseRunner>().RunAsync(other.Id, command);
         }
     }
 
@@ -311,7 +311,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         await BeginAsync(day: 12);
         var votes = await Prepare.AdmissionsAsync(2, SceneTree.Cell);
         var sitting = (await Prepare.SittingAsync(SceneTree.Commune, votes, day: April(20))).Case;
-        await Prepare.StepAsync(sitting);
+        await Prepare.CompleteNextAsync(sitting);
         var last = (await Office.ReadAsync(votes[0].Case)).State.Last!;
         await PostAsync(
                 last.By.Value,
@@ -319,14 +319,14 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
                 new { }
             )
             .JsonAsync();
-        var changed = await Prepare.BringAsync(votes[0].Case, "decision-vote");
+        var changed = await Prepare.AdvanceToAsync(votes[0].Case, "decision-vote");
         await Office.WaitUntilAsync(April(20));
-        var holding = await Prepare.WorkInAsync(sitting);
+        var holding = await Prepare.FirstTaskAsync(sitting);
 
         await RecordAsync(holding, Roll(9), Items(votes.Select(InBlock)));
 
         (await FatesAsync(holding)).ShouldBe(["skipped", "adopted"]);
-        (await Prepare.WorkInAsync(changed.Case)).ShouldBe(changed);
+        (await Prepare.FirstTaskAsync(changed.Case)).ShouldBe(changed);
     }
 
     [Fact]
@@ -452,7 +452,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         var first = await SittingAsync(item);
         await Office
             .Get<CaseRunner>()
-            .HandleAsync(item.Case, new PlaceAtSitting(item.Item, first.Case, 1, "Gấp") { By = new(new(B), "B") });
+            .RunAsync(item.Case, new PlaceAtSitting(item.Item, first.Case, 1, "Gấp") { By = new(new(B), "B") });
         await RecordAsync(
             first,
             Roll(9),
@@ -466,7 +466,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
                 }
             )
         );
-        await Prepare.StepAsync(first.Case);
+        await Prepare.CompleteNextAsync(first.Case);
         await PostAsync(B, $"/api/work-items/{item}/written", new { data = Head }).JsonAsync();
         await PostAsync(I, $"/api/work-items/{item}/written/answer", new { answer = "discuss" }).JsonAsync();
         await RecordAsync(await SittingAsync(item), Roll(9), Items(InBlock(item)));

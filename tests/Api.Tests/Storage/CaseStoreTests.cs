@@ -49,8 +49,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.OpenAsync();
         var accept = Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
 
-        Done(await store.Runner.HandleAsync(@case.Id, accept));
-        Refused(await store.Runner.HandleAsync(@case.Id, accept)).Code.ShouldBe("already-done");
+        Done(await store.Runner.RunAsync(@case.Id, accept));
+        Refused(await store.Runner.RunAsync(@case.Id, accept)).Code.ShouldBe("already-done");
     }
 
     [Fact]
@@ -62,10 +62,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             var deputy = As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee);
             var results = await Task.WhenAll(
                 Task.Run(() =>
-                    store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
+                    store.Runner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
                 ),
                 Task.Run(() =>
-                    store.Runner.HandleAsync(
+                    store.Runner.RunAsync(
                         @case.Id,
                         Completing(@case, "decide", "return", deputy, comment: "Thiếu", returnTo: "request")
                     )
@@ -85,15 +85,15 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             var @case = await store.AcceptedAsync();
             var results = await Task.WhenAll(
                 Task.Run(() =>
-                    store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
+                    store.Runner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
                 ),
                 Task.Run(() =>
-                    store.Runner.HandleAsync(
+                    store.Runner.RunAsync(
                         @case.Id,
                         Completing(@case, "background", "done", Officer, new { finding = "Rõ" })
                     )
                 ),
-                Task.Run(() => store.Runner.HandleAsync(@case.Id, new AddComment("Cùng lúc") { By = Secretary }))
+                Task.Run(() => store.Runner.RunAsync(@case.Id, new AddComment("Cùng lúc") { By = Secretary }))
             );
 
             results.ShouldAllBe(result => result is RunResult.Done);
@@ -109,13 +109,13 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var accept = Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
         var key = Idempotency.Of(Secretary.Person!.Value, "/complete", @case.Id + "k", "body"u8);
 
-        var first = Done(await store.Runner.HandleAsync(@case.Id, accept, key));
-        var second = Done(await store.Runner.HandleAsync(@case.Id, accept, key));
+        var first = Done(await store.Runner.RunAsync(@case.Id, accept, key));
+        var second = Done(await store.Runner.RunAsync(@case.Id, accept, key));
 
         second.Repeated.ShouldBeTrue();
         second.Entry.ShouldBe(first.Entry);
         second.Answer.Outcome.ShouldBe(first.Answer.Outcome);
-        Refused(await store.Runner.HandleAsync(@case.Id, accept, key with { BodyHash = "other" }))
+        Refused(await store.Runner.RunAsync(@case.Id, accept, key with { BodyHash = "other" }))
             .Code.ShouldBe("idempotency-key-reused");
     }
 
@@ -305,7 +305,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var second = await store.OpenAsync();
 
         var again = (RunResult.Refused)
-            await store.Runner.HandleAsync(
+            await store.Runner.RunAsync(
                 second.Id,
                 Completing(
                     second,
@@ -424,7 +424,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_long_line_of_openings_forgets_the_blocks_that_are_written()
     {
         var plans = new List<WeakReference>();
-        await using var line = new OpeningLine<APlan>(
+        await using var line = new OpeningPipeline<APlan>(
             store.Runner,
             store.Store,
             LeaveProcedure.Id,
@@ -451,7 +451,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
     private sealed class APlan(OpenCase opening) : OpeningPlan([opening])
     {
-        public override Task NoteAsync(Func<Query[], Task> read, int index, RunResult result) => Task.CompletedTask;
+        public override Task RecordResultAsync(Func<Query[], Task> read, int index, RunResult result) =>
+            Task.CompletedTask;
     }
 
     [Fact]
@@ -526,7 +527,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         @case = await store.CompleteAsync(@case, "decide", "agree", CommitteeSecretary);
 
         Refused(
-            await store.Runner.HandleAsync(
+            await store.Runner.RunAsync(
                 @case.Id,
                 Completing(@case, "paper", "issued", Clerk, new { number = "77-once", signedOn = "2026-01-05" })
             )
@@ -659,7 +660,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         ).ShouldBe(1);
 
         @case = Done(
-            await store.Runner.HandleAsync(@case.Id, new AddComment("Đã lưu hồ sơ giấy") { By = Secretary })
+            await store.Runner.RunAsync(@case.Id, new AddComment("Đã lưu hồ sơ giấy") { By = Secretary })
         ).Case;
         CaseJson
             .Write((await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State)
@@ -779,7 +780,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         )!.Whole.ShouldBeTrue();
         Done(
             await host.GetRequiredService<CaseRunner>()
-                .HandleAsync(@case.Id, new AddComment("Sau khi nâng cấp") { By = Secretary })
+                .RunAsync(@case.Id, new AddComment("Sau khi nâng cấp") { By = Secretary })
         )
             .Case.Version.ShouldBe(@case.Version + 1);
     }
@@ -788,17 +789,17 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Of_equal_forms_only_the_first_begins_unless_its_page_was_opened_later()
     {
         var forms = store.Get<SentFormStore>();
-        var first = new FormSending(Guid.NewGuid().ToByteArray(), "first tab", OpenedAt: new(0));
+        var first = new FormSubmission(Guid.NewGuid().ToByteArray(), "first tab", OpenedAt: new(0));
         var secondTab = first with { Page = "second tab" };
         var openedLater = first with { Page = "later", OpenedAt = new(long.MaxValue) };
 
         var begun = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => forms.TryBeginAsync(first)));
 
         begun.Count(hasBegun => hasBegun).ShouldBe(1);
-        (await forms.FindAsync(secondTab)).ShouldBe(new FirstSending(HasEnded: false, Address: null));
+        (await forms.FindAsync(secondTab)).ShouldBe(new FirstSubmission(HasEnded: false, Address: null));
         await forms.EndAsync(first, "/papers");
         (await forms.TryBeginAsync(secondTab)).ShouldBeFalse();
-        (await forms.FindAsync(secondTab)).ShouldBe(new FirstSending(HasEnded: true, "/papers"));
+        (await forms.FindAsync(secondTab)).ShouldBe(new FirstSubmission(HasEnded: true, "/papers"));
         (await forms.TryBeginAsync(openedLater)).ShouldBeTrue();
         (await forms.TryBeginAsync(openedLater)).ShouldBeFalse();
         await forms.ForgetAsync(openedLater);
@@ -899,7 +900,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             CaseJson.Write(found.State).ShouldNotContain("background");
             foreach (var entry in found.Entries)
                 CaseJson.Write(entry.Events).ShouldNotContain("background");
-            found.Drawing.Nodes.ShouldNotContainKey("background");
+            found.Definition.Nodes.ShouldNotContainKey("background");
             (await store.Get<DeadlineStore>().ListAsync(eyes, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(
                 row => row.Case == @case.Id && row.Of == "background"
             );
@@ -954,7 +955,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var chief = store.Eyes(CommitteeSecretary);
         (await inbox.ReadAsync(chief, InboxBox.Queue)).Items.ShouldContain(row => row.Case == @case.Id);
         var item = @case.WorkItems.Values.Single(one => one.Step == "decide");
-        @case = Done(await store.Runner.HandleAsync(@case.Id, new Claim(item.Id) { By = CommitteeSecretary })).Case;
+        @case = Done(await store.Runner.RunAsync(@case.Id, new Claim(item.Id) { By = CommitteeSecretary })).Case;
         (await inbox.ReadAsync(chief, InboxBox.Mine)).Items.ShouldContain(row =>
             row.Case == @case.Id && row.ClaimedBy == CommitteeSecretary.Person
         );
@@ -1003,7 +1004,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         Projection
             .Mails(waiting.Source.Case!, waiting.Source.Entry!, null)
             .Single(row => row.Key == waiting.Mail.Key)
-            .Says.ShouldBeOfType<NoticeMail>()
+            .Content.ShouldBeOfType<NoticeMail>()
             .Body.Vi.ShouldContain(@case.Subject.Name);
 
         // one that belongs to no entry of a case
@@ -1082,7 +1083,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var file = (
             await files.SaveAsync(new MemoryStream(content), "..\\đơn <xin>.pdf", Secretary.Person!.Value, 1_000_000)
         )
-            .ShouldBeOfType<FileSaving.Saved>()
+            .ShouldBeOfType<UploadResult.Saved>()
             .File;
         file.Name.ShouldBe("đơn xin.pdf");
         (await files.FindAsync(store.Eyes(CommitteeSecretary), file.Id)).ShouldBeNull();
@@ -1101,10 +1102,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         back.ToArray().ShouldBe(content);
         (
             await files.SaveAsync(new MemoryStream(content), "x.pdf", Secretary.Person!.Value, 1000)
-        ).ShouldBeOfType<FileSaving.TooLarge>();
+        ).ShouldBeOfType<UploadResult.TooLarge>();
         (
             await files.SaveAsync(new MemoryStream("<html>"u8.ToArray()), "x.pdf", Secretary.Person!.Value, 1000)
-        ).ShouldBeOfType<FileSaving.WrongType>();
+        ).ShouldBeOfType<UploadResult.WrongType>();
     }
 
     [Fact]
@@ -1114,8 +1115,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.AcceptedAsync();
         var otherRunner = (CaseRunner)other.GetService(typeof(CaseRunner))!;
 
-        Done(await otherRunner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)));
-        Refused(await store.Runner.HandleAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)))
+        Done(await otherRunner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)));
+        Refused(await store.Runner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)))
             .Code.ShouldBe("already-done");
     }
 
@@ -1180,7 +1181,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             ],
             default
         );
-        await store.Store.MeasureGrownAsync(default);
+        await store.Store.UpdateStaleStatisticsAsync(default);
 
         var known = new Dictionary<string, long>();
         var sizes =

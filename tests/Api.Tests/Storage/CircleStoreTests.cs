@@ -58,7 +58,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
         var found = await reads.FindAsync(scope, @case.Id);
         var listed = (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items;
         (found is not null).ShouldBe(listed.Any(row => row.Id == @case.Id), "the list and the case itself agree");
-        (await reads.SeenAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
+        (await reads.VisibilityAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
         (await reads.StatesAsync(scope, [@case.Id])).Count.ShouldBe(listed.Length);
         return found is not null;
     }
@@ -99,7 +99,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     {
         var @case = await LookedIntoAsync();
         Refused(
-                await store.Runner.HandleAsync(
+                await store.Runner.RunAsync(
                     @case.Id,
                     new AddComment("?")
                     {
@@ -117,7 +117,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
 
         var seen = (await store.Get<CaseStore>().FindAsync(Eyes(Officer), @case.Id))!;
         seen.State.Visits.Keys.ShouldBe(["look"]);
-        seen.Drawing.Nodes.Keys.ShouldNotContain("open");
+        seen.Definition.Nodes.Keys.ShouldNotContain("open");
         CaseJson.Write([.. seen.Entries.SelectMany(entry => entry.Events)]).ShouldNotContain("Việc kín");
     }
 
@@ -129,7 +129,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
             await store.Get<CaseStore>().FindAsync(Eyes(Inspector), @case.Id);
         await store.Get<CaseStore>().FindAsync(Eyes(Clerk), @case.Id);
 
-        var page = await store.Get<CircleStore>().LooksAsync(@case.Id);
+        var page = await store.Get<CircleStore>().AccessLogAsync(@case.Id);
         page.Items.Select(look => (look.Person, look.Times)).ShouldBe([(Inspector.Person!.Value, 3)]);
     }
 

@@ -18,7 +18,7 @@ public abstract class CompanionTests(StoreUnderTest store)
         var refused = await store.OpenAsync();
         var last = await store.OpenAsync();
 
-        var (result, companions) = await store.Runner.HandleWithAsync(
+        var (result, companions) = await store.Runner.RunUnlessFirstRefusedAsync(
             first.Id,
             Accept(first),
             [(refused.Id, WithoutReason(refused)), (last.Id, Accept(last))]
@@ -38,7 +38,7 @@ public abstract class CompanionTests(StoreUnderTest store)
         var first = await store.OpenAsync();
         var companion = await store.OpenAsync();
 
-        var (result, companions) = await store.Runner.HandleWithAsync(
+        var (result, companions) = await store.Runner.RunUnlessFirstRefusedAsync(
             first.Id,
             WithoutReason(first),
             [(companion.Id, Accept(companion))]
@@ -58,7 +58,11 @@ public abstract class CompanionTests(StoreUnderTest store)
         var fails = new MigrateCase(null!, "no-such-version", null!, "It throws.") { By = Actor.Clock };
 
         await Should.ThrowAsync<KeyNotFoundException>(() =>
-            store.Runner.HandleWithAsync(first.Id, Accept(first), [(second.Id, Accept(second)), (last.Id, fails)])
+            store.Runner.RunUnlessFirstRefusedAsync(
+                first.Id,
+                Accept(first),
+                [(second.Id, Accept(second)), (last.Id, fails)]
+            )
         );
 
         (await NewEntriesAsync(first, second, last)).ShouldBe([0, 0, 0]);
@@ -70,7 +74,7 @@ public abstract class CompanionTests(StoreUnderTest store)
         var first = await store.OpenAsync();
         var twice = await store.OpenAsync();
 
-        var (_, companions) = await store.Runner.HandleWithAsync(
+        var (_, companions) = await store.Runner.RunUnlessFirstRefusedAsync(
             first.Id,
             Accept(first),
             [(twice.Id, Accept(twice)), (twice.Id, Accept(twice))]
@@ -87,8 +91,13 @@ public abstract class CompanionTests(StoreUnderTest store)
         var companion = await store.OpenAsync();
         var key = Idempotency.Of(Secretary.Person!.Value, "complete", $"{first.Id}", "{}"u8);
 
-        await store.Runner.HandleWithAsync(first.Id, Accept(first), [(companion.Id, Accept(companion))], key);
-        var (again, _) = await store.Runner.HandleWithAsync(
+        await store.Runner.RunUnlessFirstRefusedAsync(
+            first.Id,
+            Accept(first),
+            [(companion.Id, Accept(companion))],
+            key
+        );
+        var (again, _) = await store.Runner.RunUnlessFirstRefusedAsync(
             first.Id,
             Accept(first),
             [(companion.Id, Accept(companion))],

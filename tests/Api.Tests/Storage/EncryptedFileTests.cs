@@ -17,8 +17,8 @@ public sealed class EncryptedFileTests : IDisposable
     {
         var clear = RandomNumberGenerator.GetBytes(size);
         var file = Write(clear);
-        EncryptedFile.Is(file).ShouldBeTrue();
-        EncryptedFile.Opens(file, Key).ShouldBeTrue();
+        EncryptedFile.IsEncrypted(file).ShouldBeTrue();
+        EncryptedFile.CanOpen(file, Key).ShouldBeTrue();
         Read(file, Key).ShouldBe(clear);
     }
 
@@ -26,7 +26,7 @@ public sealed class EncryptedFileTests : IDisposable
     public void With_another_key_nothing_is_read()
     {
         var file = Write(RandomNumberGenerator.GetBytes(100_000));
-        EncryptedFile.Opens(file, Key + "x").ShouldBeFalse();
+        EncryptedFile.CanOpen(file, Key + "x").ShouldBeFalse();
         Should.Throw<InvalidDataException>(() => Read(file, Key + "x"));
     }
 
@@ -45,9 +45,9 @@ public sealed class EncryptedFileTests : IDisposable
     public void A_database_is_no_such_file()
     {
         File.WriteAllBytes(folder.File("plain"), "SQLite format 3\0"u8.ToArray());
-        EncryptedFile.Is(folder.File("plain")).ShouldBeFalse();
+        EncryptedFile.IsEncrypted(folder.File("plain")).ShouldBeFalse();
         File.WriteAllBytes(folder.File("empty"), []);
-        EncryptedFile.Is(folder.File("empty")).ShouldBeFalse();
+        EncryptedFile.IsEncrypted(folder.File("empty")).ShouldBeFalse();
     }
 
     private string Write(byte[] clear)

@@ -45,7 +45,7 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
             store.Get<RestrictedFaultStore>(),
             store.Get<CaseStore>(),
             store.Runner,
-            new Views(
+            new ViewContexts(
                 store.Get<ReferenceDataCache>(),
                 store.Get<CaseClock>(),
                 store.Get<AccountStore>(),
@@ -58,22 +58,22 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         var fault = (await repairs.ListAsync(administrator)).ShouldHaveSingleItem();
         (fault.IsAsked, fault.Mark.Length).ShouldBe((false, 9));
         (await repairs.ListAsync(secretary)).ShouldBeEmpty();
-        (await repairs.DoAsync(administrator, fault.Mark))
+        (await repairs.ApproveAsync(administrator, fault.Mark))
             .ShouldNotBeNull("nobody has asked for it")
             .Code.ShouldBe("not-found");
-        (await repairs.AskAsync(administrator, @case.Id, token, RepairAct.Move, "note", "Thử")).ShouldBe(
+        (await repairs.ProposeAsync(administrator, @case.Id, token, RepairAct.Move, "note", "Thử")).ShouldBe(
             Refusal.NoSuchCase
         );
-        (await repairs.AskAsync(secretary, @case.Id, token, RepairAct.Move, "note", " "))
+        (await repairs.ProposeAsync(secretary, @case.Id, token, RepairAct.Move, "note", " "))
             .ShouldNotBeNull()
             .Code.ShouldBe("reason-missing");
 
         (
-            await repairs.AskAsync(secretary, @case.Id, token, RepairAct.Move, "note", "Không cần bước này")
+            await repairs.ProposeAsync(secretary, @case.Id, token, RepairAct.Move, "note", "Không cần bước này")
         ).ShouldBeNull();
         (await repairs.ListAsync(administrator)).ShouldBe([fault with { IsAsked = true }]);
-        (await repairs.DoAsync(secretary, fault.Mark)).ShouldBe(Refusal.NotAllowed);
-        (await repairs.DoAsync(administrator, fault.Mark)).ShouldBeNull();
+        (await repairs.ApproveAsync(secretary, fault.Mark)).ShouldBe(Refusal.NotAllowed);
+        (await repairs.ApproveAsync(administrator, fault.Mark)).ShouldBeNull();
 
         var repaired = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         repaired.State.WorkItems.Values.ShouldHaveSingleItem().Step.ShouldBe("note");

@@ -40,7 +40,7 @@ public abstract class PageReadsTests(AHost host)
             {
                 "write" => Database.WriteAsync([AnyWrite]),
                 "step" => Database.RunAsync(_ => Task.FromResult(true), alone: false),
-                _ => new Turns(Database).TakeAsync("page reads", () => Task.FromResult(true)),
+                _ => new NamedLocks(Database).WithLockAsync("page reads", () => Task.FromResult(true)),
             };
             await acting;
             await ReadTwiceAsync();

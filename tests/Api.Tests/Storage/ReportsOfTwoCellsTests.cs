@@ -66,7 +66,7 @@ public sealed class ReportsOfTwoCellsTests(SqliteUnderTest store) : IClassFixtur
         var sqlite = (SqliteStore)store.Store;
         var before = sqlite.Commits;
 
-        (await store.Runner.HandleInOrderAsync(commands)).ShouldAllBe(result => result is RunResult.Done);
+        (await store.Runner.RunInOrderSkippingRefusedAsync(commands)).ShouldAllBe(result => result is RunResult.Done);
 
         // the first of a cell takes the number, the others name it
         (sqlite.Commits - before).ShouldBe(3);

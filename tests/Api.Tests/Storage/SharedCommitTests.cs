@@ -26,7 +26,7 @@ public sealed class SharedCommitTests(AHost host)
             await OpenDonationAsync(officials, "Người ủng hộ 02"),
         ];
 
-        var results = await services.GetRequiredService<CaseRunner>().HandleInOrderAsync(rows);
+        var results = await services.GetRequiredService<CaseRunner>().RunInOrderSkippingRefusedAsync(rows);
 
         results.ShouldAllBe(result => result is RunResult.Done);
         (await officials.GetAsync(host.Secretary, "/api/cases?procedure=thank-you")).Items().Length.ShouldBe(2);

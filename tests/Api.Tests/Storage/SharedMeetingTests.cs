@@ -75,7 +75,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
         var loader = new FactLoader(queries => store.Store.ReadAsync(default, queries), store.Get<CaseClock>().Now)
         {
             Case = of.Id,
-            Eyes = store.Eyes(by),
+            Viewer = store.Eyes(by),
         };
         return (SharedMeeting?)
             await loader.LoadAsync(new SharedMeetingFact(DemoProvince.MainCommittee, Bodies.FullCommittee, on));
@@ -127,7 +127,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
             }
         );
         var waiting = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, first.Id))!.State;
-        Done(await store.Runner.HandleAsync(first.Id, Completing(waiting, "vote", "confirm", Deputy)));
+        Done(await store.Runner.RunAsync(first.Id, Completing(waiting, "vote", "confirm", Deputy)));
         var second = await OpenAsync(MeetingProcedure.Open);
 
         var offer = await store.Looks.OfferAsync(second, second.WorkItems.Keys.Single(), CommitteeSecretary);
@@ -167,7 +167,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
         var next = await OpenAsync(MeetingProcedure.Open);
         (await MeetingAsync(next, CommitteeSecretary)).ShouldNotBeNull();
 
-        Done(await store.Runner.HandleAsync(voted.Id, new TakeBack(voted.Last!.WorkItem) { By = CommitteeSecretary }));
+        Done(await store.Runner.RunAsync(voted.Id, new TakeBack(voted.Last!.WorkItem) { By = CommitteeSecretary }));
 
         (await MeetingAsync(next, CommitteeSecretary)).ShouldBeNull();
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();

@@ -71,7 +71,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
             ],
             default
         );
-        await Sqlite.TidyAsync(default);
+        await Sqlite.MaintainAsync(default);
         var known = 0L;
         await Sqlite.ReadAsync(
             default,
@@ -231,5 +231,5 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
     }
 
     private Task<RunResult> CommentAsync(CaseState @case, string text) =>
-        Task.Run(() => store.Runner.HandleAsync(@case.Id, new AddComment(text) { By = Secretary }));
+        Task.Run(() => store.Runner.RunAsync(@case.Id, new AddComment(text) { By = Secretary }));
 }

@@ -166,7 +166,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
         object? data = null,
         string? comment = null,
         string? returnTo = null
-    ) => Done(await Runner.HandleAsync(@case.Id, Completing(@case, step, outcome, by, data, comment, returnTo))).Case;
+    ) => Done(await Runner.RunAsync(@case.Id, Completing(@case, step, outcome, by, data, comment, returnTo))).Case;
 
     /// <summary>A case that waits for the decision and for the secret work.</summary>
     internal async Task<CaseState> AcceptedAsync(string? name = null) =>

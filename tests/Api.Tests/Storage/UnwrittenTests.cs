@@ -25,7 +25,7 @@ public sealed class UnwrittenTests
                 }),
         ];
 
-        var unread = Unwritten.Of([.. openings.Select(opening => Unwritten.Of("rating", [opening]))]);
+        var unread = UnwrittenChanges.Of([.. openings.Select(opening => UnwrittenChanges.Of("rating", [opening]))]);
 
         openings.ShouldAllBe(opening =>
             unread.Changes(new OtherCaseFact(opening.Id))

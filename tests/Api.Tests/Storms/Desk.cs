@@ -43,7 +43,9 @@ internal sealed class Desk(Office office)
     {
         var desk = new Desk(office);
         await desk.Cases.RefreshAsync();
-        var off = office.Reference.Definitions.Drawn.Where(drawn => drawn.Start.ByOrder).Select(drawn => drawn.Id);
+        var off = office
+            .Reference.Definitions.PublishedOrSwitchedOff.Where(drawn => drawn.Start.ByOrder)
+            .Select(drawn => drawn.Id);
         var order = new
         {
             procedures = off,

@@ -21,7 +21,7 @@ internal sealed class ErrorLog(Office office) : ILoggerProvider, ILogger
         Func<TState, Exception?, string> formatter
     )
     {
-        var isOutage = exception is null ? eventId == OutageLog.Event : DatabaseFaults.IsAway(exception);
+        var isOutage = exception is null ? eventId == OutageLog.Event : DatabaseFaults.IsUnavailable(exception);
         var isOfLostCommit = office.Line is { HasLost: true } && isOutage;
         if (IsEnabled(logLevel) && !isOfLostCommit)
             office.Findings.Add(

@@ -161,7 +161,7 @@ internal sealed class Office : IAsyncDisposable
         time.Advance(span);
         await Get<Rerouting>().FollowAsync();
         await Get<Recounts>().RunAsync();
-        await Get<Launching>().RunAsync();
+        await Get<CampaignLauncher>().RunAsync();
         await Get<FrozenPapers>().FreezeWaitingAsync();
     }
 
@@ -242,7 +242,7 @@ internal sealed class Office : IAsyncDisposable
             settings["Database:Postgres"] = Line.ConnectionString;
         }
         await StartAsync();
-        Get<CaseClock>().LiveAt(now);
+        Get<CaseClock>().Backdate(now);
         await Get<CaseClock>().MoveToAsync(now, Get<SettingStore>());
     }
 

@@ -117,7 +117,7 @@ public abstract class WebhookTests(ConnectedHost host)
         var ofReceiver = connection.Secret;
         var another = $"whsec_{Convert.ToBase64String("another secret that only the tests use"u8)}";
         var (sent, asked) = await host.FileAsync();
-        var service = await host.ServiceAsync(ServiceRight.Answer.Id);
+        var service = await host.ServiceAsync(ServicePermission.Answer.Id);
         try
         {
             connection.Secret = another;
@@ -223,7 +223,7 @@ public abstract class WebhookTests(ConnectedHost host)
         {
             By = Actor.Clock with { Administrator = true },
         };
-        (await host.Get<CaseRunner>().HandleAsync(sent.Case, migrate)).ShouldBeOfType<RunResult.Done>();
+        (await host.Get<CaseRunner>().RunAsync(sent.Case, migrate)).ShouldBeOfType<RunResult.Done>();
 
         (await host.SendAsync(sent)).LastAnswer.ShouldBe("withheld");
         (await host.Receiver.RequestsAsync($"{sent}")).ShouldBeEmpty();

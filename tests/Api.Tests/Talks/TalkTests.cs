@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Designing;
@@ -212,7 +212,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     {
         var item = await OpenRequestAsync("Người đề nghị lại");
         var id = $"{item.Case}";
-        await Prepare.StepAsync(item.Case);
+        await Prepare.CompleteNextAsync(item.Case);
         await AskAsync(Secretary, id, Officer);
 
         await host.DoAsync(Secretary, $"/api/work-items/{item}/take-back", new { });
@@ -235,8 +235,8 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
         };
         await host.TryAsync(Administrator, $"{account}/posts", post).DoneAsync(host);
         var @case = (await OpenRequestAsync("Người được xét kín")).Case;
-        await Prepare.StepAsync(@case);
-        await Prepare.StepAsync(@case, outcome: "matter");
+        await Prepare.CompleteNextAsync(@case);
+        await Prepare.CompleteNextAsync(@case, outcome: "matter");
         var id = $"{@case}";
 
         (await ColleaguesAsync(head, id)).ShouldBe([NameOf(second)]);
@@ -278,7 +278,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
         var @case = (
             await Prepare.OpenAboutAsync(RestrictedProcedure.Id, inspector, DemoProvince.MainCell, member)
         ).Case;
-        await Prepare.StepAsync(@case);
+        await Prepare.CompleteNextAsync(@case);
         var id = $"{@case}";
         var outbox = (await host.GetAsync(Administrator, "/api/outbox")).Items().Length;
 

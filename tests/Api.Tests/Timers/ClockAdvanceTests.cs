@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -91,7 +91,7 @@ public class ClockAdvanceTests
         // their first reminders share a commit
         (await host.MoveToAsync("2026-03-23T08:00")).Reminders.ShouldBe(2);
         var suspension = new Suspend("Chờ xác minh", host.Clock.Today) { By = TimersHost.Secretary };
-        (await host.Runner.HandleAsync(suspended.Id, suspension)).ShouldBeOfType<RunResult.Done>();
+        (await host.Runner.RunAsync(suspended.Id, suspension)).ShouldBeOfType<RunResult.Done>();
         await host.CompleteAsync(
             await host.StateAsync(@case.Id),
             "ceremony",

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;

@@ -33,7 +33,7 @@ public sealed class NightlyCountTests
             }
         );
         await host.Get<NightlyCount>().RunDueAsync(host.Clock.Now);
-        var found = (await host.Get<NightlyCount>().FoundAsync()).ShouldHaveSingleItem();
+        var found = (await host.Get<NightlyCount>().LastResultAsync()).ShouldHaveSingleItem();
         found.Person.ShouldBe(lost);
         found.Name.ShouldNotBeEmpty();
     }

@@ -195,7 +195,7 @@ public abstract class PeriodOpeningTests
             ));
         foreach (var block in cells.Chunk(500))
             await host.Get<IStore>()
-                .WriteAsync([.. block.SelectMany(RegisterRows.Of), ReferenceDataCache.MoveVersion.With()]);
+                .WriteAsync([.. block.SelectMany(RegisterRows.Of), ReferenceDataCache.IncrementVersion.With()]);
     }
 
     private static async Task<int> CellsAsync(TimersHost host)

@@ -122,7 +122,7 @@ public abstract class ReroutingTests
     [Fact, Trait("part", "faults")]
     public async Task Killed_in_the_middle_it_goes_on_and_each_case_gets_its_entry_once()
     {
-        const int count = Rerouting.Block + 100;
+        const int count = Rerouting.BatchSize + 100;
         foreach (var n in new[] { 3, 40, 700, 2_500 })
         {
             var death = Deadly();
@@ -185,7 +185,7 @@ public abstract class ReroutingTests
         await host.MoveToAsync("2026-01-05T09:00");
         var item = (await host.StateAsync(cases[0])).WorkItems.Values.Single().Id;
         (
-            await host.Runner.HandleAsync(cases[0], new Claim(item) { By = TimersHost.Secretary })
+            await host.Runner.RunAsync(cases[0], new Claim(item) { By = TimersHost.Secretary })
         ).ShouldBeOfType<RunResult.Done>();
         await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 9));
         (await host.MoveToAsync("2026-01-06T08:00")).Rerouted.ShouldBe(1);
@@ -194,7 +194,7 @@ public abstract class ReroutingTests
         await host.Get<IStore>()
             .WriteAsync([
                 EndPost.With(Secretary, DemoProvince.MainCell, new DateOnly(2026, 1, 7)),
-                ReferenceDataCache.MoveVersion.With(),
+                ReferenceDataCache.IncrementVersion.With(),
             ]);
         await host.MoveToAsync("2026-01-08T08:00");
         (await host.StateAsync(cases[0])).WorkItems.Values.Single().ClaimedBy.ShouldBeNull();
@@ -257,7 +257,7 @@ public abstract class ReroutingTests
 
     private static Task AwayAsync(TimersHost host, DateOnly from, DateOnly to, PersonId? substitute) =>
         host.Get<IStore>()
-            .WriteAsync([AddAbsence.With(Secretary, from, to, substitute), ReferenceDataCache.MoveVersion.With()]);
+            .WriteAsync([AddAbsence.With(Secretary, from, to, substitute), ReferenceDataCache.IncrementVersion.With()]);
 
     private static async Task<string> WhoAsync(TimersHost host, CaseId id) =>
         string.Join(

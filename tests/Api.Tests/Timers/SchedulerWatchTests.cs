@@ -25,20 +25,20 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
         var readiness = ActivatorUtilities.CreateInstance<Readiness>(host.Get<IServiceProvider>());
         var scheduler = await host.Get<ISchedulerFactory>().GetScheduler();
         await AJobRunsAsync(host, "Người xin vào Đảng 014");
-        (await readiness.AskAsync()).ShouldBe("ok");
+        (await readiness.StatusAsync()).ShouldBe("ok");
 
         await scheduler.Standby();
         await Eventually.TrueAsync(() => Task.FromResult(host.Get<SchedulerWatch>().SinceLastTick.TotalSeconds > 6));
         await Eventually.TrueAsync(async () =>
         {
             clock.Skipped += TimeSpan.FromSeconds(30);
-            return await readiness.AskAsync() == "timers stopped";
+            return await readiness.StatusAsync() == "timers stopped";
         });
 
-        Readiness.CanServe(await readiness.AskAsync()).ShouldBeTrue();
+        Readiness.CanServe(await readiness.StatusAsync()).ShouldBeTrue();
 
         await scheduler.Start();
-        await Eventually.TrueAsync(async () => await readiness.AskAsync() == "ok");
+        await Eventually.TrueAsync(async () => await readiness.StatusAsync() == "ok");
     }
 
     private static async Task SetBackAsync(string? database)

@@ -189,11 +189,11 @@ public abstract class SuggestionTests
     internal static SuggestedWork SuggestedBy(TimersHost host) =>
         new(
             host.Get<SuggestionStore>(),
-            host.Get<Suggesting>(),
+            host.Get<SuggestionFinder>(),
             host.Runner,
             host.Get<ReferenceDataCache>(),
             host.Clock,
-            host.Get<Views>()
+            host.Get<ViewContexts>()
         );
 
     private static Viewer As(TimersHost host, string role, OrganisationId organisation)

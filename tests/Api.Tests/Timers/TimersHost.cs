@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Registration;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
@@ -182,7 +182,7 @@ internal sealed class TimersHost : IAsyncDisposable
         {
             By = Secretary,
         };
-        var result = await Runner.HandleAsync(@case.Id, command);
+        var result = await Runner.RunAsync(@case.Id, command);
         if (result is RunResult.Refused refused)
             throw new InvalidOperationException(refused.Refusal.ToString());
         return ((RunResult.Done)result).Case;

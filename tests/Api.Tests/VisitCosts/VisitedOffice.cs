@@ -36,7 +36,7 @@ internal sealed class VisitedOffice(string database, CountedCommands counted) : 
             act = (await officials.NextAsync(Officer, campaign)).ShouldNotBeNull();
             await officials.SendAsync(act).JsonAsync();
         } while (act.Step != RatingProcedures.Step);
-        await Factory.Services.GetRequiredService<Launching>().RunAsync();
+        await Factory.Services.GetRequiredService<CampaignLauncher>().RunAsync();
         await Factory.Services.GetRequiredService<SearchIndexer>().CatchUpAsync();
     }
 

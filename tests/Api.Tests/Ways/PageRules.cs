@@ -121,9 +121,9 @@ internal static partial class PageRules
         // in a restricted case a clerk knows only his own step
         if (after.State.Class.IsNeedToKnow())
             yield break;
-        var secret = after.Drawing.SecretSteps();
+        var secret = after.Definition.SecretSteps();
         foreach (var next in after.State.WorkItems.Values.Where(item => !secret.Contains(item.Step)))
-            yield return after.Drawing.Step(next.Step).Label.Vi;
+            yield return after.Definition.Step(next.Step).Label.Vi;
     }
 
     /// <summary>"#36", "register-imported", "seatsLeft", "{terms.due}", or a date as programs write it.</summary>

@@ -13,7 +13,7 @@ internal static partial class PaperRules
 {
     public static void Check(CasePaper paper, string html, FoundCase found, Log log)
     {
-        var name = paper.Drawn.Template;
+        var name = paper.Definition.Template;
         var text = WithoutHandwriting(html);
         if (DottedLine().Match(text) is { Success: true } gap)
             log.Fault($"{name} has a gap that nobody chose", gap.Value);
@@ -23,7 +23,7 @@ internal static partial class PaperRules
             && !text.Contains(number, StringComparison.Ordinal)
         )
             log.Fault($"{name} lacks the number of its case", number);
-        if (paper.Drawn.List)
+        if (paper.Definition.List)
             return;
         var recorded = RecordedNumbers(found);
         foreach (

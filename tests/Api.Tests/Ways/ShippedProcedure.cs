@@ -39,7 +39,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
             .Select(file => file.Directory!.Name)
             .Order();
 
-    public Definition Drawing { get; } = reference.Definitions.LatestDrawn(id)!;
+    public Definition Drawing { get; } = reference.Definitions.LatestEvenIfOff(id)!;
 
     /// <summary>Every outcome of every step, as "step:outcome".</summary>
     public IEnumerable<string> Outcomes =>
@@ -66,7 +66,13 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
             .. from scenario in scenarios
             from variant in scenario.Cases
             let ground = ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables)
-            let run = ScenarioRun.Of(scenario, variant, ground, reference.Definitions.Drawn, checksReplay: false)
+            let run = ScenarioRun.Of(
+                scenario,
+                variant,
+                ground,
+                reference.Definitions.PublishedOrSwitchedOff,
+                checksReplay: false
+            )
             from @case in run.Province.Cases.Where(@case => @case.State.Procedure == id).Take(1)
             select (variant with { Given = AsOpened(variant.Given, @case.State) }, @case),
         ];

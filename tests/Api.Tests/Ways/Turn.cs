@@ -152,7 +152,7 @@ internal sealed record Turn(string Name)
                 await TypeAsync(page, path, sum);
         }
         else if (value.ValueKind != JsonValueKind.Array)
-            page.Type(FieldPath.Name(path), JsonWords.Plain(value));
+            page.Type(FieldPath.Name(path), FormJson.ToText(value));
         else if (path == GradedFields.Votes)
         {
             page.TypeAll("[data-grade]");
@@ -162,7 +162,7 @@ internal sealed record Turn(string Name)
         else if (RowsOf(page, path) is { } rows)
             await TypeRowsAsync(page, path, rows, value);
         else
-            page.Type(FieldPath.Name(path), [.. value.EnumerateArray().Select(JsonWords.Plain)]);
+            page.Type(FieldPath.Name(path), [.. value.EnumerateArray().Select(FormJson.ToText)]);
     }
 
     private static async Task TypeRowsAsync(Screen page, string path, int shown, JsonElement rows)

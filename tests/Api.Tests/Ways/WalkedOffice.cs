@@ -95,7 +95,9 @@ public class WalkedOffice : AHost
             .JsonAsync();
         using var client = Factory.CreateClient();
         client.DefaultRequestHeaders.Authorization = new("Bearer", signedIn.Text("accessToken"));
-        var procedures = Reference.Definitions.Drawn.Where(drawn => drawn.Start.ByOrder).Select(drawn => drawn.Id);
+        var procedures = Reference
+            .Definitions.PublishedOrSwitchedOff.Where(drawn => drawn.Start.ByOrder)
+            .Select(drawn => drawn.Id);
         (
             await client.PostAsJsonAsync(
                 "/api/begin/switches",
@@ -127,7 +129,7 @@ public class WalkedOffice : AHost
             live
         );
         await command.ExecuteNonQueryAsync();
-        Get<CaseClock>().LiveAt(moment.Now);
+        Get<CaseClock>().Backdate(moment.Now);
         browsers = moment.Browsers;
         await Get<ReferenceDataCache>().RefreshAsync();
     }
@@ -149,11 +151,11 @@ public class WalkedOffice : AHost
     internal async Task WaitUntilAsync(DateOnly day)
     {
         if (day > Today)
-            Get<CaseClock>().LiveAt(MorningOf(day));
+            Get<CaseClock>().Backdate(MorningOf(day));
         await Get<DueWork>().RunUrgentAsync(Get<CaseClock>().Now);
-        await Get<Launching>().RunAsync();
+        await Get<CampaignLauncher>().RunAsync();
         // a keeper remembers what it has counted, and that may lie in an abandoned future
-        await ActivatorUtilities.CreateInstance<CampaignKeeper>(Factory.Services).RunAsync();
+        await ActivatorUtilities.CreateInstance<CampaignMonitor>(Factory.Services).RunAsync();
     }
 
     internal async Task<FoundCase> ReadAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
@@ -161,8 +163,12 @@ public class WalkedOffice : AHost
     /// <summary>Prints the papers that a case has made since one of its versions, as they will be stored.</summary>
     internal async Task<List<(CasePaper Paper, string Html)>> PapersSinceAsync(FoundCase found, int version)
     {
-        var reader = Get<Views>().ProvinceReader();
-        var papers = CasePapers.Of(found.Entries, found.Drawing, Get<Views>().Context(reader, Language.Vietnamese));
+        var reader = Get<ViewContexts>().ProvinceReader();
+        var papers = CasePapers.Of(
+            found.Entries,
+            found.Definition,
+            Get<ViewContexts>().Context(reader, Language.Vietnamese)
+        );
         var printed = new List<(CasePaper, string)>();
         foreach (var paper in papers.Where(paper => paper.Entry > version))
             printed.Add((paper, (await Get<PaperPrinter>().PrintAsync(paper, found, reader)).Html));

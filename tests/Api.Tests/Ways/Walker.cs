@@ -103,7 +103,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
     public async Task<Work[]> WorkInAsync(CaseId id)
     {
         var found = await office.ReadAsync(id);
-        return [.. found.State.WorkItems.Values.Select(item => new Work(found.State, found.Drawing, item))];
+        return [.. found.State.WorkItems.Values.Select(item => new Work(found.State, found.Definition, item))];
     }
 
     /// <summary>Does the next thing that a case waits for.</summary>
@@ -146,7 +146,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         var busy = await office.BusySubCasesAsync(campaign.Case.Id);
         var endsInTime = campaign.Step.Campaign!.Until is not null;
         var stepsOfEach = busy is [var first, ..]
-            ? (await office.ReadAsync(first)).Drawing.Nodes.Values.Count(node => node is HumanStep)
+            ? (await office.ReadAsync(first)).Definition.Nodes.Values.Count(node => node is HumanStep)
             : 0;
         var mayBeLeft = endsInTime && busy.Length * stepsOfEach > MostStepsOfSubCases;
         foreach (var subCase in mayBeLeft ? busy[..1] : busy)
@@ -301,7 +301,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
     public async Task<bool> ActOnCaseAsync(CaseState @case, string act, JsonElement? data = null)
     {
         log.Step = $"{@case.Procedure}/{act}";
-        var drawing = (await office.ReadAsync(@case.Id)).Drawing;
+        var drawing = (await office.ReadAsync(@case.Id)).Definition;
         var holders = @case.WorkItems.Values.SelectMany(item => item.Assignees).Select(assignee => assignee.Person);
         var named = HoldersOf(
             [.. drawing.Interrupts.SelectMany(interrupt => interrupt.Who), .. drawing.Start.Who],

@@ -39,7 +39,7 @@ internal static class Filler
 
     private static List<Call> RowsOf(Host host, OpenCase open, int number)
     {
-        var referenceData = host.Register;
+        var referenceData = host.ReferenceData;
         var definition = referenceData.Definitions.Latest(ApprovalWork.Procedure)!;
         var facts = referenceData.Facts();
         var now = host.Clock.Now;

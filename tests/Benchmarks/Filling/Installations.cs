@@ -137,7 +137,7 @@ internal sealed class Installations(Databases databases)
 
     private static async Task OpenCasesOfTodayAsync(Host host, string? postponed)
     {
-        var published = host.Register.Definitions.Published.Select(procedure => procedure.Id);
+        var published = host.ReferenceData.Definitions.Published.Select(procedure => procedure.Id);
         await host.Get<FirstDayStore>().SetAsync(published, host.Clock.Today);
         if (postponed is not null)
             await host.Get<FirstDayStore>().SetAsync(postponed, host.Clock.Today.AddYears(1));
@@ -148,7 +148,7 @@ internal sealed class Installations(Databases databases)
     /// <summary>Opens the campaigns' cases and resets the clock, so that kept files show the same day in every run.</summary>
     private static async Task FinishAsync(Host host)
     {
-        await host.Get<Launching>().RunAsync();
+        await host.Get<CampaignLauncher>().RunAsync();
         var resetClock = new Statement("delete from settings where name = $1", Column.Str);
         await host.Store.WriteAsync([resetClock.With(CaseClock.OffsetSetting)]);
     }

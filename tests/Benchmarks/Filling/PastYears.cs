@@ -85,7 +85,7 @@ internal static class PastYears
 
     public static async Task AddAsync(Host host, DemoProvince province, int months)
     {
-        var tree = host.Register.Directory;
+        var tree = host.ReferenceData.Directory;
         var today = host.Clock.Today;
         Organisation[] cells = [.. tree.All.Where(unit => OrganisationTypes.IsCell(tree.TypeAt(unit.Id, today)))];
         var copies = new ImportTable(
@@ -102,7 +102,7 @@ internal static class PastYears
         );
         await ExecuteAsync(host, PrepareSql);
         await host.Store.ImportAsync([copies, holders]);
-        await host.Store.MeasureAsync(default);
+        await host.Store.UpdateStatisticsAsync(default);
         await ExecuteAsync(host, CopySql);
     }
 
@@ -111,7 +111,7 @@ internal static class PastYears
         var monthly = await OriginalAsync(host, "cell-meeting", "held");
         var thematic = await OriginalAsync(host, "thematic-meeting", "held");
         var admission = await OriginalAsync(host, "admission", "admitted");
-        var tree = host.Register.Directory;
+        var tree = host.ReferenceData.Directory;
         var today = host.Clock.Today;
         var rows = new List<object?[]>();
         var lastSerials = new Dictionary<OrganisationId, int>();
@@ -174,7 +174,7 @@ internal static class PastYears
 
     private static Task<Original> OriginalAsync(Host host, string procedure, string outcome)
     {
-        var prefix = host.Register.Definitions.Latest(procedure)!.Prefix;
+        var prefix = host.ReferenceData.Definitions.Latest(procedure)!.Prefix;
         return host.Store.SingleAsync(FindOriginal.With(procedure, outcome), row => new Original(
             procedure,
             prefix,

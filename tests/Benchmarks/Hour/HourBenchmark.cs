@@ -52,7 +52,7 @@ internal sealed class HourBenchmark(BusyOffice office, TimeSpan length, Table ta
         if (overloads && highest > 0)
         {
             await TryAsync(2 * highest, ", overload");
-            if (!(await TryAsync((highest + 1) / 2, ", afterwards")).Holds)
+            if (!(await TryAsync((highest + 1) / 2, ", afterwards")).IsWithinLimits)
                 Environment.ExitCode = 1;
         }
         Console.WriteLine($"\nThe highest rate that held is **{highest}** visits a second.");
@@ -65,7 +65,7 @@ internal sealed class HourBenchmark(BusyOffice office, TimeSpan length, Table ta
         var rate = FirstRate;
         for (var trials = 0; trials < MaxTrials && rate > passed && !(failed <= passed * Precision); trials++)
         {
-            if ((await TryAsync(rate)).Holds)
+            if ((await TryAsync(rate)).IsWithinLimits)
                 passed = rate;
             else
                 failed = rate;

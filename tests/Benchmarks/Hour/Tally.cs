@@ -19,7 +19,7 @@ internal sealed class Tally
     /// <summary>The tasks that the host has acknowledged.</summary>
     public ConcurrentQueue<string> Completed { get; } = [];
 
-    public bool Holds => Errors.IsEmpty && Refused.Count == 0 && Answered.Percentile(0.99) < 1_000;
+    public bool IsWithinLimits => Errors.IsEmpty && Refused.Count == 0 && Answered.Percentile(0.99) < 1_000;
 
     public void NoteAnswer(string name, long started)
     {

@@ -78,7 +78,7 @@ internal static class TenfoldJobs
 
     private static async Task ChangeTreeAsync(Host host)
     {
-        var tree = host.Register.Directory;
+        var tree = host.ReferenceData.Directory;
         var officer = Host.Province.Positions.First(post => post.Role == Roles.ProvincialOrganisationOfficer);
         var viewer = Viewer.Of("", officer.Person, "", officer.Name, tree, Morning.Day);
         // two cells of one committee cannot have the same name

@@ -31,6 +31,6 @@ internal sealed record Trial(Tally Tally, TimeSpan Length, double HostsCpu, doub
             Table.Count(Tally.Refused.Count),
             Tally.Refused.Count == 0 ? "" : Table.Ms(Tally.Refused.Percentile(0.5)),
             $"{Tally.Errors.Count} {Tally.Errors.FirstOrDefault()}".Trim(),
-            Tally.Holds ? "yes" : "no"
+            Tally.IsWithinLimits ? "yes" : "no"
         );
 }

@@ -71,7 +71,7 @@ internal static class BoardBenchmark
         await using (var host = await Host.StartAsync(database))
         {
             await host.SeedAsync(allMembers: true);
-            await Filler.FillAsync(host, new ApprovalWork(host.Register, host.Clock.Today), OpenCases);
+            await Filler.FillAsync(host, new ApprovalWork(host.ReferenceData, host.Clock.Today), OpenCases);
             await host.Store.WriteAsync([MakeLate.With(host.Clock.Today.AddDays(-10))]);
             await host.Store.ImportAsync([new ImportTable("cases", Columns, Types, Meetings(host))]);
         }
@@ -121,7 +121,7 @@ internal static class BoardBenchmark
     /// <summary>Twelve months and four quarters of every cell, nine in ten of them held.</summary>
     private static IEnumerable<object?[]> Meetings(Host host)
     {
-        var tree = host.Register.Directory;
+        var tree = host.ReferenceData.Directory;
         var today = host.Clock.Today;
         var number = 0;
         var months = Enumerable
@@ -139,7 +139,7 @@ internal static class BoardBenchmark
                     meeting.Procedure,
                     meeting.Period,
                     At: Instant.StartOf(meeting.Day),
-                    Version: host.Register.Definitions.LatestDrawn(meeting.Procedure)!.VersionId
+                    Version: host.ReferenceData.Definitions.LatestEvenIfOff(meeting.Procedure)!.VersionId
                 )
             )
             .ToArray();

@@ -31,7 +31,7 @@ internal static class CampaignBenchmark
         await using (var warm = await Host.StartAsync(await databases.NewAsync()))
         {
             await LaunchAsync(warm, allMembers: false);
-            await warm.Get<Launching>().RunAsync();
+            await warm.Get<CampaignLauncher>().RunAsync();
         }
         var database = await databases.NewAsync();
         await using var host = await Host.StartAsync(database);
@@ -44,7 +44,7 @@ internal static class CampaignBenchmark
         var serverCpu = databases.Cpu();
         using (var watch = new Timer(_ => peakHeap = Math.Max(peakHeap, GC.GetTotalMemory(false)), null, 0, 50))
         {
-            var opened = await host.Get<Launching>().RunAsync();
+            var opened = await host.Get<CampaignLauncher>().RunAsync();
             if (opened != Host.Province.MemberCount)
                 throw new InvalidOperationException($"Only {opened} cases were opened.");
         }
@@ -59,10 +59,10 @@ internal static class CampaignBenchmark
         );
         if (databases is SqliteDatabases)
         {
-            var copyTime = await LaunchLimit.CopyAsync(
+            var copyTime = await LaunchBaseline.CopyAsync(
                 database,
                 await databases.NewAsync(),
-                host.Get<Launching>().Block * host.Store.BlocksInCommit
+                host.Get<CampaignLauncher>().BatchSize * host.Store.BlocksInCommit
             );
             table.Row(
                 "their rows alone, copied by the database in equal commits",
@@ -77,7 +77,7 @@ internal static class CampaignBenchmark
         var sample = new Sample();
         var queries = host.Get<CampaignQueries>();
         var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
-        var viewer = Viewer.Of("", post.Person, "", post.Name, host.Register.Directory, host.Clock.Today);
+        var viewer = Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
         for (var i = 0; i < WarmUpRounds + Rounds; i++)
         {
             var requestStart = Stopwatch.GetTimestamp();
@@ -116,7 +116,7 @@ internal static class CampaignBenchmark
         };
         var opened = (RunResult.Done)await host.Runner.OpenAsync("benchmark-ratings", open);
         var item = opened.Case.WorkItems.Values.Single();
-        await host.Runner.HandleAsync(
+        await host.Runner.RunAsync(
             opened.Case.Id,
             new CompleteWorkItem(
                 item.Id,

@@ -13,9 +13,9 @@ internal static class DeadlinesBenchmark
 
     public static async Task RunAsync(Databases databases, int openCases)
     {
-        var database = await Filled.NewAsync(databases, openCases);
+        var database = await FilledDatabase.NewAsync(databases, openCases);
         await using var host = await Host.StartAsync(database);
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
         work.Skip(openCases + 1);
         var table = new Table(
             $"{Table.Count(openCases)} deadlines due in the same second, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",

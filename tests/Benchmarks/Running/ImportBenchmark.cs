@@ -22,7 +22,7 @@ internal static class ImportBenchmark
         );
         await using var host = await Host.StartAsync(await databases.NewAsync());
         await host.SeedAsync();
-        var directory = host.Register.Directory;
+        var directory = host.ReferenceData.Directory;
         var officer = directory.PostAt(directory.Root, Roles.ProvincialOrganisationOfficer, host.Clock.Today).First();
         var viewer = Viewer.Of("officer", officer.Person, "officer", officer.Name, directory, host.Clock.Today);
         var path = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Benchmarks.Approval;
@@ -28,9 +28,9 @@ internal static class MailBenchmark
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await Host.StartAsync(await databases.NewAsync(), settings: server.Settings());
         await host.SeedAsync();
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
         await Parallel.ForAsync(0, mails, new ParallelOptions { MaxDegreeOfParallelism = Writers }, async (_, _) =>
-            await CaseOf.RunAsync(host.Runner, work.Open(), _ => { })
+            await ApprovalCase.RunAsync(host.Runner, work.Open(), _ => { })
         );
         await host.Store.WriteAsync([QueueSeparately.With()]);
         var drain = new Table(
@@ -80,7 +80,7 @@ internal static class MailBenchmark
             for (var begun = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(begun) < lap; )
             {
                 var at = Stopwatch.GetTimestamp();
-                await CaseOf.RunAsync(
+                await ApprovalCase.RunAsync(
                     host.Runner,
                     work.Open(),
                     state =>

@@ -13,7 +13,7 @@ internal static class MemberListBenchmark
     public static async Task RunAsync(Databases databases)
     {
         PublishedProgram.PublishOnce();
-        var database = await Filled.WithAllMembersAsync(databases);
+        var database = await FilledDatabase.WithAllMembersAsync(databases);
         await using var program = await PublishedProgram.StartAsync(database);
         using var officer = await program.ClientAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName

@@ -15,7 +15,7 @@ internal static class MorningBenchmark
         await using var host = await Host.StartAsync(await databases.NewAsync());
         await host.SeedAsync(allMembers: true);
         await host.Get<FirstDayStore>().SetAsync(Meeting, host.Clock.Today);
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
         var table = new Table(
             $"A monthly morning, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
             "meetings opened",

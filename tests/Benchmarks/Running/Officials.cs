@@ -18,7 +18,7 @@ internal static class Officials
             while (!background.IsCompleted)
             {
                 var started = Stopwatch.GetTimestamp();
-                await CaseOf.RunAsync(host.Runner, work.Open(), _ =>
+                await ApprovalCase.RunAsync(host.Runner, work.Open(), _ =>
                 {
                     sample.Add(started);
                     started = Stopwatch.GetTimestamp();

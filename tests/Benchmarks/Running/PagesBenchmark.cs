@@ -21,7 +21,7 @@ internal static class PagesBenchmark
     public static async Task RunAsync(Databases databases, int openCases)
     {
         PublishedProgram.PublishOnce();
-        var database = await Filled.NewAsync(databases, openCases);
+        var database = await FilledDatabase.NewAsync(databases, openCases);
         var inboxes = new List<(int Items, PersonId Person, CaseId Case)>();
         await using (var host = await Host.StartAsync(database))
         {

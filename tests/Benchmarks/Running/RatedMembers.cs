@@ -45,7 +45,7 @@ internal sealed class RatedMembers(Host host)
     /// Opens their ratings and processes them with the forms' examples, until all wait at the step. A fifth of them is
     /// excellent, which is as many as there may be.
     /// </summary>
-    public async Task<ImmutableArray<CaseId>> CarryToAsync(string step, IEnumerable<MemberRow> members)
+    public async Task<ImmutableArray<CaseId>> AdvanceToAsync(string step, IEnumerable<MemberRow> members)
     {
         var cases = ImmutableArray.CreateBuilder<CaseId>();
         foreach (var block in members.OrderBy(member => member.Cell.Value).Chunk(500))
@@ -95,7 +95,9 @@ internal sealed class RatedMembers(Host host)
                 )
                 .ToArray();
             if (
-                (await host.Runner.HandleInOrderAsync(commands)).OfType<RunResult.Refused>().FirstOrDefault() is
+                (await host.Runner.RunInOrderSkippingRefusedAsync(commands))
+                    .OfType<RunResult.Refused>()
+                    .FirstOrDefault() is
                 { } refused
             )
                 throw new InvalidOperationException(
@@ -108,7 +110,7 @@ internal sealed class RatedMembers(Host host)
     /// <summary>
     /// The values for a sheet's header: the example of one of its rows, confirmed by somebody with an account.
     /// </summary>
-    public async Task<Dictionary<string, JsonElement>> HeadAsync(CaseId id, PersonId second)
+    public async Task<Dictionary<string, JsonElement>> HeaderAsync(CaseId id, PersonId second)
     {
         var state = (await StatesAsync([id]))[id];
         var item = state.WorkItems.Values.Single();
@@ -168,7 +170,7 @@ internal sealed class RatedMembers(Host host)
 
     private Actor SecretaryOf(OrganisationId cell)
     {
-        var holder = host.Register.Directory.Holders(Roles.CellSecretary, cell, host.Clock.Today)[0];
+        var holder = host.ReferenceData.Directory.Holders(Roles.CellSecretary, cell, host.Clock.Today)[0];
         return new(holder.Person, holder.Name, holder.Role, holder.Organisation);
     }
 }

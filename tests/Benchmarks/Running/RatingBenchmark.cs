@@ -56,7 +56,7 @@ internal static class RatingBenchmark
         await using (var host = await Host.StartAsync(database))
         {
             var started = Stopwatch.GetTimestamp();
-            await host.Get<Launching>().RunAsync();
+            await host.Get<CampaignLauncher>().RunAsync();
             elapsed = Stopwatch.GetElapsedTime(started);
         }
         await databases.SettleAsync(database);
@@ -73,7 +73,7 @@ internal static class RatingBenchmark
         var serverCpu = databases.Cpu();
         int opened;
         using (new Timer(_ => peakHeap = Math.Max(peakHeap, GC.GetTotalMemory(false)), null, 0, 50))
-            opened = await host.Get<Launching>().RunAsync();
+            opened = await host.Get<CampaignLauncher>().RunAsync();
         Limits.Row(
             $"{Table.Count(opened)} ratings launched, of {Table.Count(Host.Province.MemberCount)} members and of organisations, scope and counts included",
             databases,
@@ -122,11 +122,11 @@ internal static class RatingBenchmark
     private static async Task MeasureUnderLoadAsync(Databases databases, Database database)
     {
         await using var host = await Host.StartAsync(database);
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
         var started = Stopwatch.GetTimestamp();
-        var meanwhile = await Officials.WorkAsync(host, work, () => host.Get<Launching>().RunAsync());
+        var meanwhile = await Officials.WorkAsync(host, work, () => host.Get<CampaignLauncher>().RunAsync());
         var quiet = alone.Percentile(0.99);
         var busy = meanwhile.Percentile(0.99);
         Limits.Row(
@@ -139,13 +139,13 @@ internal static class RatingBenchmark
         );
     }
 
-    /// <summary>Processes a rating campaign up to its launch. <see cref="Launching"/> then opens its cases.</summary>
+    /// <summary>Processes a rating campaign up to its launch. <see cref="CampaignLauncher"/> then opens its cases.</summary>
     public static async Task<CaseId> LaunchAsync(Host host)
     {
         var open = new OpenCase(
             CaseIds.New(),
-            host.Register.Directory.Root,
-            new Subject(Subject.OrganisationKind, null, host.Register.Directory.Root, ""),
+            host.ReferenceData.Directory.Root,
+            new Subject(Subject.OrganisationKind, null, host.ReferenceData.Directory.Root, ""),
             JsonSerializer.SerializeToElement(new { })
         )
         {
@@ -185,7 +185,7 @@ internal static class RatingBenchmark
     {
         var item = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State.WorkItems.Values.Single();
         if (
-            await host.Runner.HandleAsync(
+            await host.Runner.RunAsync(
                 id,
                 new CompleteWorkItem(
                     item.Id,
@@ -206,7 +206,9 @@ internal static class RatingBenchmark
     }
 
     private static Position PostOf(string role, Host host) =>
-        Host.Province.Positions.First(post => post.Role == role && post.Organisation == host.Register.Directory.Root);
+        Host.Province.Positions.First(post =>
+            post.Role == role && post.Organisation == host.ReferenceData.Directory.Root
+        );
 
     private static Actor ActorOf(string role, Host host)
     {
@@ -217,6 +219,6 @@ internal static class RatingBenchmark
     private static Viewer ViewerOf(string role, Host host)
     {
         var post = PostOf(role, host);
-        return Viewer.Of("", post.Person, "", post.Name, host.Register.Directory, host.Clock.Today);
+        return Viewer.Of("", post.Person, "", post.Name, host.ReferenceData.Directory, host.Clock.Today);
     }
 }

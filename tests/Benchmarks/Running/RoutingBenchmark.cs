@@ -17,7 +17,7 @@ internal static class RoutingBenchmark
 
     public static async Task RunAsync(Databases databases, int openCases)
     {
-        var database = await Filled.NewAsync(databases, openCases);
+        var database = await FilledDatabase.NewAsync(databases, openCases);
         await using var host = await Host.StartAsync(database);
         var rerouting = host.Get<Rerouting>();
         var table = new Table(
@@ -32,13 +32,14 @@ internal static class RoutingBenchmark
         await host.Get<IStore>()
             .WriteAsync([
                 ReroutingStore.Adding(
-                    new(RoutingChangeKind.Place, host.Register.Directory.Root, [], new Text("Thay đổi toàn tỉnh."))
+                    new(RoutingChangeKind.Place, host.ReferenceData.Directory.Root, [], new Text("Thay đổi toàn tỉnh."))
                 ),
             ]);
         await MeasureAsync("the province's place: every open case is looked at", () => rerouting.FollowAsync());
 
         var tomorrow = host.Clock.Today.AddDays(1);
-        await host.Get<IStore>().WriteAsync([EveryOfficerAway.With(tomorrow), ReferenceDataCache.MoveVersion.With()]);
+        await host.Get<IStore>()
+            .WriteAsync([EveryOfficerAway.With(tomorrow), ReferenceDataCache.IncrementVersion.With()]);
         await host.Clock.MoveToAsync(Instant.StartOf(tomorrow) + TimeSpan.FromHours(5), host.Get<SettingStore>());
         await MeasureAsync("every officer away, one morning", () => rerouting.RunDueAsync(host.Clock.Now));
 

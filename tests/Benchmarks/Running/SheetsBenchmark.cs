@@ -48,8 +48,8 @@ internal static partial class SheetsBenchmark
             await SeedAsync(host, committee, [.. voters, .. others]);
             await OpenWideCasesAsync(host, secretary, cell);
             var members = new RatedMembers(host);
-            ballot = await members.HeadAsync((await members.CarryToAsync("cell-vote", voters))[0], teller.Person);
-            list = await members.HeadAsync((await members.CarryToAsync("decision-vote", others))[0], head.Person);
+            ballot = await members.HeaderAsync((await members.AdvanceToAsync("cell-vote", voters))[0], teller.Person);
+            list = await members.HeaderAsync((await members.AdvanceToAsync("decision-vote", others))[0], head.Person);
         }
         // the chair of the meeting has no row on the sheet
         ballot[VoteSheetFields.Chair] = JsonSerializer.SerializeToElement(secretary.Person.Value);

@@ -17,9 +17,9 @@ internal static class SizeBenchmark
         var before = await databases.BytesAsync(database);
         await using (var host = await Host.StartAsync(database))
         {
-            var work = new ApprovalWork(host.Register, host.Clock.Today);
+            var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
             await Parallel.ForAsync(0, cases, new ParallelOptions { MaxDegreeOfParallelism = Writers }, async (_, _) =>
-                await CaseOf.RunAsync(host.Runner, work.Open(), _ => { })
+                await ApprovalCase.RunAsync(host.Runner, work.Open(), _ => { })
             );
         }
         await databases.SettleAsync(database);

@@ -12,7 +12,7 @@ internal static class StartBenchmark
     public static async Task RunAsync(Databases databases, int openCases)
     {
         PublishedProgram.PublishOnce();
-        var database = await Filled.NewAsync(databases, openCases);
+        var database = await FilledDatabase.NewAsync(databases, openCases);
         var officer = Host.Province.Accounts.First(account => account.Organisation == DemoProvince.MainCell);
         var table = new Table(
             $"Start of the published build, {databases.Name}, {Table.Count(openCases)} open cases, median of {Starts} (idle before: {Table.Percent(await Machine.IdleAsync())})",

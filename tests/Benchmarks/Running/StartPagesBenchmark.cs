@@ -13,7 +13,7 @@ internal static class StartPagesBenchmark
         var database = await new Installations(databases).ProvinceAsync();
         string[] procedures;
         await using (var host = await Host.StartAsync(database))
-            procedures = [.. host.Register.Definitions.Published.Select(procedure => procedure.Id)];
+            procedures = [.. host.ReferenceData.Definitions.Published.Select(procedure => procedure.Id)];
         PublishedProgram.PublishOnce();
         var table = new Table(
             $"Start pages, {databases.Name}",

@@ -16,7 +16,7 @@ internal static class VerifyBenchmark
         var database = await databases.NewAsync();
         await using var host = await Host.StartAsync(database);
         await host.SeedAsync();
-        await Filler.FillAsync(host, new ApprovalWork(host.Register, host.Clock.Today), cases);
+        await Filler.FillAsync(host, new ApprovalWork(host.ReferenceData, host.Clock.Today), cases);
         await host.Get<SearchIndexer>().CatchUpAsync();
         await databases.SettleAsync(database);
 

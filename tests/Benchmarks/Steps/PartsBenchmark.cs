@@ -15,8 +15,8 @@ internal static class PartsBenchmark
     {
         await using var host = await Host.StartAsync(await databases.NewAsync());
         await host.SeedAsync();
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
-        var referenceData = host.Register;
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
+        var referenceData = host.ReferenceData;
         var definition = referenceData.Definitions.Latest(ApprovalWork.Procedure)!;
         var now = host.Clock.Now;
         var table = new Table(

@@ -29,16 +29,16 @@ internal static class StepsBenchmark
             "limit p50/p99 ms",
             "ours p50/p99 ms"
         );
-        var filled = await Filled.NewAsync(databases, openCases);
+        var filled = await FilledDatabase.NewAsync(databases, openCases);
         var copy = await databases.CopyAsync(filled);
         await databases.SettleAsync(copy);
 
         var host = await Host.StartAsync(filled);
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
         work.Skip(openCases + 1);
-        await using Contender ours = new Ours(host, work);
+        await using Contender ours = new ProductContender(host, work);
         await using Contender limit =
-            databases is SqliteDatabases ? new SqliteLimit(copy, trace) : new PostgresLimit(copy, trace);
+            databases is SqliteDatabases ? new SqliteBaseline(copy, trace) : new PostgresBaseline(copy, trace);
         var isCold = !hasRun;
         hasRun = true;
         var first = await ours.RunAsync(databases, 1, lap);

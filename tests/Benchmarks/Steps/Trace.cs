@@ -24,11 +24,11 @@ internal sealed record Trace(ImmutableArray<ImmutableArray<Call>> Commits, CaseI
         await using var host = await Host.StartAsync(empty, real => new RecordingStore(real, recorder));
         await host.SeedAsync();
         recorder.Clear();
-        var work = new ApprovalWork(host.Register, host.Clock.Today);
+        var work = new ApprovalWork(host.ReferenceData, host.Clock.Today);
         var open = work.Open();
         var last = (CaseState?)null;
         var bytes = 0;
-        await CaseOf.RunAsync(host.Runner, open, state =>
+        await ApprovalCase.RunAsync(host.Runner, open, state =>
             (last, bytes) = (state, Math.Max(bytes, CaseJson.WriteUtf8(state).Length))
         );
         return new Trace([.. recorder], open.Id, last!.Number, bytes);
@@ -64,7 +64,7 @@ internal sealed record Trace(ImmutableArray<ImmutableArray<Call>> Commits, CaseI
 }
 
 /// <summary>One case from its opening to its end, as the API would be asked for it.</summary>
-internal static class CaseOf
+internal static class ApprovalCase
 {
     public static async Task RunAsync(
         CaseRunner runner,
@@ -77,7 +77,7 @@ internal static class CaseOf
         after(state);
         while (ApprovalWork.Next(state) is { } next)
         {
-            state = Done(await runner.HandleAsync(state.Id, next, Key(next.By, state.Id, state.Version)));
+            state = Done(await runner.RunAsync(state.Id, next, Key(next.By, state.Id, state.Version)));
             after(state);
         }
         if (state.Outcome != "approved")
@@ -114,7 +114,7 @@ internal sealed class RecordingStore(IStore real, List<ImmutableArray<Call>> com
 
     public ProceduresDb Open() => real.Open();
 
-    public bool IsPassing(Exception exception) => real.IsPassing(exception);
+    public bool IsTransient(Exception exception) => real.IsTransient(exception);
 
     public Task<bool> IsCurrentAsync(CancellationToken cancel) => real.IsCurrentAsync(cancel);
 
@@ -123,9 +123,9 @@ internal sealed class RecordingStore(IStore real, List<ImmutableArray<Call>> com
     public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) =>
         real.ImportAsync(tables, cancel);
 
-    public Task MeasureAsync(CancellationToken cancel) => real.MeasureAsync(cancel);
+    public Task UpdateStatisticsAsync(CancellationToken cancel) => real.UpdateStatisticsAsync(cancel);
 
-    public Task MeasureGrownAsync(CancellationToken cancel) => real.MeasureGrownAsync(cancel);
+    public Task UpdateStaleStatisticsAsync(CancellationToken cancel) => real.UpdateStaleStatisticsAsync(cancel);
 
     public ValueTask DisposeAsync() => real.DisposeAsync();
 

@@ -91,7 +91,7 @@ public sealed class Browser : IAsyncDisposable
     private static async Task PrepareAsync(IBrowserContext context)
     {
         context.SetDefaultTimeout(Patience);
-        var payer = Costs.CurrentPayer();
+        var payer = Costs.CurrentTestClass();
         context.Pages.ToList().ForEach(CountLoads);
         context.Page += (_, page) => CountLoads(page);
         await context.AddInitScriptAsync(PageWaits.MarkSentForms);

@@ -82,7 +82,7 @@ public sealed partial class GuideJourney(Browser browser)
         await SeeAsync(page, "/administration/begin");
         await SeeAsync(page, "/administration/users", "administrator-users", to: "main table tbody tr >> nth=4");
         await page.GotoAsync("/designer");
-        var running = DemoCase.All.Count(one => one.Waits is not null);
+        var running = DemoAdmission.All.Count(one => one.Waits is not null);
         await Assertions
             .Expect(
                 page.GetByRole(AriaRole.Row)

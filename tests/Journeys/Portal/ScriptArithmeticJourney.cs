@@ -65,7 +65,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
         var boxes = string.Concat(ballot.Select(grade => $"<input data-grade='{grade.Grade.Id}'>"));
         var page = await PageWithAsync(
             "sheet.js",
-            $"<div data-ballot='{BallotWords.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
+            $"<div data-ballot='{BallotScriptData.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
         );
 
         var shown = await page.EvaluateAsync<string[]>(
@@ -110,7 +110,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
         );
         var page = await PageWithAsync(
             "sheet.js",
-            $"<ul data-quota='{QuotaWords.Of(quota, Language.Vietnamese)}'></ul><section></section>"
+            $"<ul data-quota='{QuotaScriptData.Of(quota, Language.Vietnamese)}'></ul><section></section>"
         );
 
         var shown = await page.EvaluateAsync<string[]>(
@@ -220,7 +220,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             offered.Grade.Id,
             offered.Grade.Vi,
             offered.Grade.Vi,
-            MeasuredFields.CanEnd(offered.Grade.Accumulates, offered.Decides),
+            ScoreAndBallotFields.AccumulationOf(offered.Grade.Accumulates, offered.Decides),
             offered.Needed,
             Barred: null
         ));

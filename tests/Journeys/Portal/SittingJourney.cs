@@ -138,8 +138,8 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         return
         [
             .. await prepare.AdmissionsAsync(10, DemoProvince.MainCell),
-            await prepare.BringAsync(cards.Case, "decision-vote"),
-            await prepare.BringAsync(programme.Case, "approve"),
+            await prepare.AdvanceToAsync(cards.Case, "decision-vote"),
+            await prepare.AdvanceToAsync(programme.Case, "approve"),
         ];
     }
 

@@ -58,7 +58,7 @@ internal sealed class CrossedCase
             if (DoNextStep(@case) is { } fault)
                 return fault;
         }
-        var ballot = province.See(@case, run => run.Competence.LastVoted);
+        var ballot = province.Evaluate(@case, run => run.Competence.LastVoted);
         End = $"{@case.State.Outcome} {ballot?.Grade} {ballot?.Body} {ballot?.Organisation}".Trim();
         return FaultOfDecision(@case) ?? FaultOfSanction(@case);
     }

@@ -87,7 +87,7 @@ public sealed class MailKindTests
         foreach (var text in mail.Texts)
         {
             foreach (var words in new[] { text.Says.Vi, text.Says.En, text.One }.OfType<string>())
-                MailTemplate.Foreign(text, words).ShouldBeNull($"{mail.Id}.{text.Id}");
+                MailTemplate.FirstUnknownField(text, words).ShouldBeNull($"{mail.Id}.{text.Id}");
             if (text.Says.Vi.Any(letter => letter > '\u007f' && char.IsLetter(letter)))
                 text.Says.English.ShouldNotBeNull($"{mail.Id}.{text.Id}");
         }

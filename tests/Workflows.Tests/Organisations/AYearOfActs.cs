@@ -155,7 +155,7 @@ internal sealed class AYearOfActs
         if (
             MemberHistory.AsOf(history, now.Day, now) is not { } record
             || effect.MayApply(record) is not null
-            || MemberActs.Homeless(effect, record, effect.Apply(record), Directory, now.Day) is not null
+            || MemberActs.FaultOfCellChange(effect, record, effect.Apply(record), Directory, now.Day) is not null
         )
             return false;
         if (MemberHistory.AsOf(history, effect.From, now) is not { } then || effect.MayApply(then) is not null)

@@ -265,7 +265,7 @@ public sealed class GradedVoteTests
             .AsObject();
         Opened()
             .Definition.Step("vote")
-            .Lay(
+            .ApplyShortForm(
                 example,
                 JsonNode
                     .Parse("""{"excellent":6,"good":3,"completed":1,"invalid":7,"meetingDate":"2026-11-22"}""")!

@@ -127,8 +127,8 @@ public sealed class EverydayTests
         @case.ParentDefinition = asking;
         var all = given
             .ToImmutableSortedDictionary(pair => pair.Key, pair => JsonSerializer.SerializeToElement(pair.Value))
-            .SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(until))
-            .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement("QT 2027/0001"));
+            .SetItem(AnswerWorkflow.Until, JsonSerializer.SerializeToElement(until))
+            .SetItem(AnswerWorkflow.Number, JsonSerializer.SerializeToElement("QT 2027/0001"));
         @case
             .On(day)
             .Does(

@@ -377,7 +377,7 @@ public sealed class UnitWorkTests
         {
             var planned = Planned();
             var call = (Consultation)Shipped.Definition("training-course").Nodes["call"];
-            var learners = province.Simulated.See(
+            var learners = province.Simulated.Evaluate(
                 planned,
                 call,
                 CaseJson.Empty,

@@ -125,7 +125,7 @@ internal static class ReadingKind
             Nodes = definition
                 .Nodes.ToDictionary(
                     node => node.Key,
-                    node => node.Key == id ? step.Returning(definition.Lines) : node.Value
+                    node => node.Key == id ? step.WithReturnTargets(definition.Lines) : node.Value
                 )
                 .ToFrozenDictionary(),
         };

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
+using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -11,7 +12,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
     public override string Name => UserAudit.AbsenceNoted.Code;
     public override bool IsOwn => true;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (From == default)
             return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
@@ -35,10 +36,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                 $"Mỗi lần vắng mặt nhiều nhất {MaxYears} năm.",
                 $"An absence has at most {MaxYears} years."
             );
-        if (
-            context.Directory.AbsencesOf(Person).FirstOrDefault(absence => absence.From <= To && From <= absence.To) is
-            { } other
-        )
+        if (context.Directory.AbsencesOf(Person).FirstOrDefault(Overlaps) is { } other)
             return Invalid(
                 "from",
                 $"Trùng với lần vắng mặt từ {other.From.Print()} đến {other.To.Print()}.",
@@ -60,7 +58,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                     "This person has no enabled account. Choose somebody else."
                 );
             substituteName = account.Name;
-            if (context.Directory.AbsencesOf(substitute).Any(absence => absence.From <= To && From <= absence.To))
+            if (context.Directory.AbsencesOf(substitute).Any(Overlaps))
                 context.Warn(
                     $"Đồng chí {substituteName} cũng vắng mặt trong thời gian này.",
                     $"{substituteName} is away during that time too."
@@ -84,6 +82,8 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
         context.Entry = new(First: From, Last: To, Other: substituteName);
         return null;
     }
+
+    private bool Overlaps(Absence absence) => absence.From <= To && From <= absence.To;
 }
 
 /// <param name="To">the new last day; a day before the first day cancels the absence</param>
@@ -92,7 +92,7 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
     public override string Name => UserAudit.AbsenceEnded.Code;
     public override bool IsOwn => true;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Directory.AbsencesOf(Person).FirstOrDefault(candidate => candidate.From == From) is not { } absence)
             return new(Refusals.NotFound);

@@ -34,7 +34,7 @@ public sealed class AccessMails(
 
     /// <summary>Sends one test email.</summary>
     /// <returns>what the server answered</returns>
-    public Task<RecipientResult> TryAsync(
+    public Task<RecipientResult> SendTestAsync(
         string address,
         string name,
         Language language,

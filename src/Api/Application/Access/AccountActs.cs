@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Organisations;
 using Procedures.Running;
+using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -17,7 +18,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Account is { } existing)
             return new(
@@ -26,7 +27,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
                 $"This person already has the account {existing.UserName}."
             );
         var wanted = UserName is { Length: > 0 } typed ? AccountStore.Key(typed) : UserNames.Suggest(context.Name);
-        if (!UserNames.IsGood(wanted))
+        if (!UserNames.IsValid(wanted))
             return BadUserName;
         var usedNames = await context.Changes.UserNamesLikeAsync(wanted);
         if (usedNames.Contains(wanted) && UserName is { Length: > 0 })
@@ -35,10 +36,10 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
                 $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
                 $"The user name {wanted} is taken. Choose another."
             );
-        context.Follow($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} has an account now.");
+        context.RequestRerouting($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} has an account now.");
         if (context.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
             context.Changes.WorksOnPaper(Person, false);
-        return context.PutOneTime(new(UserNames.Free(wanted, usedNames), null, Person, true, context.Name));
+        return context.PutOneTimePassword(new(UserNames.Reserve(wanted, usedNames), null, Person, true, context.Name));
     }
 }
 
@@ -46,7 +47,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
 {
     public override string Name => UserAudit.AccountDisabled.Code;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Account is not { Enabled: true } account)
             return context.Account is null
@@ -64,7 +65,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
             return NoReason;
         if (
             context.Directory.AllPostsOf(Person).Any(post => post.Role == Roles.Administrator && post.To is null)
-            && !await context.AnotherAdministratorAsync(context.Today)
+            && !await context.HasAnotherAdministratorAsync(context.Today)
         )
             return LastAdministrator;
         if (context.Directory.PostsOf(Person, context.Today).Any())
@@ -72,7 +73,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
                 "Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.",
                 "The posts remain and work still goes to this person. End the posts, or note an absence, if that is meant."
             );
-        context.Follow(
+        context.RequestRerouting(
             $"Tài khoản của đồng chí {context.Name} đã khóa.",
             $"The account of {context.Name} was disabled."
         );
@@ -85,7 +86,7 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
 {
     public override string Name => UserAudit.AccountEnabled.Code;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Account is not { Enabled: false } account)
             return new(
@@ -97,7 +98,7 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
             return new(tooLong);
         if (string.IsNullOrWhiteSpace(Reason))
             return new(NoReason);
-        context.Follow(
+        context.RequestRerouting(
             $"Tài khoản của đồng chí {context.Name} đã mở lại.",
             $"The account of {context.Name} was enabled again."
         );
@@ -112,8 +113,8 @@ public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context) =>
-        new(context.Account is { } account ? context.PutOneTime(account) : NoAccount);
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
+        new(context.Account is { } account ? context.PutOneTimePassword(account) : NoAccount);
 }
 
 /// <summary>Links the account to the person's id at an identity provider. If issuer and id are both null, unlinks it.</summary>
@@ -121,7 +122,7 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
 {
     public override string Name => Sub is null ? UserAudit.SubjectUnlinked.Code : UserAudit.SubjectLinked.Code;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Account is not { } account)
             return NoAccount;
@@ -178,7 +179,7 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
 
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Account is not { PasswordHash: not null } account)
             return new(NoAccount);
@@ -194,7 +195,7 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
                     "The new password must differ from the present one."
                 )
             );
-        return new(context.PutChosen(account));
+        return new(context.PutChosenPassword(account));
     }
 }
 
@@ -203,6 +204,6 @@ public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
     public override string Name => UserAudit.SignedOutEverywhere.Code;
     public override bool IsOwn => true;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context) =>
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
         new(context.Account is { } account ? context.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
 }

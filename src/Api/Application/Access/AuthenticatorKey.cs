@@ -28,11 +28,11 @@ public sealed class AuthenticatorKey(string base32)
         new OtpUri(OtpType.Totp, base32, userName, $"{NameInApp} {host.Replace(':', '-')}").ToString();
 
     /// <summary>The same address as a QR code in a PNG file.</summary>
-    public byte[] PictureFor(string userName, string host) =>
+    public byte[] QrCodeFor(string userName, string host) =>
         PngByteQRCodeHelper.GetQRCode(LinkFor(userName, host), QRCodeGenerator.ECCLevel.M, DotsPerSquare);
 
     /// <summary>The half minute to which a code belongs. Null for a wrong code.</summary>
-    public long? StepOf(string code, Instant now)
+    public long? TimeStepOf(string code, Instant now)
     {
         var digits = string.Concat(code.Where(letter => !char.IsWhiteSpace(letter)));
         var totp = new Totp(Base32Encoding.ToBytes(base32));

@@ -22,7 +22,7 @@ public sealed class CodeSender(
     IMailTransport transport,
     GatewayClient gateway,
     ILogger<CodeSender> log
-) : WorkBeside
+) : BackgroundWork
 {
     private const int QueueCapacity = 1_000;
 
@@ -33,7 +33,7 @@ public sealed class CodeSender(
     public bool IsConfigured => SendsMail || SendsMessages;
 
     /// <summary>Returns an address as it is stored, or why no code can go there.</summary>
-    public (string? Address, Refusal? Refusal) Read(string typed)
+    public (string? Address, Refusal? Refusal) ParseAddress(string typed)
     {
         if (SendsMessages && PhoneNumbers.Read(typed) is { } phone)
             return (phone, null);

@@ -34,7 +34,7 @@ public sealed record ContactChange(PersonId Person, string? Email = null, string
     }
 
     /// <summary>Returns what differs from the stored values, in the form in which it is stored. Null if nothing does.</summary>
-    internal ContactChange? Against(Contact stored)
+    internal ContactChange? DifferenceFrom(Contact stored)
     {
         var email = Email is null ? stored.Email : ReadEmail(Email);
         var phone = Phone is null ? stored.Phone : PhoneNumbers.Read(Phone);

@@ -45,11 +45,11 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
     }
 
     /// <summary>Whether the viewer may read and change a contact.</summary>
-    internal static bool MayKeep(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
+    internal static bool MayEdit(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
         viewer.Person == contact.Person || viewer.Administrator || KeepsRegisterOf(viewer, contact, directory);
 
     /// <summary>As in an import, an organisation officer needs no second person for members without an account.</summary>
-    internal static bool IsGuarded(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
+    internal static bool NeedsApproval(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
         viewer.Person != contact.Person && (contact.HasAccount || !KeepsRegisterOf(viewer, contact, directory));
 
     private static bool KeepsRegisterOf(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
@@ -63,11 +63,11 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
     )
     {
         var stored = await changes.ContactsAsync(requested.Select(change => change.Person));
-        if (stored.Values.Count(contact => MayKeep(viewer, contact, changes.Directory)) < requested.Length)
+        if (stored.Values.Count(contact => MayEdit(viewer, contact, changes.Directory)) < requested.Length)
             return Refusals.NotFound;
         ContactChange[] changed =
         [
-            .. requested.Select(change => change.Against(stored[change.Person])).OfType<ContactChange>(),
+            .. requested.Select(change => change.DifferenceFrom(stored[change.Person])).OfType<ContactChange>(),
         ];
 
         // whoever has seen the password must not redirect the owner's emails
@@ -76,7 +76,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
             return Refusal.At(ContactChange.EmailPath(viewer.Person), Refusals.Unconfirmed.Code, ConfirmFirst);
 
         // An approved act holds only values that the approver has read, so it cannot be out of date.
-        var isGuarded = changed.Any(change => IsGuarded(viewer, stored[change.Person], changes.Directory));
+        var isGuarded = changed.Any(change => NeedsApproval(viewer, stored[change.Person], changes.Directory));
         if (isGuarded && viewer.Approval is null)
         {
             var request = RequestFor(changed, stored, guard);
@@ -108,7 +108,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
         return new(
             title,
             [.. lines],
-            guard.Above(people.SelectMany(PlacesOf)),
+            guard.CommonAncestor(people.SelectMany(PlacesOf)),
             [.. people.Select(contact => contact.Person)]
         )
         {

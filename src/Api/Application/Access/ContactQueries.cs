@@ -18,7 +18,7 @@ public sealed record ContactView(
 );
 
 /// <summary>Shows email addresses and phone numbers to those who may change them.</summary>
-public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, MemberReads reads, Views views)
+public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, MemberReads reads, ViewContexts views)
 {
     public const string Missing = "missing";
     public const string MissingPage = $"/administration/contacts?state={Missing}";
@@ -29,10 +29,10 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
     {
         var context = views.Context(viewer, language);
         var contact = (await store.OfAsync([person])).GetValueOrDefault(person);
-        if (contact is null || !ContactCommands.MayKeep(viewer, contact, context.Organisations))
+        if (contact is null || !ContactCommands.MayEdit(viewer, contact, context.Organisations))
             return null;
         if (person != viewer.Person)
-            await reads.NoteAsync(viewer, person.Value);
+            await reads.RecordAsync(viewer, person.Value);
         return View(contact, await rule.IsInForceAsync(), context);
     }
 
@@ -72,14 +72,15 @@ public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, Membe
     private static ContactView View(Contact contact, bool isRuleInForce, ViewContext context)
     {
         var post = context.Organisations.PostsOf(contact.Person, context.Today).FirstOrDefault();
-        var place = context.OrganisationWords(post?.Organisation ?? contact.Cell);
+        var place = context.OrganisationWithParents(post?.Organisation ?? contact.Cell);
         return new(
             contact.Person.Value,
             contact.Name,
             Post: post is null ? place : $"{context.Role(post.Role)}, {place}",
             contact.Email,
-            ContactWords.Dialled(contact.Phone),
-            NeedsApproval: isRuleInForce && ContactCommands.IsGuarded(context.Viewer, contact, context.Organisations)
+            ContactWords.InNationalFormat(contact.Phone),
+            NeedsApproval: isRuleInForce
+                && ContactCommands.NeedsApproval(context.Viewer, contact, context.Organisations)
         );
     }
 }

@@ -14,7 +14,7 @@ internal static class ContactWords
     );
 
     /// <summary>"0912345678"</summary>
-    public static string? Dialled(string? phone) => phone?.Replace("+84", "0", StringComparison.Ordinal);
+    public static string? InNationalFormat(string? phone) => phone?.Replace("+84", "0", StringComparison.Ordinal);
 
     /// <summary>What the second person reads.</summary>
     public static IEnumerable<Text> Lines(ContactChange change, string name)
@@ -26,7 +26,7 @@ internal static class ContactWords
 
         if (change.Phone is "")
             yield return new($"{name}: bỏ số di động", $"{name}: no mobile number any more");
-        else if (Dialled(change.Phone) is { } phone)
+        else if (InNationalFormat(change.Phone) is { } phone)
             yield return new($"{name}: số di động mới {phone}", $"{name}: new mobile number {phone}");
     }
 }

@@ -8,9 +8,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>A person as whom a visitor can sign in to the demo.</summary>
-/// <param name="Does">what this person can do with the product</param>
+/// <param name="Description">what this person can do with the product</param>
 /// <param name="Open">the number of this person's open tasks</param>
-public sealed record DemoChoice(DemoAccountView Account, Text Does, int Open, int Late);
+public sealed record DemoChoice(DemoAccountView Account, Text Description, int Open, int Late);
 
 /// <summary>
 /// Picks one person for each kind of post on the demo's sign-in page, from the holders in the main scene. Prefers people with open tasks,
@@ -79,7 +79,10 @@ public sealed class DemoChoices(
             )
             .ToArray();
         var people = (await accounts.DemoAsync()).ToDictionary(account => account.UserName, account => account.Person);
-        var workloads = await inbox.OpenAsync(candidates.Select(account => people[account.UserName]), clock.Today);
+        var workloads = await inbox.LoadsWithQueueAsync(
+            candidates.Select(account => people[account.UserName]),
+            clock.Today
+        );
         return
         [
             .. Kinds.SelectMany(kind =>

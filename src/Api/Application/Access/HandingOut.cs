@@ -4,7 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>How people receive their accounts. The API calls such a method a "way".</summary>
-public static class Ways
+public static class HandOutMethods
 {
     /// <summary>Printed: user name and one-time password on a slip of paper.</summary>
     public const string Slip = "slip";
@@ -70,5 +70,5 @@ public sealed record HandingOutResult(
     /// <summary>The people of an approved request who got nothing, because they had changed since it was made.</summary>
     public ImmutableArray<string> Skipped { get; init; } = [];
 
-    public static HandingOutResult No(Refusal refusal) => new(refusal, "", [], [], default, default);
+    public static HandingOutResult Refused(Refusal refusal) => new(refusal, "", [], [], default, default);
 }

@@ -9,9 +9,9 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>The posts, accounts and email addresses that people get.</summary>
 internal sealed record HandOuts(
-    List<(PostHolder Post, string Name)> Given,
-    List<HandedOut> Done,
-    List<(PostHolder Post, string Name)> Addressed
+    List<(PostHolder Post, string Name)> NewPosts,
+    List<HandedOut> Accounts,
+    List<(PostHolder Post, string Name)> NewAddresses
 );
 
 /// <summary>Checks whether posts and accounts may be given to many people, and collects the changes to write.</summary>
@@ -30,16 +30,16 @@ internal sealed class HandingOutPlan(
     private readonly DateOnly today = guard.Today;
     private readonly HashSet<PersonId> seen = [];
 
-    public List<HandedOut> Done { get; } = [];
-    public List<(PostHolder Post, string Name)> Given { get; } = [];
-    public List<(PostHolder Post, string Name)> Addressed { get; } = [];
-    public List<string> Kept { get; } = [];
+    public List<HandedOut> Accounts { get; } = [];
+    public List<(PostHolder Post, string Name)> NewPosts { get; } = [];
+    public List<(PostHolder Post, string Name)> NewAddresses { get; } = [];
+    public List<string> UnchangedPeople { get; } = [];
 
     /// <summary>The accounts whose passwords go by email.</summary>
     public List<Account> ToMail { get; } = [];
 
     /// <summary>Whether the rows of one person would still do nothing but what the second person has read.</summary>
-    public bool IsStill(IGrouping<PersonId, PostHolder> rows, HashSet<Text> approved)
+    public bool IsStillAsApproved(IGrouping<PersonId, PostHolder> rows, HashSet<Text> approved)
     {
         if (!known.People.TryGetValue(rows.Key, out var person))
             return false;
@@ -47,7 +47,7 @@ internal sealed class HandingOutPlan(
         var getsAccount = !HasAccountToKeep(rows.Key);
         if (newPosts.Any(row => FaultOf(row) is not null))
             return false;
-        if (getsAccount && way == Ways.Mail && EmailOf(rows.Key) is null)
+        if (getsAccount && way == HandOutMethods.Mail && EmailOf(rows.Key) is null)
             return false;
         var handOuts = new HandOuts(
             newPosts.ConvertAll(row => (row, person.Name)),
@@ -57,14 +57,14 @@ internal sealed class HandingOutPlan(
         return UserAccess.ChangeOf(way, handOuts, guard)?.Lines.All(approved.Contains) ?? true;
     }
 
-    public async Task<Refusal?> MakeAsync(IReadOnlyCollection<PostHolder> rows)
+    public async Task<Refusal?> BuildAsync(IReadOnlyCollection<PostHolder> rows)
     {
         if (rows.Any(row => !known.People.ContainsKey(row.Person)))
             return Refusals.NotFound;
         var withoutEmail = rows.Select(row => row.Person)
             .Distinct()
             .Count(person => !HasAccountToKeep(person) && EmailOf(person) is null);
-        if (way == Ways.Mail && withoutEmail > 0)
+        if (way == HandOutMethods.Mail && withoutEmail > 0)
             return new(
                 "no-address",
                 $"Có {withoutEmail} người không có thư điện tử; chọn phiếu in cho những người này.",
@@ -78,10 +78,10 @@ internal sealed class HandingOutPlan(
                 return refusal;
             if (!seen.Add(row.Person))
                 continue;
-            Addressed.AddRange(NewAddressOf(row));
+            NewAddresses.AddRange(NewAddressOf(row));
             HandOut(row);
         }
-        foreach (var (post, name) in Addressed)
+        foreach (var (post, name) in NewAddresses)
             new ContactChange(post.Person, post.Email).WriteTo(changes, name);
         RequestRerouting();
         return null;
@@ -116,7 +116,7 @@ internal sealed class HandingOutPlan(
             row.Organisation,
             userName,
             Password: null,
-            way == Ways.Mail ? EmailOf(row.Person) : null
+            way == HandOutMethods.Mail ? EmailOf(row.Person) : null
         );
     }
 
@@ -141,8 +141,8 @@ internal sealed class HandingOutPlan(
             return fault;
         var name = known.People[row.Person].Name;
         var from = row.FirstDay(directory, today);
-        Given.Add((row, name));
-        await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, from);
+        NewPosts.Add((row, name));
+        await changes.AssignPostAsync(row.Person, name, row.Role, row.Organisation, from);
         changes.Log(
             UserAudit.PostGiven,
             new(
@@ -162,11 +162,11 @@ internal sealed class HandingOutPlan(
         var name = known.People[row.Person].Name;
         if (HasAccountToKeep(row.Person))
         {
-            Kept.Add(name);
+            UnchangedPeople.Add(name);
             return;
         }
         var account = known.Accounts.GetValueOrDefault(row.Person);
-        if (way == Ways.Paper)
+        if (way == HandOutMethods.Paper)
         {
             changes.WorksOnPaper(row.Person, true);
             if (account is not null)
@@ -177,18 +177,18 @@ internal sealed class HandingOutPlan(
         {
             if (WorksOnPaper(row.Person))
                 changes.WorksOnPaper(row.Person, false);
-            account ??= new(UserNames.Free(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name);
+            account ??= new(UserNames.Reserve(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name);
             account = way switch
             {
-                Ways.Provider => account.WithOneTime(hash: null, expiresAt),
-                Ways.Mail => guard.WithOneTime(account, hash: null, expiresAt, isShown: false),
-                _ => guard.WithOneTime(account, hashes[row.Person], expiresAt),
+                HandOutMethods.Provider => account.WithOneTime(hash: null, expiresAt),
+                HandOutMethods.Mail => guard.WithOneTimePassword(account, hash: null, expiresAt, isShown: false),
+                _ => guard.WithOneTimePassword(account, hashes[row.Person], expiresAt),
             };
             changes.Put(account with { Enabled = true });
-            if (way == Ways.Mail)
+            if (way == HandOutMethods.Mail)
                 ToMail.Add(account);
         }
-        Done.Add(HandedOutTo(row, account?.UserName));
+        Accounts.Add(HandedOutTo(row, account?.UserName));
         changes.Log(
             UserAudit.AccountsHandedOut,
             new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way)
@@ -199,17 +199,22 @@ internal sealed class HandingOutPlan(
     private void RequestRerouting()
     {
         // Where somebody works on paper, colleagues without an account cannot step in either. The work goes to the organisation officer.
-        foreach (var place in Done.Where(_ => way == Ways.Paper).Select(handedOut => handedOut.Organisation).Distinct())
+        foreach (
+            var place in Accounts
+                .Where(_ => way == HandOutMethods.Paper)
+                .Select(handedOut => handedOut.Organisation)
+                .Distinct()
+        )
         foreach (
             var post in directory
                 .AllPostsAt(place)
                 .Where(post => post.Covers(today) && !known.Accounts.ContainsKey(post.Person))
         )
             changes.WorksOnPaper(post.Person, true);
-        if (Done.Count > 0 && way != Ways.Paper)
-            changes.Follow(
-                Done.Select(handedOut => handedOut.Person),
-                new($"{Done.Count} đồng chí đã có tài khoản.", $"{Done.Count} people have an account now.")
+        if (Accounts.Count > 0 && way != HandOutMethods.Paper)
+            changes.Reroute(
+                Accounts.Select(handedOut => handedOut.Person),
+                new($"{Accounts.Count} đồng chí đã có tài khoản.", $"{Accounts.Count} people have an account now.")
             );
     }
 }

@@ -23,7 +23,7 @@ public static class OneTimePasswords
     private const string Alphabet = "abcdefghjkmnpqrstuvwxyz23456789";
 
     /// <summary>Returns when a password that is given out now expires: at the end of its last day, in real time.</summary>
-    public static Instant EndOf(ReferenceDataCache referenceData, CaseClock clock)
+    public static Instant ExpiresAt(ReferenceDataCache referenceData, CaseClock clock)
     {
         var current = referenceData.Current;
         var validity = (DurationRule)current.Rules.At(ValidFor, clock.Today, current.Province).Content;

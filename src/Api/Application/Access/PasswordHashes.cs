@@ -12,13 +12,13 @@ public static class PasswordHashes
     public static string Hash(string password) => Hasher.HashPassword("", Credentials.Normalized(password));
 
     public static bool Matches(Account account, string password) =>
-        FormThatFits(account.PasswordHash!, password) is not null;
+        MatchingForm(account.PasswordHash!, password) is not null;
 
     /// <summary>
     /// Returns the form of the password that matches the hash: normalised, or exactly as typed (for hashes from an earlier release).
     /// Returns null if the password is wrong.
     /// </summary>
-    public static string? FormThatFits(string hash, string password)
+    public static string? MatchingForm(string hash, string password)
     {
         if (OneTimePasswords.IsHash(hash))
             return OneTimePasswords.Matches(hash, password) ? password : null;
@@ -28,5 +28,5 @@ public static class PasswordHashes
     }
 
     /// <summary>Checks the password against a dummy hash, so that the response time does not reveal whether an account exists.</summary>
-    public static void CheckAgainstNobody(string password) => FormThatFits(DummyHash, password);
+    public static void CheckAgainstDummy(string password) => MatchingForm(DummyHash, password);
 }

@@ -88,7 +88,7 @@ public static class UserNames
     public const int Shortest = 3,
         Longest = 50;
 
-    public static bool IsGood(string userName) =>
+    public static bool IsValid(string userName) =>
         userName.Length is >= Shortest and <= Longest
         && char.IsAsciiLetterLower(userName[0])
         && userName.All(letter =>
@@ -96,7 +96,7 @@ public static class UserNames
         );
 
     /// <summary>Returns the name, with a number appended if it is taken. Adds the result to the taken names.</summary>
-    public static string Free(string wanted, ISet<string> taken)
+    public static string Reserve(string wanted, ISet<string> taken)
     {
         var free = wanted;
         for (var n = 2; !taken.Add(free); n++)

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
+using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -9,18 +10,10 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
 {
     public override string Name => UserAudit.PostGiven.Code;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
-        if (
-            PostRules.FaultOf(
-                context.Directory,
-                new PostHolder(Person, Role, Organisation),
-                context.Name,
-                context.State,
-                From
-            ) is
-            { } fault
-        )
+        var post = new PostHolder(Person, Role, Organisation);
+        if (PostRules.FaultOf(context.Directory, post, context.Name, context.State, From) is { } fault)
             return fault;
         context.WarnOfPast(From);
         foreach (var other in context.Directory.PostAt(Organisation, Role, From).Take(3))
@@ -33,7 +26,7 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
                 "Đồng chí này chưa có tài khoản đang mở, chưa tự xử lý việc được.",
                 "This person has no enabled account and cannot act yet."
             );
-        await context.Changes.GiveAsync(Person, context.Name, Role, Organisation, From);
+        await context.Changes.AssignPostAsync(Person, context.Name, Role, Organisation, From);
         context.Entry = new(Role: Role, Organisation: Organisation, First: From);
         return null;
     }
@@ -44,7 +37,7 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
 {
     public override string Name => UserAudit.PostEnded.Code;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Directory.AllPostsOf(Person).FirstOrDefault(post => post.Id == Position) is not { } post)
             return Refusals.NotFound;
@@ -64,7 +57,7 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
             );
         if (
             post.Role == Roles.Administrator
-            && !await context.AnotherAdministratorAsync(
+            && !await context.HasAnotherAdministratorAsync(
                 To.AddDays(1) > context.Today ? To.AddDays(1) : context.Today,
                 post.Id
             )

@@ -53,10 +53,10 @@ public sealed record PostPageView(
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
 public sealed class PostQueries(
     AccountStore accounts,
-    AccountsInBulk bulk,
+    AccountHandOuts bulk,
     ImportStore imports,
     ProvinceSums sums,
-    Views views
+    ViewContexts views
 )
 {
     public const string Open = "open",
@@ -83,7 +83,7 @@ public sealed class PostQueries(
         );
         var rows = FilterByState(all, query.State).ToArray();
         var following = (
-            TreePlace.Read(query.Cursor) is { } last
+            TreePosition.Read(query.Cursor) is { } last
                 ? rows.SkipWhile(row => !PlaceOf(row, context).IsAfter(last))
                 : rows
         )
@@ -91,14 +91,14 @@ public sealed class PostQueries(
             .ToArray();
         return new PostPageView(
             [.. following.Take(PageSize)],
-            following.Length > PageSize ? TreePlace.Write(PlaceOf(following[PageSize - 1], context)) : null,
+            following.Length > PageSize ? TreePosition.Write(PlaceOf(following[PageSize - 1], context)) : null,
             rows.Length,
-            rows.Where(IsWanting).Select(row => row.Person).Distinct().Count(),
+            rows.Where(CanGetAccount).Select(row => row.Person).Distinct().Count(),
             FilterByState(all, Open).Count(),
             FilterByState(all, Waiting).Select(row => row.Person).Distinct().Count(),
             all.Count,
             all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
-            bulk.WaysHere,
+            bulk.AvailableMethods,
             FilterByState(all, Unconfirmed).Select(row => row.Person).Distinct().Count()
         );
     }
@@ -114,7 +114,7 @@ public sealed class PostQueries(
         var posts = directory.Roles.At(directory.TypeAt(at, context.Today), retired: true);
         return
         [
-            .. TreePlace.Of(at, directory, context.Today),
+            .. TreePosition.Of(at, directory, context.Today),
             posts.IndexOf(row.Role) - posts.Length,
             row.Person ?? int.MaxValue,
         ];
@@ -127,19 +127,20 @@ public sealed class PostQueries(
                     await RowsAsync(query.Organisation, views.Context(viewer, Language.Vietnamese)),
                     query.State
                 )
-                .Where(IsWanting)
+                .Where(CanGetAccount)
                 .Select(row => new PostHolder(new(row.Person!.Value), row.Role, new(row.Organisation.Id))),
         ];
 
-    public static bool IsWanting(PostRowView row) =>
+    public static bool CanGetAccount(PostRowView row) =>
         row.Person is not null && (row.Offered || row.Account is "none" or "one-time" or "paper");
 
-    internal static bool IsOpen(PostRowView row) => row.Person is null || row.Offered || row.Account == "none";
+    internal static bool LacksHolderOrAccount(PostRowView row) =>
+        row.Person is null || row.Offered || row.Account == "none";
 
     private static IEnumerable<PostRowView> FilterByState(IEnumerable<PostRowView> rows, string? state) =>
         state switch
         {
-            Open => rows.Where(IsOpen),
+            Open => rows.Where(LacksHolderOrAccount),
             Unconfirmed => rows.Where(row => row.Unconfirmed),
             Waiting => rows.Where(row => row is { Account: "one-time", Offered: false }),
             _ => rows,
@@ -197,7 +198,7 @@ public sealed class PostQueries(
                     var words = AccountWords(isUnconfirmed ? Unconfirmed : state, context);
                     return new(
                         context.Organisation(place),
-                        context.OrganisationWords(place),
+                        context.OrganisationWithParents(place),
                         committee,
                         role,
                         context.Role(role),

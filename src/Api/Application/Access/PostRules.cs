@@ -1,5 +1,6 @@
 using Procedures.Organisations;
 using Procedures.Running;
+using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 

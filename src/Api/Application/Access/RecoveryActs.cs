@@ -2,6 +2,7 @@ using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
+using static Procedures.Api.Application.Access.FieldFaults;
 
 namespace Procedures.Api.Application.Access;
 
@@ -13,7 +14,7 @@ public sealed record SetRecoveryAddress(PersonId Person, string? Address) : User
         Address is null ? UserAudit.RecoveryAddressRemoved.Code : UserAudit.RecoveryAddressSet.Code;
     public override bool IsOwn => true;
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context) =>
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context) =>
         new(context.Account is { } account ? context.Put(account with { RecoveryAddress = Address }) : NoAccount);
 }
 
@@ -26,7 +27,7 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
 
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
 
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (context.Account is not { Enabled: true } account || account.Stamp != Stamp)
             return new(NoAccount);
@@ -34,7 +35,7 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
             return new(Refusal.At("new", "weak-password", fault));
         // whoever runs the mail server or the gateway could read the code, but has no second factor
         var unconfirmed = account.Unconfirmed ?? (account.SecondFactor is null ? new(SeenBy: null) : null);
-        return new(context.PutChosen(account with { Unconfirmed = unconfirmed }));
+        return new(context.PutChosenPassword(account with { Unconfirmed = unconfirmed }));
     }
 }
 
@@ -58,16 +59,16 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
 
     internal override bool MayBeDoneBy(ActingUser by) => true;
 
-    internal override async ValueTask<Refusal?> DecideAsync(UserDesk context)
+    internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         var digits = string.Concat(Code.Where(char.IsAsciiDigit));
         if (
             context.Account is not { Unconfirmed: not null, OneTime: false } account
-            || digits != Confirmations.CodeOf(account)
+            || digits != AccountConfirmations.CodeOf(account)
         )
             return WrongCode;
         var cell = (await context.Changes.PersonAsync(Person))!.Value.Cell;
-        var confirmers = new Approvers(context.Directory, context.Today).Confirming(account, cell);
+        var confirmers = new Approvers(context.Directory, context.Today).ConfirmersOf(account, cell);
         var isServer = context.By.Person is null;
         if (!isServer && !confirmers.Any(post => post.Person == context.By.Person))
             return NotAConfirmer;

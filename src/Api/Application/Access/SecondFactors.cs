@@ -66,7 +66,7 @@ public sealed class SecondFactors(
     {
         if (account.OneTime)
             return new(null, Refusal.NotAllowed);
-        if (key.StepOf(code, clock.Real) is not { } step)
+        if (key.TimeStepOf(code, clock.Real) is not { } step)
             return new(null, WrongCode);
         var recoveryCodes = Enumerable.Range(0, RecoveryCodeCount).Select(_ => OneTimePasswords.New()).ToArray();
         var secret = database.Cipher.Encrypt(key.Base32);
@@ -99,7 +99,7 @@ public sealed class SecondFactors(
                 List<Call> calls = [AccountStore.Putting(current with { SecondFactor = after })];
                 if (IsRecoveryCode(before, code))
                 {
-                    calls.Add(await log.AddingAsync(transaction, SignInWords.RecoveryCodeUsed, current, origin));
+                    calls.Add(await log.AddingAsync(transaction, SignInAudit.RecoveryCodeUsed, current, origin));
                 }
                 await transaction.CommitAsync(calls);
                 return true;
@@ -111,7 +111,7 @@ public sealed class SecondFactors(
     private SecondFactor? AfterUse(SecondFactor factor, string code)
     {
         var key = new AuthenticatorKey(database.Cipher.Decrypt(factor.Secret));
-        if (key.StepOf(code, clock.Real) is { } step && step > factor.LastStep)
+        if (key.TimeStepOf(code, clock.Real) is { } step && step > factor.LastStep)
             return factor with { LastStep = step };
         var used = RecoveryHashOf(factor, code);
         return used is null ? null : factor with { RecoveryHashes = factor.RecoveryHashes.Remove(used) };
@@ -127,7 +127,7 @@ public sealed class SecondFactors(
                 if (await LockAsync(transaction, account) is not { } current)
                     return new SecondFactorResult(null, ChangedMeanwhile);
                 var changed = current with { SecondFactor = factor, Stamp = Credentials.NewStamp() };
-                var act = factor is null ? SignInWords.FactorRemoved : SignInWords.FactorSet;
+                var act = factor is null ? SignInAudit.FactorRemoved : SignInAudit.FactorSet;
                 await transaction.CommitAsync([
                     AccountStore.Putting(changed),
                     await log.AddingAsync(transaction, act, changed, origin),

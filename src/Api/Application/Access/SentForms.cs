@@ -12,13 +12,13 @@ public sealed class SentForms(SentFormStore store, TextDigests digests)
 
     /// <param name="content">all that makes two submissions identical</param>
     /// <param name="page">differs with each rendering of the form</param>
-    public FormSending SendingOf(IEnumerable<string> content, string page, Instant openedAt) =>
+    public FormSubmission SendingOf(IEnumerable<string> content, string page, Instant openedAt) =>
         new(Convert.FromHexString(digests.Of(content)), digests.Of(page), openedAt);
 
     /// <summary>
     /// Returns null for the first submission: the caller processes it, and then ends or forgets it. A repeat waits for the first.
     /// </summary>
-    public async Task<FirstSending?> BeginAsync(FormSending form, CancellationToken cancel)
+    public async Task<FirstSubmission?> BeginAsync(FormSubmission form, CancellationToken cancel)
     {
         for (var pauses = 0; !await store.TryBeginAsync(form); pauses++)
         {
@@ -31,8 +31,8 @@ public sealed class SentForms(SentFormStore store, TextDigests digests)
     }
 
     /// <param name="address">where the form led; null: its answer cannot be shown again</param>
-    public Task EndAsync(FormSending form, string? address) => store.EndAsync(form, address);
+    public Task EndAsync(FormSubmission form, string? address) => store.EndAsync(form, address);
 
     /// <summary>The submission changed nothing, so the same values may be sent again.</summary>
-    public Task ForgetAsync(FormSending form) => store.ForgetAsync(form);
+    public Task ForgetAsync(FormSubmission form) => store.ForgetAsync(form);
 }

@@ -39,14 +39,14 @@ public sealed class SessionQueries(SessionStore store, SignInLogStore signIns, S
     public async Task<PastSignInView?> LastSignInAsync(Viewer viewer)
     {
         var last = await signIns.LatestAsync(viewer.Person, exceptEntry: viewer.Session?.AuditEntry ?? 0);
-        return last is null ? null : new(last.At.InVietnam, SignInWords.Of(last.Origin));
+        return last is null ? null : new(last.At.InVietnam, SignInAudit.DescribeOrigin(last.Origin));
     }
 
     private SessionView ViewOf(Session session, Viewer viewer) =>
         new(
             session.Id,
             session.Kind,
-            SignInWords.Of(session.Origin),
+            SignInAudit.DescribeOrigin(session.Origin),
             BeganAt: clock.FromReal(session.BeganAt).InVietnam,
             SeenAt: session.Kind == SessionKind.Token ? null : clock.FromReal(session.SeenAt).InVietnam,
             Current: session.Id == viewer.Session?.Id

@@ -36,7 +36,7 @@ public sealed class Sessions(
                 await transaction.CommitAsync([
                     SessionStore.DroppingExpired(session.BeganAt),
                     store.Adding(session, idToken),
-                    await signInLog.AddingAsync(transaction, SignInWords.SignedIn, account, origin),
+                    await signInLog.AddingAsync(transaction, SignInAudit.SignedIn, account, origin),
                 ]);
                 return session;
             },

@@ -32,7 +32,7 @@ internal static class UserAccess
     public static AccessChange? ChangeOf(UserAct act, string name, OrganisationId cell, AccessGuard guard)
     {
         var isOwn = act.Person == guard.By.Person;
-        var place = guard.Above(guard.PlacesOf(act.Person).DefaultIfEmpty(cell));
+        var place = guard.CommonAncestor(guard.PlacesOf(act.Person).DefaultIfEmpty(cell));
         return act switch
         {
             GivePost given when isOwn || guard.Posts.Contains(given.Role) => Change(
@@ -118,13 +118,13 @@ internal static class UserAccess
     public static AccessChange? ChangeOf(string way, HandOuts plan, AccessGuard guard)
     {
         var posts = plan
-            .Given.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))
+            .NewPosts.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))
             .ToArray();
         var accounts = plan
-            .Done.Where(account => way != Ways.Paper || MayInheritTasks(guard, account.Organisation))
+            .Accounts.Where(account => way != HandOutMethods.Paper || MayInheritTasks(guard, account.Organisation))
             .ToArray();
         var workplaces = posts
-            .Concat(plan.Addressed)
+            .Concat(plan.NewAddresses)
             .Select(row => (row.Post.Person, row.Post.Organisation))
             .Concat(accounts.Select(account => (account.Person, account.Organisation)))
             .DistinctBy(row => row.Person)
@@ -133,7 +133,7 @@ internal static class UserAccess
         if (people.Length == 0)
             return null;
 
-        var places = people.SelectMany(guard.PlacesOf).Concat(plan.Given.Select(given => given.Post.Organisation));
+        var places = people.SelectMany(guard.PlacesOf).Concat(plan.NewPosts.Select(given => given.Post.Organisation));
         return new(
             new(
                 $"Giao chức danh, tài khoản cho {people.Length} đồng chí",
@@ -142,9 +142,11 @@ internal static class UserAccess
             [
                 .. posts.Select(given => PostLine(given.Post, given.Name)),
                 .. accounts.Select(AccountLine),
-                .. plan.Addressed.SelectMany(row => ContactWords.Lines(new(row.Post.Person, row.Post.Email), row.Name)),
+                .. plan.NewAddresses.SelectMany(row =>
+                    ContactWords.Lines(new(row.Post.Person, row.Post.Email), row.Name)
+                ),
             ],
-            guard.Above(places),
+            guard.CommonAncestor(places),
             [.. people]
         )
         {
@@ -163,9 +165,12 @@ internal static class UserAccess
             var post = guard.NameOfPost(account.Role, account.Organisation);
             Text delivery = way switch
             {
-                Ways.Mail => new($"gửi mật khẩu đến {account.Email}", $"the password goes to {account.Email}"),
-                Ways.Slip => new("người duyệt in phiếu mật khẩu", "the approver prints the password"),
-                Ways.Paper => new("không dùng máy", "works on paper"),
+                HandOutMethods.Mail => new(
+                    $"gửi mật khẩu đến {account.Email}",
+                    $"the password goes to {account.Email}"
+                ),
+                HandOutMethods.Slip => new("người duyệt in phiếu mật khẩu", "the approver prints the password"),
+                HandOutMethods.Paper => new("không dùng máy", "works on paper"),
                 _ => new("đăng nhập của cơ quan", "office sign-in"),
             };
             return new($"{account.Name} ({post.Vi}): {delivery.Vi}", $"{account.Name} ({post.En}): {delivery.En}");

@@ -42,7 +42,7 @@ public abstract record UserAct(PersonId Person)
     internal virtual NewPassword? MakePassword() => null;
 
     /// <summary>Returns why the act is not allowed. If it is allowed, adds the changes to the context and returns null.</summary>
-    internal abstract ValueTask<Refusal?> DecideAsync(UserDesk context);
+    internal abstract ValueTask<Refusal?> DecideAsync(UserActContext context);
 
     private protected static Refusal Invalid(string path, string vi, string en) =>
         Refusal.At(path, "invalid", new(vi, en));
@@ -51,8 +51,8 @@ public abstract record UserAct(PersonId Person)
         Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 }
 
-/// <param name="Shown">the password, to be shown once; null if the user chose it</param>
-internal sealed record NewPassword(string Hash, string? Shown)
+/// <param name="PlainText">the password, to be shown once; null if the user chose it</param>
+internal sealed record NewPassword(string Hash, string? PlainText)
 {
     public static NewPassword OneTime()
     {
@@ -74,5 +74,5 @@ public sealed record UserActResult(
     bool Repeated = false
 )
 {
-    public static UserActResult No(Refusal refusal) => new(refusal, []);
+    public static UserActResult Refused(Refusal refusal) => new(refusal, []);
 }

@@ -130,7 +130,7 @@ internal static class UserAudit
     );
 
     internal static readonly AuditAct AccountsHandedOut = new("accounts-handed-out", (row, words) =>
-        row.OtherName is Ways.Paper
+        row.OtherName is HandOutMethods.Paper
             ? new(
                 $"Ghi đồng chí {row.PersonName}, {words.Post}, không dùng máy.",
                 $"Noted that {row.PersonName}, {words.Post}, works on paper."
@@ -162,8 +162,8 @@ internal static class UserAudit
     private static Text HandOutMethodOf(AuditLogRow row) =>
         row.OtherName switch
         {
-            Ways.Mail => new("gửi thư", "by mail"),
-            Ways.Provider => new("đăng nhập của cơ quan", "office sign-in"),
+            HandOutMethods.Mail => new("gửi thư", "by mail"),
+            HandOutMethods.Provider => new("đăng nhập của cơ quan", "office sign-in"),
             _ => new("phiếu in", "on a slip"),
         };
 }

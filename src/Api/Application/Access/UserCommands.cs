@@ -38,7 +38,7 @@ public sealed class UserCommands(
         if (result.Refusal is null && !result.Repeated)
         {
             await referenceData.RefreshAsync();
-            await rerouting.SoonAsync();
+            await rerouting.RerouteSoonAsync();
         }
         return result;
     }
@@ -50,8 +50,8 @@ public sealed class UserCommands(
     public async Task<UserActResult> CreateFirstAdministratorAsync(string userName, string name)
     {
         var wanted = AccountStore.Key(userName);
-        if (!UserNames.IsGood(wanted))
-            return UserActResult.No(CreateAccount.BadUserName);
+        if (!UserNames.IsValid(wanted))
+            return UserActResult.Refused(CreateAccount.BadUserName);
         var password = NewPassword.OneTime();
         var result = await users.RunAsync(async changes =>
         {
@@ -62,7 +62,7 @@ public sealed class UserCommands(
                 )
             )
                 if (await changes.AccountAsync(post.Person) is { Enabled: true })
-                    return UserActResult.No(
+                    return UserActResult.Refused(
                         new(
                             "administrator-exists",
                             "Đã có người quản trị; người quản trị tạo tài khoản cho người khác ở mục Người dùng. Không đăng nhập được nữa thì chạy reset-administrator.",
@@ -70,7 +70,7 @@ public sealed class UserCommands(
                         )
                     );
             if (await changes.AccountAsync(wanted) is not null)
-                return UserActResult.No(
+                return UserActResult.Refused(
                     Refusal.At(
                         "userName",
                         "invalid",
@@ -80,21 +80,21 @@ public sealed class UserCommands(
                         )
                     )
                 );
-            await changes.FoundProvinceAsync();
+            await changes.EnsureProvinceAsync();
             var person = await changes.AddPersonAsync(name, directory.Root);
             var account = new Account(wanted, null, person, true, name).WithOneTime(
                 password.Hash,
-                OneTimePasswords.EndOf(referenceData, clock)
+                OneTimePasswords.ExpiresAt(referenceData, clock)
             );
             changes.Put(account);
             changes.Set(SetupState.Setting, SetupState.Open);
-            await changes.GiveAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
+            await changes.AssignPostAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
             changes.Log(
                 UserAudit.AdministratorCreated,
                 new(person, name, wanted, Roles.Administrator, directory.Root, clock.Today)
             );
             await changes.CommitAsync(null, "");
-            return new UserActResult(null, [], password.Shown, account);
+            return new UserActResult(null, [], password.PlainText, account);
         });
         if (result.Refusal is null)
             await referenceData.RefreshAsync();
@@ -122,7 +122,7 @@ public sealed class UserCommands(
         )
             return await DoAsync(new ActingUser(null, "", true), new GiveOneTimePassword(only.Person));
         var names = string.Join(", ", administrators.Select(account => account.UserName).Order(StringComparer.Ordinal));
-        return UserActResult.No(
+        return UserActResult.Refused(
             names.Length == 0
                 ? new(
                     "no-administrator",
@@ -141,19 +141,19 @@ public sealed class UserCommands(
     {
         var by = guard.By;
         if (!act.MayBeDoneBy(by))
-            return UserActResult.No(Refusal.NotAllowed);
+            return UserActResult.Refused(Refusal.NotAllowed);
         var password = act.MakePassword();
         var result = await users.RunAsync(
             async changes =>
             {
                 var account = await changes.AccountAsync(act.Person);
-                if (await changes.RepeatsAsync(idempotency) is { } isSameRequest)
+                if (await changes.IsRepeatedAsync(idempotency) is { } isSameRequest)
                     return isSameRequest
                         ? new UserActResult(null, [], Account: account, Repeated: true)
-                        : UserActResult.No(Idempotency.KeyReused);
+                        : UserActResult.Refused(Idempotency.KeyReused);
                 if (await changes.PersonAsync(act.Person) is not { } person)
-                    return UserActResult.No(Refusals.NotFound);
-                var context = new UserDesk(
+                    return UserActResult.Refused(Refusals.NotFound);
+                var context = new UserActContext(
                     guard,
                     act.Person,
                     person.Name,
@@ -161,21 +161,21 @@ public sealed class UserCommands(
                     account,
                     clock.Today,
                     password?.Hash,
-                    OneTimePasswords.EndOf(referenceData, clock),
+                    OneTimePasswords.ExpiresAt(referenceData, clock),
                     changes
                 )
                 {
                     RealNow = clock.Real,
                 };
                 if (await act.DecideAsync(context) is { } refusal)
-                    return UserActResult.No(refusal);
+                    return UserActResult.Refused(refusal);
                 if (UserAccess.IsOwnGrant(act, guard))
-                    return UserActResult.No(Refusal.OwnGrant);
+                    return UserActResult.Refused(Refusal.OwnGrant);
                 if (
                     act is GivePost given
                     && await changes.IsBarredAsync(given.Person, given.From, referenceData.Current)
                 )
-                    return UserActResult.No(Refusal.SpeakFirst);
+                    return UserActResult.Refused(Refusal.SpeakFirst);
                 var change = UserAccess.ChangeOf(act, person.Name, person.Cell, guard);
                 if (!write)
                     return new UserActResult(
@@ -184,7 +184,7 @@ public sealed class UserCommands(
                         Account: context.Account
                     );
                 if (guard.Check(new GuardedUserAct(act), change) is { } guardRefusal)
-                    return UserActResult.No(guardRefusal);
+                    return UserActResult.Refused(guardRefusal);
                 changes.Log(
                     AuditActs.Of(act.Name),
                     context.Entry with
@@ -195,7 +195,7 @@ public sealed class UserCommands(
                     }
                 );
                 await changes.CommitAsync(by.Person, by.Name, idempotency);
-                return new UserActResult(null, context.Warnings, password?.Shown, context.Account);
+                return new UserActResult(null, context.Warnings, password?.PlainText, context.Account);
             },
             guard.BeginAsync
         );

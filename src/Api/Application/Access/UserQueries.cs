@@ -53,7 +53,7 @@ public sealed record AuditLogEntryView(
 public sealed record UserQuery(string? Q = null, string? State = null, string? Cursor = null);
 
 /// <summary>Reads accounts, posts and absences. Administrators read everybody's, and other users read their own.</summary>
-public sealed class UserQueries(UserStore users, ReferenceDataCache referenceData, Views views)
+public sealed class UserQueries(UserStore users, ReferenceDataCache referenceData, ViewContexts views)
 {
     /// <summary>
     /// How many people a search shows. The search returns a few more if it finds them, so that the page can say that there are more.
@@ -105,10 +105,10 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         ];
     }
 
-    public async Task<UserView?> OneAsync(Viewer viewer, PersonId person, Language language) =>
+    public async Task<UserView?> FindAsync(Viewer viewer, PersonId person, Language language) =>
         await users.FindAsync(person) is { } row ? View(row, views.Context(viewer, language)) : null;
 
-    public async Task<Page<AuditLogEntryView>> ProtocolAsync(
+    public async Task<Page<AuditLogEntryView>> AuditLogAsync(
         Viewer viewer,
         PersonId? person,
         string? cursor,
@@ -118,7 +118,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         AuditLogPart? part = null
     )
     {
-        var (items, next) = await users.ProtocolAsync(person, cursor, size, act, part);
+        var (items, next) = await users.AuditLogAsync(person, cursor, size, act, part);
         var context = views.Context(viewer, language);
         return new(
             [
@@ -137,7 +137,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
     }
 
     /// <summary>The part of the audit log that a secretary or inspection head reads; null for anybody else.</summary>
-    public async Task<Page<AuditLogEntryView>?> ConcerningAsync(
+    public async Task<Page<AuditLogEntryView>?> CommitteeAuditLogAsync(
         Viewer viewer,
         string? act,
         string? cursor,
@@ -154,7 +154,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         ];
         return committees.Length == 0
             ? null
-            : await ProtocolAsync(viewer, null, cursor, language, act, part: new(committees, commonActs));
+            : await AuditLogAsync(viewer, null, cursor, language, act, part: new(committees, commonActs));
     }
 
     private async Task<string[]> UnitsAsync(PersonId person, ViewContext context)
@@ -208,7 +208,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                         post.Role,
                         context.Role(post.Role),
                         context.Organisation(post.Organisation),
-                        context.OrganisationWords(post.Organisation),
+                        context.OrganisationWithParents(post.Organisation),
                         post.From,
                         post.To,
                         post.Covers(today) ? "held" : InactiveState(post.From, today)

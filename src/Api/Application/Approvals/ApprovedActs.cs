@@ -17,9 +17,9 @@ public sealed record ApprovalResult(Refusal? Refusal, HandingOutResult? Accounts
 /// <summary>Runs an approved act through its usual command, in the name of the person who asked. It passes every check again.</summary>
 public sealed class ApprovedActs(
     UserCommands users,
-    AccountsInBulk accounts,
+    AccountHandOuts accounts,
     ContactCommands contacts,
-    PublishingWork publishing,
+    PublishingCommands publishing,
     OverrideCommands overrides,
     RegisterCommands register,
     SeatCommands seats,
@@ -48,7 +48,7 @@ public sealed class ApprovedActs(
             return new(result.Refusal);
         var place = requester.Approval!.Change.Place;
         var slip = new HandedOut(account.Person, account.Name, "", place, account.UserName, password);
-        return new(null, new(null, Ways.Slip, [slip], [], requester.Today, end.Day.AddDays(-1)));
+        return new(null, new(null, HandOutMethods.Slip, [slip], [], requester.Today, end.Day.AddDays(-1)));
     }
 
     private async Task<ApprovalResult> RunAsync(GuardedHandOut stored, Viewer requester)

@@ -52,7 +52,7 @@ public sealed class RequestCommands(
     {
         if (await requests.FindAsync(number) is not { } request)
             return new(Refusals.NotFound);
-        if (await rule.AskedAsync(request) is not [])
+        if (await rule.NearestApproversAsync(request) is not [])
             return new(HasApprover);
         return await ApproveAsync(request, new ActingUser(null, "", Administrator: true), reason);
     }
@@ -158,7 +158,7 @@ public sealed class RequestCommands(
         var answered = request with { AnsweredAt = clock.Now, AnsweredByName = by.Name };
         // The approvers get an email when the server's operator has answered in their place.
         var bypassed = by.Person is null ? rule.ApproversOf(request).Select(post => post.Person) : [];
-        var recipients = await rule.ReceiversAsync(
+        var recipients = await rule.RecipientsAsync(
             answered,
             bypassed.Append(request.By).Where(person => person != by.Person)
         );

@@ -33,7 +33,7 @@ public sealed record AccessRequestView
 public sealed record RequestShareView(string Organisation, int People);
 
 /// <summary>A request is shown to administrators, to the person who asked, to its approvers and to the people concerned.</summary>
-public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule rule, Views views)
+public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule rule, ViewContexts views)
 {
     public const int DaysListed = 30;
     private const int DaysInInbox = 7;
@@ -57,7 +57,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
                 continue;
             var isAsked =
                 request.State == AccessRequest.Waiting
-                && (await rule.AskedAsync(request)).Any(post => post.Person == viewer.Person);
+                && (await rule.NearestApproversAsync(request)).Any(post => post.Person == viewer.Person);
             if (isAsked || request.Change.Concerned.Contains(viewer.Person))
                 listed.Add(await ViewAsync(request, viewer, language));
         }
@@ -88,7 +88,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     {
         var context = views.Context(viewer, language);
         var isWaiting = request.State == AccessRequest.Waiting;
-        var approvers = isWaiting ? await rule.AskedAsync(request) : [];
+        var approvers = isWaiting ? await rule.NearestApproversAsync(request) : [];
         // When several people are concerned, none of them sees the details about the others.
         var lines = request.Change.Concerned.Length == 1 || IsInvolved(viewer, request) ? request.Change.Lines : [];
         return new()
@@ -105,7 +105,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
             AskedOf =
             [
                 .. approvers.Select(post =>
-                    $"{post.Name}, {context.RoleWithin(post.Role)}, {context.Organisation(post.Organisation).Name}"
+                    $"{post.Name}, {context.RoleInSentence(post.Role)}, {context.Organisation(post.Organisation).Name}"
                 ),
             ],
             MayAnswer = isWaiting && !viewer.IsUnconfirmed && IsApprover(viewer, request),

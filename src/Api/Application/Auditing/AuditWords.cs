@@ -11,10 +11,10 @@ public sealed class AuditWords(AuditLogRow row, ViewContext context, ReferenceDa
     public ViewContext Context => context;
     public string From => row.FirstDay?.Print() ?? "";
     public string To => row.LastDay?.Print() ?? "";
-    public string Organisation => row.Organisation is { } id ? context.OrganisationWords(id) : "";
-    public string Post => row.Role is { } role ? $"{context.RoleWithin(role)}, {Organisation}" : "";
+    public string Organisation => row.Organisation is { } id ? context.OrganisationWithParents(id) : "";
+    public string Post => row.Role is { } role ? $"{context.RoleInSentence(role)}, {Organisation}" : "";
     public string? ProcedureInEnglish =>
-        TranslateStoredName(referenceData.Definitions.Drawn.Select(procedure => procedure.Name));
+        TranslateStoredName(referenceData.Definitions.PublishedOrSwitchedOff.Select(procedure => procedure.Name));
     public string? GroupInEnglish => TranslateStoredName(Topic.All.Select(group => group.Name));
 
     /// <summary>An entry holds a Vietnamese name and no id. A name that has since changed stays in Vietnamese.</summary>

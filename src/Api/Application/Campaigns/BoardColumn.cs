@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<CountsView, int> Count)
 {
     /// <summary>The highest number allowed; null: there is no limit.</summary>
-    public Func<CountsView, int?>? Most { get; init; }
+    public Func<CountsView, int?>? Limit { get; init; }
 
     public static IReadOnlyList<BoardColumn> Of(BoardView board, Language language)
     {
@@ -43,7 +43,7 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
             columns.Add(
                 new(result.Name, null, $"{SubCaseFilter.Result}.{result.Id}", counts => counts.Results[index])
                 {
-                    Most = board.Total.Most.ElementAtOrDefault(index) is null ? null : counts => counts.Most[index],
+                    Limit = board.Total.Most.ElementAtOrDefault(index) is null ? null : counts => counts.Most[index],
                 }
             );
         return columns;

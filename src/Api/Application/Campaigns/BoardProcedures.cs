@@ -16,7 +16,7 @@ public sealed record BesideView(string Procedure, int Done, int Scope);
 internal static class BoardProcedures
 {
     /// <summary>Returns the index of the procedure that the board counts; null if there is only one.</summary>
-    public static int? Shown(Campaign campaign, UnitFilter? filter) =>
+    public static int? ShownIndex(Campaign campaign, UnitFilter? filter) =>
         campaign.Opens.Length < 2
             ? null
             : Math.Max(0, campaign.Opens.ToList().FindIndex(opens => opens.Procedure == filter?.Procedure));
@@ -24,7 +24,7 @@ internal static class BoardProcedures
     public static IReadOnlyList<BoardProcedureView> Of(
         Campaign campaign,
         int? shownIndex,
-        DefinitionBook definitions,
+        DefinitionCatalogue definitions,
         ViewContext context
     ) =>
         shownIndex is null
@@ -46,8 +46,8 @@ internal static class BoardProcedures
     /// Returns the year that the campaign rates, or null. A rating campaign is one that records its excluded people as
     /// "rating" records.
     /// </summary>
-    public static int? RatingYearOf(SeenCampaign visible) =>
-        visible.Drawn.Noted?.Record == "rating" ? visible.Stored.Launch.Period?.End.Year : null;
+    public static int? RatingYearOf(VisibleCampaign visible) =>
+        visible.Definition.Noted?.Record == "rating" ? visible.Stored.Launch.Period?.End.Year : null;
 
     /// <summary>Whether a milestone or a result appears on the board of that procedure.</summary>
     public static bool Has(Campaign campaign, int? shownIndex, string? procedure) =>

@@ -20,7 +20,7 @@ public sealed class CampaignCommands(
     /// <summary>
     /// Opens the launching case. If a campaign of the same procedure is running there, refuses: units must be added to that campaign.
     /// </summary>
-    public async Task<ActResult> OpenAsync(
+    public async Task<CommandResult> OpenAsync(
         Viewer viewer,
         OpenCaseRequest request,
         Idempotency? idempotency,
@@ -28,7 +28,7 @@ public sealed class CampaignCommands(
     )
     {
         var result = await cases.OpenAsync(viewer, request, idempotency);
-        if (result.Other is not { } existingCase)
+        if (result.ExistingCase is not { } existingCase)
             return result;
         var running = (await campaigns.OfAsync(existingCase, cancel)).FirstOrDefault();
         return running is null || await caseQueries.CaseAsync(viewer, existingCase, Language.Vietnamese) is null
@@ -56,7 +56,7 @@ public sealed class CampaignCommands(
     {
         if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return Refusals.NotFound;
-        if (!visible.Keeps)
+        if (!visible.IsManager)
             return Refusal.NotAllowed;
         if (to is not { } day)
             return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new day."));
@@ -67,7 +67,7 @@ public sealed class CampaignCommands(
             viewer.Posts.FirstOrDefault()?.Organisation,
             viewer.Administrator
         );
-        var result = await runner.HandleAsync(
+        var result = await runner.RunAsync(
             id,
             new MoveMilestone(visible.Stored.Step, milestone ?? "", day, reason ?? "") { By = actor },
             cancel: cancel
@@ -87,9 +87,9 @@ public sealed class CampaignCommands(
     {
         if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return Refusals.NotFound;
-        if (!visible.Keeps)
+        if (!visible.IsManager)
             return Refusal.NotAllowed;
-        await campaigns.MoveAsync(
+        await campaigns.TryChangeStateAsync(
             visible.Stored,
             stop ? CampaignStates.Opening : CampaignStates.Stopped,
             stop ? CampaignStates.Stopped : CampaignStates.Opening,

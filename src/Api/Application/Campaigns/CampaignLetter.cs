@@ -29,7 +29,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
     /// Merges lines into one letter for each recipient, with one line for each milestone and due date. The order of
     /// adding does not matter.
     /// </summary>
-    public sealed class Pile(ReferenceData referenceData, DateOnly today)
+    public sealed class LetterBatch(ReferenceData referenceData, DateOnly today)
     {
         private readonly Dictionary<(PersonId, OrganisationId), CampaignLetter> letters = [];
 

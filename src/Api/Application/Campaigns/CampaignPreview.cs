@@ -39,7 +39,7 @@ public sealed class CampaignPreview(
     CaseDryRun dryRuns,
     ScopeFinder scopes,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     private const int MaxListed = 20;
@@ -81,7 +81,7 @@ public sealed class CampaignPreview(
         if (
             await cases.FindAsync(viewer.ForReads(), key.Case, cancel) is not { } found
             || found.State.WorkItems.GetValueOrDefault(key.Item) is not { } item
-            || found.Drawing.Nodes.GetValueOrDefault(item.Step)?.Campaign is not { } campaign
+            || found.Definition.Nodes.GetValueOrDefault(item.Step)?.Campaign is not { } campaign
         )
             return null;
         var context = views.Context(viewer, language);
@@ -145,7 +145,7 @@ public sealed class CampaignPreview(
                     places.Add(subject.Organisation)
                     && IsUnattended(campaign.Opens[subject.Key.Opens], subject.Organisation, current, context.Today)
                 )
-                    unattended.Add(context.OrganisationWords(subject.Organisation));
+                    unattended.Add(context.OrganisationWithParents(subject.Organisation));
             }
         }
         return new(
@@ -228,6 +228,6 @@ public sealed class CampaignPreview(
                     .TakeWhile(organisation => organisation != top)
                     .LastOrDefault(pair.Key)
             )
-            .OrderBy(group => group.Key, TreePlace.OrderIn(context.Organisations, context.Today))
+            .OrderBy(group => group.Key, TreePosition.OrderIn(context.Organisations, context.Today))
             .Select(group => (group.Key, group.Sum(pair => pair.Value)));
 }

@@ -20,7 +20,7 @@ public sealed class CampaignQueries(
     PlanQueries plans,
     ProvinceSums sums,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     private const int UnitsOnPage = 50;
@@ -52,7 +52,7 @@ public sealed class CampaignQueries(
         var reader = views.ReaderOf(unit);
         var context = views.Context(reader, Language.Vietnamese);
         var running = await campaigns.RunningWithinAsync(context.Organisations.ReachAt(unit, context.Today));
-        List<SeenCampaign> visible = [.. running.Where(IsMain).Select(access.ForUnits).OfType<SeenCampaign>()];
+        List<VisibleCampaign> visible = [.. running.Where(IsMain).Select(access.ForUnits).OfType<VisibleCampaign>()];
         return (await CountAsync(visible, context, default)).FindAll(campaign => campaign.Scope > 0);
 
         bool IsMain(StoredCampaign stored)
@@ -82,10 +82,10 @@ public sealed class CampaignQueries(
             visible,
             reader,
             context,
-            BoardProcedures.Shown(visible.Drawn, null),
+            BoardProcedures.ShownIndex(visible.Definition, null),
             default
         );
-        return Sum.Below(unit, tallies, context.Organisations, context.Today).ToDictionary();
+        return TallySums.Below(unit, tallies, context.Organisations, context.Today).ToDictionary();
     }
 
     /// <summary>A campaign belongs to the unit that it covers. Its launching case may belong to a lower unit.</summary>
@@ -133,11 +133,11 @@ public sealed class CampaignQueries(
             && Guid.TryParse(id, out var guid)
                 ? (new Instant(moment), new CaseId(guid))
                 : (new Instant(long.MaxValue), new CaseId(Guid.Empty));
-        var heads = await campaigns.BeforeAsync(viewer.ForReads(), launched, after, cancel);
-        var page = new List<SeenCampaign>();
+        var heads = await campaigns.LaunchedBeforeAsync(viewer.ForReads(), launched, after, cancel);
+        var page = new List<VisibleCampaign>();
         foreach (var batch in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
             if (page.Count <= SubCaseStore.Size)
-                page.AddRange(await access.SeenAsync(viewer, await campaigns.OfAsync(batch, cancel), cancel));
+                page.AddRange(await access.VisibleAsync(viewer, await campaigns.OfAsync(batch, cancel), cancel));
         var visible = page.Take(SubCaseStore.Size).ToList();
         return new(
             await CountAsync(visible, context, cancel),
@@ -149,7 +149,7 @@ public sealed class CampaignQueries(
 
     /// <summary>Counts each campaign for the viewer's units.</summary>
     private async Task<List<CampaignListView>> CountAsync(
-        List<SeenCampaign> visible,
+        List<VisibleCampaign> visible,
         ViewContext context,
         CancellationToken cancel
     )
@@ -158,7 +158,9 @@ public sealed class CampaignQueries(
         var tallies = new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>();
         foreach (var group in visible.GroupBy(campaign => SeesWhole(campaign, viewer)))
         {
-            var shown = group.Select(campaign => (campaign.Stored, BoardProcedures.Shown(campaign.Drawn, null)));
+            var shown = group.Select(campaign =>
+                (campaign.Stored, BoardProcedures.ShownIndex(campaign.Definition, null))
+            );
             OrganisationId[]? only = group.Key ? null : [.. OwnOrganisations(context)];
             foreach (var (campaign, counts) in await campaigns.TalliesAsync([.. shown], only, context.Today, cancel))
                 tallies[campaign] = counts;
@@ -167,14 +169,14 @@ public sealed class CampaignQueries(
         var items = new List<CampaignListView>(visible.Count);
         foreach (var (stored, definition, hasRestrictedAccess, _, _) in visible)
         {
-            var total = Sum.Of(
+            var total = TallySums.Of(
                 (
                     await VisibleTalliesAsync(
                         tallies[(stored.Id, stored.Step)],
                         hasRestrictedAccess,
                         viewer,
                         context,
-                        path => PartAsync(stored, BoardProcedures.Shown(definition, null), path)
+                        path => PartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
                     )
                 ).Values,
                 context.Today
@@ -239,20 +241,20 @@ public sealed class CampaignQueries(
                 && !viewer.Sees(context.Organisations.PathAt(shownUnit, context.Today))
         )
             return null;
-        var opens = BoardProcedures.Shown(visible.Drawn, filter);
+        var opens = BoardProcedures.ShownIndex(visible.Definition, filter);
         var all = (await VisibleTalliesAsync(visible, viewer, context, opens, cancel))
             .Where(pair => context.Organisations.IsWithin(pair.Key, shownUnit, context.Today))
             .ToDictionary();
-        var choices = UnitChoices.Of(all.Keys, visible.Drawn, context);
-        var milestoneIndex = filter?.MilestoneIn(visible.Drawn);
+        var choices = UnitChoices.Of(all.Keys, visible.Definition, context);
+        var milestoneIndex = filter?.MilestoneIn(visible.Definition);
         var counted = milestoneIndex is { } milestone
             ? await OfMilestoneAsync(visible, milestone, shownUnit, opens, viewer, context, cancel)
             : all;
         var filtered =
             filter is null || filter == UnitFilter.None
                 ? counted
-                : counted.Where(pair => filter.Holds(pair.Key, context.Organisations, context.Today)).ToDictionary();
-        var units = Sum.Below(shownUnit, filtered, context.Organisations, context.Today);
+                : counted.Where(pair => filter.Matches(pair.Key, context.Organisations, context.Today)).ToDictionary();
+        var units = TallySums.Below(shownUnit, filtered, context.Organisations, context.Today);
         var unitPath = context.Organisations.PathAt(shownUnit, context.Today);
         var isFiltered = milestoneIndex is not null || all.Count > filtered.Count;
         var seesUnit = viewer.Paths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
@@ -260,18 +262,18 @@ public sealed class CampaignQueries(
         var hasSums = units.Count > 0 || (filtered.Count > 0 && seesUnit);
         var total =
             isFiltered || hasSums
-                ? Sum.Of(filtered.Values, context.Today)
+                ? TallySums.Of(filtered.Values, context.Today)
                 : await subCases.TallyAsync(visible.Stored, unitPath, context.Today, cancel, opens);
         var isMainPage = opens is null && units.Count > 0 && !isFiltered && cursor is null;
         var path = context.Organisations.ReachAt(shownUnit, context.Today);
         var view = BuildBoard(visible, opens, total, units, shownUnit, cursor, viewer, context) with
         {
             Choices = choices,
-            Procedures = BoardProcedures.Of(visible.Drawn, opens, referenceData.Current.Definitions, context),
+            Procedures = BoardProcedures.Of(visible.Definition, opens, referenceData.Current.Definitions, context),
             RatingYear = BoardProcedures.RatingYearOf(visible),
             Plan =
-                isMainPage && (visible.Knows || viewer.Sees(path))
-                    ? await plans.OfAsync(visible.Stored, visible.Drawn, path, context, cancel)
+                isMainPage && (visible.HasRestrictedAccess || viewer.Sees(path))
+                    ? await plans.OfAsync(visible.Stored, visible.Definition, path, context, cancel)
                     : null,
         };
         return opens is null || view.Units.Count == 0
@@ -293,7 +295,7 @@ public sealed class CampaignQueries(
 
     /// <summary>Adds to each unit the progress of the campaign's other procedures.</summary>
     private async Task<IReadOnlyList<CampaignUnitView>> WithOtherProceduresAsync(
-        SeenCampaign visible,
+        VisibleCampaign visible,
         int shown,
         IReadOnlyList<CampaignUnitView> units,
         OrganisationId top,
@@ -304,15 +306,15 @@ public sealed class CampaignQueries(
     )
     {
         var otherProcedures = units.ToDictionary(unit => unit.Unit.Id, _ => new List<BesideView>());
-        foreach (var (index, opens) in visible.Drawn.Opens.Index().Where(opens => opens.Index != shown))
+        foreach (var (index, opens) in visible.Definition.Opens.Index().Where(opens => opens.Index != shown))
         {
             var all = (await VisibleTalliesAsync(visible, viewer, context, index, cancel))
                 .Where(pair =>
                     context.Organisations.IsWithin(pair.Key, top, context.Today)
-                    && filter?.Holds(pair.Key, context.Organisations, context.Today) != false
+                    && filter?.Matches(pair.Key, context.Organisations, context.Today) != false
                 )
                 .ToDictionary();
-            foreach (var (unit, tally) in Sum.Below(top, all, context.Organisations, context.Today))
+            foreach (var (unit, tally) in TallySums.Below(top, all, context.Organisations, context.Today))
                 otherProcedures.GetValueOrDefault(unit.Value)?.Add(new(opens.Procedure, tally.Done, tally.Scope));
         }
         return [.. units.Select(unit => unit with { Beside = otherProcedures[unit.Unit.Id] })];
@@ -320,7 +322,7 @@ public sealed class CampaignQueries(
 
     /// <summary>Counts only the sub-cases of a unit that have this milestone, as far as the viewer may see them.</summary>
     private async Task<Dictionary<OrganisationId, Tally>> OfMilestoneAsync(
-        SeenCampaign visible,
+        VisibleCampaign visible,
         int milestone,
         OrganisationId shownUnit,
         int? opens,
@@ -332,7 +334,7 @@ public sealed class CampaignQueries(
         var path = context.Organisations.ReachAt(shownUnit, context.Today);
         var found = new Dictionary<OrganisationId, Tally>();
         foreach (
-            var part in visible.Knows || viewer.Sees(path)
+            var part in visible.HasRestrictedAccess || viewer.Sees(path)
                 ? [path]
                 : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal))
         )
@@ -380,33 +382,33 @@ public sealed class CampaignQueries(
             || !context.Organisations.ChildrenAt(shownUnit, context.Today).Any();
         var (items, next) = await subCases.ReadAsync(
             visible.Stored,
-            visible.Drawn,
+            visible.Definition,
             within,
             filter with
             {
-                Opens = BoardProcedures.Shown(visible.Drawn, filter.Units),
+                Opens = BoardProcedures.ShownIndex(visible.Definition, filter.Units),
             },
             byDue: ofOneUnit,
-            visible.Knows,
+            visible.HasRestrictedAccess,
             context.Today,
             cancel
         );
         var work = await subCases.WorkAsync(
             [.. items.Select(item => item.Row.CaseId).OfType<CaseId>()],
-            viewer.IsOpenOnly ? default : viewer.Person,
+            viewer.HidesRestricted ? default : viewer.Person,
             cancel
         );
         var workflows = visible
-            .Drawn.Opens.Select(opens => referenceData.Current.Definitions.Latest(opens.Procedure))
+            .Definition.Opens.Select(opens => referenceData.Current.Definitions.Latest(opens.Procedure))
             .ToArray();
         var tableValues = ofOneUnit
-            ? await tables.ReadAsync(visible.Drawn, [.. items.Select(item => item.Row)], within, context, cancel)
+            ? await tables.ReadAsync(visible.Definition, [.. items.Select(item => item.Row)], within, context, cancel)
             : null;
         return new(
             [
                 .. items.Select(
                     (item, at) =>
-                        CampaignWords.Of(item, visible.Drawn, work, workflows, context) with
+                        CampaignWords.Of(item, visible.Definition, work, workflows, context) with
                         {
                             Shown = tableValues?[at] ?? [],
                         }
@@ -417,7 +419,7 @@ public sealed class CampaignQueries(
     }
 
     private BoardView BuildBoard(
-        SeenCampaign visible,
+        VisibleCampaign visible,
         int? opens,
         Tally total,
         IReadOnlyList<(OrganisationId Unit, Tally Tally)> units,
@@ -428,7 +430,7 @@ public sealed class CampaignQueries(
     )
     {
         var stored = visible.Stored;
-        var definition = visible.Drawn;
+        var definition = visible.Definition;
         var results = CampaignWords
             .Results(definition, total, referenceData.Current.Definitions, context)
             .Where(result =>
@@ -460,7 +462,7 @@ public sealed class CampaignQueries(
             context.Now.InVietnam,
             CampaignWords.DueOf(definition.Until, stored),
             context.Organisation(shownUnit),
-            visible.Keeps,
+            visible.IsManager,
             CampaignReminders.MayRemindBelow(viewer, visible, shownUnit, context),
             visible.SeesCase,
             CampaignWords.Headline(definition, total, context),
@@ -530,15 +532,15 @@ public sealed class CampaignQueries(
     {
         var ordered = units
             .OrderByDescending(unit => unit.Tally.Late)
-            .ThenBy(unit => unit.Unit, TreePlace.OrderIn(context.Organisations, context.Today))
+            .ThenBy(unit => unit.Unit, TreePosition.OrderIn(context.Organisations, context.Today))
             .ToArray();
-        if (Cursor.ReadPlace(cursor) is var (late, place) && TreePlace.Read(place) is { } last)
+        if (Cursor.ReadPlace(cursor) is var (late, place) && TreePosition.Read(place) is { } last)
             ordered =
             [
                 .. ordered.Where(unit =>
                     unit.Tally.Late < late
                     || unit.Tally.Late == late
-                        && TreePlace.Of(unit.Unit, context.Organisations, context.Today).IsAfter(last)
+                        && TreePosition.Of(unit.Unit, context.Organisations, context.Today).IsAfter(last)
                 ),
             ];
         var page = ordered.Take(UnitsOnPage).ToArray();
@@ -546,7 +548,7 @@ public sealed class CampaignQueries(
             ordered.Length > UnitsOnPage
                 ? Cursor.Write(
                     page[^1].Tally.Late,
-                    TreePlace.Write(TreePlace.Of(page[^1].Unit, context.Organisations, context.Today))
+                    TreePosition.Write(TreePosition.Of(page[^1].Unit, context.Organisations, context.Today))
                 )
                 : null;
         return (page, next);
@@ -555,7 +557,7 @@ public sealed class CampaignQueries(
     /// <summary>Returns the tallies of the grassroots organisations that the viewer sees.</summary>
     /// <param name="opens">the index of one procedure of the campaign; null: all procedures</param>
     private async Task<Dictionary<OrganisationId, Tally>> VisibleTalliesAsync(
-        SeenCampaign visible,
+        VisibleCampaign visible,
         Viewer viewer,
         ViewContext context,
         int? opens,
@@ -570,14 +572,16 @@ public sealed class CampaignQueries(
                 version: (stored.State, stored.NotifiedMoves, await campaigns.CountsVersionAsync(stored))
             );
         var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
-        return await VisibleTalliesAsync(WithQuotas(own), visible.Knows, viewer, context, path =>
+        return await VisibleTalliesAsync(WithQuotas(own), visible.HasRestrictedAccess, viewer, context, path =>
             subCases.TallyAsync(stored, path, context.Today, cancel, opens)
         );
 
         Dictionary<OrganisationId, Tally> WithQuotas(Dictionary<OrganisationId, Tally> tallies)
         {
             foreach (var tally in tallies.Values)
-                tally.Allow(visible.Drawn, rule => context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today));
+                tally.Allow(visible.Definition, rule =>
+                    context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today)
+                );
             return tallies;
         }
     }
@@ -616,8 +620,8 @@ public sealed class CampaignQueries(
         return own;
     }
 
-    private static bool SeesWhole(SeenCampaign visible, Viewer viewer) =>
-        visible.Knows || viewer.Sees(OrganisationDirectory.Everywhere);
+    private static bool SeesWhole(VisibleCampaign visible, Viewer viewer) =>
+        visible.HasRestrictedAccess || viewer.Sees(OrganisationDirectory.Everywhere);
 
     /// <summary>Includes dissolved organisations, because their work is still counted.</summary>
     private static IEnumerable<OrganisationId> OwnOrganisations(ViewContext context) =>
@@ -626,9 +630,14 @@ public sealed class CampaignQueries(
         );
 
     /// <summary>Returns the launching organisation if the viewer sees it, otherwise the viewer's own organisation.</summary>
-    private static OrganisationId TopFor(Viewer viewer, SeenCampaign visible, ViewContext context)
+    private static OrganisationId TopFor(Viewer viewer, VisibleCampaign visible, ViewContext context)
     {
-        var top = ScopeFinder.TopOf(visible.Drawn, visible.Stored.Organisation, context.Organisations, context.Today);
+        var top = ScopeFinder.TopOf(
+            visible.Definition,
+            visible.Stored.Organisation,
+            context.Organisations,
+            context.Today
+        );
         var path = context.Organisations.PathAt(top, context.Today);
         if (viewer.Sees(path) || viewer.Paths is not [var ownPath])
             return top;

@@ -31,11 +31,11 @@ public sealed class CampaignReminders(
     CampaignStore campaigns,
     CampaignAccess access,
     SubCaseStore subCases,
-    CampaignPost mailer,
+    CampaignMailer mailer,
     ReferenceDataCache referenceData,
-    Views views,
+    ViewContexts views,
     CaseClock clock,
-    CampaignWeeks weeks
+    CampaignWeeklyEmails weeks
 )
 {
     private readonly ConcurrentDictionary<(CaseId, string), DateOnly> lastRemindedOn = [];
@@ -63,7 +63,7 @@ public sealed class CampaignReminders(
                     letter.To.Name,
                     context.Role(letter.To.Role),
                     [.. letter.Lines.Select(line => Describe(line, context))],
-                    await mailer.IsWrittenAsync(visible.Stored, letter, context.Today, cancel)
+                    await mailer.WasRecentlySentAsync(visible.Stored, letter, context.Today, cancel)
                 )
             );
         return letters;
@@ -87,7 +87,7 @@ public sealed class CampaignReminders(
         var sent = 0;
         foreach (var letter in await LettersAsync(visible, viewer, units, today, cancel))
             if (
-                !await mailer.IsWrittenAsync(visible.Stored, letter, today, cancel)
+                !await mailer.WasRecentlySentAsync(visible.Stored, letter, today, cancel)
                 && await mailer.QueueAsync(visible.Stored, letter, today, note, ahead: false, cancel)
             )
                 sent++;
@@ -101,7 +101,7 @@ public sealed class CampaignReminders(
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var queued = 0;
-        if (now < Instant.StartOf(now.Day) + CampaignDays.Morning)
+        if (now < Instant.StartOf(now.Day) + CampaignDailyRun.Morning)
             return 0;
         foreach (var campaign in await campaigns.RunningAsync(cancel))
         {
@@ -125,7 +125,7 @@ public sealed class CampaignReminders(
     {
         var current = referenceData.Current;
         var queued = 0;
-        var batch = new CampaignLetter.Pile(current, today);
+        var batch = new CampaignLetter.LetterBatch(current, today);
         foreach (var (index, milestone) in definition.Milestones.Index())
         {
             if (milestone.Ladder is not { } schedule)
@@ -161,7 +161,7 @@ public sealed class CampaignReminders(
     }
 
     private async Task<List<CampaignLetter>> LettersAsync(
-        SeenCampaign visible,
+        VisibleCampaign visible,
         Viewer viewer,
         IReadOnlyCollection<int> units,
         DateOnly today,
@@ -186,7 +186,7 @@ public sealed class CampaignReminders(
             ImmutableArray<CampaignLetter.Line> lines =
             [
                 .. visible
-                    .Drawn.Milestones.Index()
+                    .Definition.Milestones.Index()
                     .Where(indexed => tally.Missed[indexed.Index] > 0 && IsConcerned(indexed.Item, unit))
                     .Select(indexed => new CampaignLetter.Line(
                         indexed.Index,
@@ -207,8 +207,8 @@ public sealed class CampaignReminders(
     }
 
     /// <summary>The campaign's manager may remind a unit. So may the leaders of a committee above it.</summary>
-    private static bool MayRemind(Viewer viewer, SeenCampaign visible, string path, OrganisationId unit) =>
-        visible.Keeps
+    private static bool MayRemind(Viewer viewer, VisibleCampaign visible, string path, OrganisationId unit) =>
+        visible.IsManager
         || viewer.Posts.Any(mailer =>
             mailer.May.Contains(PostRight.Lead)
             && mailer.Organisation != unit
@@ -216,13 +216,18 @@ public sealed class CampaignReminders(
         );
 
     /// <summary>Whether the viewer may remind any unit on this unit's board. A cell's board has only the cell itself.</summary>
-    internal static bool MayRemindBelow(Viewer viewer, SeenCampaign visible, OrganisationId unit, ViewContext context)
+    internal static bool MayRemindBelow(
+        Viewer viewer,
+        VisibleCampaign visible,
+        OrganisationId unit,
+        ViewContext context
+    )
     {
         var path = context.Organisations.PathAt(unit, context.Today);
         var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today));
         return isCell
             ? MayRemind(viewer, visible, path, unit)
-            : visible.Keeps
+            : visible.IsManager
                 || viewer.Posts.Any(mailer =>
                     mailer.May.Contains(PostRight.Lead) && path.StartsWith(mailer.Path, StringComparison.Ordinal)
                 );

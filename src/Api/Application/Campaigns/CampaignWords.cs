@@ -66,13 +66,15 @@ internal static class CampaignWords
     {
         if (total.Added == 0 && total.Removed == 0)
             return null;
-        var launched = Written.Number(total.ScopeAtLaunch);
-        var now = Written.Number(total.Scope);
+        var launched = DisplayFormat.Number(total.ScopeAtLaunch);
+        var now = DisplayFormat.Number(total.Scope);
         var changes = new List<Text>();
         if (total.Added > 0)
-            changes.Add(new($"thêm {Written.Number(total.Added)}", $"{Written.Number(total.Added)} added"));
+            changes.Add(new($"thêm {DisplayFormat.Number(total.Added)}", $"{DisplayFormat.Number(total.Added)} added"));
         if (total.Removed > 0)
-            changes.Add(new($"bớt {Written.Number(total.Removed)}", $"{Written.Number(total.Removed)} removed"));
+            changes.Add(
+                new($"bớt {DisplayFormat.Number(total.Removed)}", $"{DisplayFormat.Number(total.Removed)} removed")
+            );
         var vi = changes.Select(change => change.Vi);
         var en = changes.Select(change => change.En);
         return context.Say(
@@ -123,7 +125,7 @@ internal static class CampaignWords
     public static IReadOnlyList<ReasonView> Undone(
         Campaign campaign,
         Tally total,
-        DefinitionBook definitions,
+        DefinitionCatalogue definitions,
         ViewContext context
     ) =>
         [
@@ -154,7 +156,7 @@ internal static class CampaignWords
     public static IReadOnlyList<ColumnView> Results(
         Campaign campaign,
         Tally total,
-        DefinitionBook definitions,
+        DefinitionCatalogue definitions,
         ViewContext context
     )
     {
@@ -167,7 +169,7 @@ internal static class CampaignWords
     private static IReadOnlyList<ColumnView> DefinedResults(
         Campaign campaign,
         Tally total,
-        DefinitionBook definitions,
+        DefinitionCatalogue definitions,
         ViewContext context
     )
     {
@@ -232,7 +234,7 @@ internal static class CampaignWords
             words,
             tone,
             open is null || definition is null ? null : StepOf(open, definition, context),
-            open is { IsVeiled: false, Holder: { } holder } ? context.NameOf(holder) : null,
+            open is { IsMasked: false, Assignee: { } holder } ? context.NameOf(holder) : null,
             [
                 .. campaign.Milestones.Select(
                     (milestone, at) =>
@@ -267,7 +269,7 @@ internal static class CampaignWords
     /// has one.
     /// </summary>
     private static string? StepOf(OpenWork open, Definition definition, ViewContext context) =>
-        !open.IsVeiled ? Words.Step(open.Step, definition, context).Name
+        !open.IsMasked ? CaseLabels.Step(open.Step, definition, context).Name
         : (definition.Nodes.GetValueOrDefault(open.Step) as HumanStep)?.Neutral is { } neutral ? context.Say(neutral)
         : null;
 

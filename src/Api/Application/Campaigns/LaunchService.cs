@@ -6,11 +6,11 @@ namespace Procedures.Api.Application.Campaigns;
 /// <summary>
 /// Checks every second for new launches, and continues those that a crashed host left unfinished. With a movable clock,
 /// campaign emails are written day by day as the clock moves. While it moves, the other work is done that way too: see
-/// <see cref="CampaignDays"/>.
+/// <see cref="CampaignDailyRun"/>.
 /// </summary>
 internal sealed class LaunchService(
-    Launching launching,
-    CampaignKeeper keeper,
+    CampaignLauncher launching,
+    CampaignMonitor keeper,
     CampaignReminders reminders,
     CaseClock clock,
     IClockAdvance advance,

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class MilestoneMoves(
     CampaignStore campaigns,
     CaseRunner runner,
-    CampaignPost mailer,
+    CampaignMailer mailer,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -24,7 +24,10 @@ public sealed class MilestoneMoves(
         var after = -1L;
         while (await campaigns.OpenedAfterAsync(campaign, after, batchSize, cancel) is { Count: > 0 } cases)
         {
-            await runner.HandleManyAsync([.. cases.Select(@case => (@case.Case, (Command)change))], cancel);
+            await runner.RunUnrelatedSkippingRefusedAsync(
+                [.. cases.Select(@case => (@case.Case, (Command)change))],
+                cancel
+            );
             after = cases[^1].Row;
         }
         foreach (var (number, move) in moves.Index().Skip(campaign.NotifiedMoves))
@@ -38,7 +41,7 @@ public sealed class MilestoneMoves(
         Campaign definition,
         IReadOnlyList<MilestoneMoved> moves
     ) =>
-        new(campaign.Name, GivenFor(campaign, definition), moves.Count == 0 ? "" : moves[^1].Reason)
+        new(campaign.Name, ParentValuesFor(campaign, definition), moves.Count == 0 ? "" : moves[^1].Reason)
         {
             By = Actor.Clock,
         };
@@ -54,7 +57,7 @@ public sealed class MilestoneMoves(
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        var batch = new CampaignLetter.Pile(current, today);
+        var batch = new CampaignLetter.LetterBatch(current, today);
         foreach (
             var (index, milestone) in definition.Milestones.Index().Where(indexed => indexed.Item.Id == move.Milestone)
         )
@@ -74,7 +77,7 @@ public sealed class MilestoneMoves(
     }
 
     /// <summary>Returns the values from the launching case that the milestones refer to.</summary>
-    public static ImmutableSortedDictionary<string, JsonElement> GivenFor(
+    public static ImmutableSortedDictionary<string, JsonElement> ParentValuesFor(
         StoredCampaign campaign,
         Campaign definition
     ) =>

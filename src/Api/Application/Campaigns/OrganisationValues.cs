@@ -29,14 +29,14 @@ internal sealed class OrganisationValues(
             "kind" => Value.Of(organisation.Kind),
             "area" => Value.Of(organisation.Area),
             "founded" => Value.Of(organisation.Founded),
-            "termName" when facts.Noted(organisation.Id, name) is { IsEmpty: true } => Value.Of(
+            "termName" when facts.RecordedValue(organisation.Id, name) is { IsEmpty: true } => Value.Of(
                 organisation.Term?.Name
             ),
             "officials" or "members" => Value.Of(facts.CountOf(organisation.Id, officials: name == "officials")),
             "hasCommittee" => Value.Of(
                 !referenceData.Directory.Body(organisation.Id, Bodies.FullCommittee, today).IsEmpty
             ),
-            _ => facts.Noted(organisation.Id, name),
+            _ => facts.RecordedValue(organisation.Id, name),
         };
     }
 

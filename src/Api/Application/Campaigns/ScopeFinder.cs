@@ -38,7 +38,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
             .MinBy(place => directory.AncestorsAt(place, day).Count);
 
     /// <param name="organisation">the launching case's organisation; the scope lies within it, unless the workflow names another place</param>
-    public async IAsyncEnumerable<InScope> FindAsync(
+    public async IAsyncEnumerable<ScopeSubject> FindAsync(
         Campaign campaign,
         CampaignLaunched launch,
         OrganisationId organisation,
@@ -93,7 +93,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
         return Switchboard.UnitOf(place, directory, today) == Switchboard.UnitOf(launcher, directory, today);
     }
 
-    private async IAsyncEnumerable<InScope> OrganisationsAsync(
+    private async IAsyncEnumerable<ScopeSubject> OrganisationsAsync(
         Condition condition,
         int index,
         OrganisationId top,
@@ -116,7 +116,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
         }
     }
 
-    private async IAsyncEnumerable<InScope> MembersAsync(
+    private async IAsyncEnumerable<ScopeSubject> MembersAsync(
         Condition condition,
         int index,
         OrganisationId top,
@@ -150,7 +150,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
         }
     }
 
-    private static async IAsyncEnumerable<InScope> RowsAsync(
+    private static async IAsyncEnumerable<ScopeSubject> RowsAsync(
         int index,
         CampaignLaunched launch,
         ReferenceData referenceData

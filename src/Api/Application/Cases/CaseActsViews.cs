@@ -17,9 +17,13 @@ internal static class CaseActsViews
     /// Whether the viewer has a part in the case: as an administrator, with open work in it, or through a post that may start such a case
     /// there or above.
     /// </summary>
-    public static bool Steers(CaseState @case, Definition definition, ViewContext context) =>
+    public static bool MayManage(CaseState @case, Definition definition, ViewContext context) =>
         @case.Subject.Person != context.Viewer.Person
-        && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));
+        && (
+            context.Viewer.Administrator
+            || HasWork(@case, context)
+            || Starters.IncludesViewer(@case, definition, context)
+        );
 
     public static bool HasWork(CaseState @case, ViewContext context) =>
         @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person));
@@ -28,7 +32,7 @@ internal static class CaseActsViews
     {
         var open = !@case.IsClosed;
         var running = @case.Status == CaseStatus.Running;
-        var mayManage = Steers(@case, definition, context);
+        var mayManage = MayManage(@case, definition, context);
         var hasTask = HasWork(@case, context);
         var isSubject = @case.Subject.Person == context.Viewer.Person;
         var isAttended = @case.WorkItems.Values.Any(item => !definition.Step(item.Step).IsUnattended);

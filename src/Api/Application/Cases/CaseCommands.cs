@@ -42,13 +42,13 @@ public sealed class CaseCommands(
     CaseDryRun dryRuns,
     CaseStore cases,
     DefinitionStore definitions,
-    Views views
+    ViewContexts views
 )
 {
-    public async Task<ActResult> OpenAsync(Viewer viewer, OpenCaseRequest request, Idempotency? idempotency = null)
+    public async Task<CommandResult> OpenAsync(Viewer viewer, OpenCaseRequest request, Idempotency? idempotency = null)
     {
         if (definitions.Latest(request.Procedure ?? "") is not { } definition)
-            return ActResult.No(
+            return CommandResult.Refused(
                 Refusal.At(
                     "procedure",
                     "unknown-procedure",
@@ -56,9 +56,9 @@ public sealed class CaseCommands(
                 )
             );
         if (viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
-            return ActResult.No(Refusals.Unconfirmed);
+            return CommandResult.Refused(Refusals.Unconfirmed);
         if (request.Organisation is not { } organisation)
-            return ActResult.No(
+            return CommandResult.Refused(
                 Refusal.At(
                     "organisation",
                     "invalid",
@@ -70,7 +70,7 @@ public sealed class CaseCommands(
             context.Organisations.Find(new OrganisationId(organisation)) is null
             || !viewer.Sees(context.Organisations.PathAt(new OrganisationId(organisation), viewer.Today))
         )
-            return ActResult.No(
+            return CommandResult.Refused(
                 Refusal.At(
                     "organisation",
                     "not-allowed",
@@ -79,7 +79,7 @@ public sealed class CaseCommands(
             );
         var (subject, refusal) = SubjectOf(definition.SubjectKind, request.Subject, new OrganisationId(organisation));
         if (refusal is not null)
-            return ActResult.No(refusal);
+            return CommandResult.Refused(refusal);
         var data = request.Data is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
         var command = new OpenCase(CaseIds.New(), new OrganisationId(organisation), subject!, data)
         {
@@ -93,7 +93,7 @@ public sealed class CaseCommands(
     /// Sends a command to a case that the viewer can see. <paramref name="may"/> checks the viewer's permission. The engine checks whether the
     /// command is possible.
     /// </summary>
-    public async Task<ActResult> DoAsync(
+    public async Task<CommandResult> RunAsync(
         Viewer viewer,
         CaseId id,
         Func<Actor, Command> command,
@@ -101,8 +101,8 @@ public sealed class CaseCommands(
         Idempotency? idempotency = null
     ) =>
         await AuthoriseAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
-            ? Result(await runner.HandleAsync(found!.State.Id, command(by!), idempotency))
-            : ActResult.No(refusal!);
+            ? Result(await runner.RunAsync(found!.State.Id, command(by!), idempotency))
+            : CommandResult.Refused(refusal!);
 
     /// <summary>Ticks the lines of the dossier that can be ticked, in one entry.</summary>
     /// <returns>the lines that were not ticked: those with a wrong date, or all of them if the viewer has no permission</returns>
@@ -113,13 +113,13 @@ public sealed class CaseCommands(
     )
     {
         var unticked = new HashSet<string>(
-            lines.Where(line => line.Value.Wrong() is not null).Select(line => line.Key)
+            lines.Where(line => line.Value.Validate() is not null).Select(line => line.Key)
         );
         while (lines.Keys.Except(unticked).ToArray() is { Length: > 0 } codes)
         {
             var ticks = codes.ToImmutableSortedDictionary(code => code, code => lines[code].ToTick());
             if (
-                (await DoAsync(viewer, id, by => new TickPapers(ticks) { By = by }, may => may.TickDossier)).Refusal
+                (await RunAsync(viewer, id, by => new TickPapers(ticks) { By = by }, may => may.TickDossier)).Refusal
                 is not { } refusal
             )
                 break;
@@ -141,7 +141,7 @@ public sealed class CaseCommands(
             : refusal;
 
     /// <summary>Returns the open work that the command would end, as far as the viewer may see it.</summary>
-    public async Task<IReadOnlyList<EndedWorkView>> EndsAsync(
+    public async Task<IReadOnlyList<EndedWorkView>> TasksEndedByAsync(
         Viewer viewer,
         CaseId id,
         Func<Actor, Command> command,
@@ -153,7 +153,7 @@ public sealed class CaseCommands(
                 await dryRuns.TryAsync(found!.State, command(by!)),
                 found.State,
                 null,
-                found.Drawing,
+                found.Definition,
                 viewer,
                 views.Context(viewer, language)
             )
@@ -188,25 +188,25 @@ public sealed class CaseCommands(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return (null, null, Refusal.NoSuchCase);
         var context = views.Context(viewer, Language.Vietnamese);
-        var definition = found.Drawing;
+        var definition = found.Definition;
         if (found.State.Subject.Person == viewer.Person)
             return (null, null, Refusal.PersonConcerned);
         // permission is checked only for a running case; in other states the engine says why it refuses the action
         if (
             found.State.Status == CaseStatus.Running
             && !may(CaseActsViews.Of(found.State, definition, context))
-            && !CaseActsViews.Steers(found.State, definition, context)
+            && !CaseActsViews.MayManage(found.State, definition, context)
         )
             return (null, null, Refusal.NotAllowed);
         return (found, Actors.At(viewer, found.State.Organisation, context), null);
     }
 
-    public static ActResult Result(RunResult result) =>
+    public static CommandResult Result(RunResult result) =>
         result switch
         {
-            RunResult.Done done => new ActResult(done.Answer, null, done.Case.Id),
-            RunResult.Refused refused => new ActResult(null, refused.Refusal, null, refused.Other, refused.Known),
-            _ => ActResult.No(Refusals.NotFound),
+            RunResult.Done done => new CommandResult(done.Answer, null, done.Case.Id),
+            RunResult.Refused refused => new CommandResult(null, refused.Refusal, null, refused.Other, refused.Known),
+            _ => CommandResult.Refused(Refusals.NotFound),
         };
 
     private static (Subject? Subject, Refusal? Refusal) SubjectOf(

@@ -57,11 +57,11 @@ public sealed record CaseEntryView(
 public sealed class CaseQueries(
     CaseStore cases,
     DeadlineStore deadlines,
-    Views views,
+    ViewContexts views,
     DefinitionStore definitions,
     MemberStore members,
     DeliveryStore deliveries,
-    OfferedActs acts
+    AvailableActions acts
 )
 {
     public async Task<CaseView?> CaseAsync(Viewer viewer, CaseId id, Language language)
@@ -113,8 +113,8 @@ public sealed class CaseQueries(
             return null;
         return History.Of(
             found.Entries,
-            found.Drawing,
-            found.Drawings.Find,
+            found.Definition,
+            found.Definitions.Find,
             await WithMemberNamesAsync(found, views.Context(viewer, language)),
             await deliveries.OfCaseAsync(id)
         );
@@ -130,7 +130,7 @@ public sealed class CaseQueries(
             .SelectMany(RegisterSentences.PeopleIn);
         var corrected = events
             .OfType<StepCorrected>()
-            .SelectMany(correction => FormChanges.Strangers(correction, found.Drawing, context));
+            .SelectMany(correction => FormChanges.UnnamedMembers(correction, found.Definition, context));
         var unnamed = changed.Where(person => context.Organisations.NameOf(person) is null).Union(corrected).ToArray();
         return unnamed.Length == 0 ? context : context with { Members = await members.NamesAsync(unnamed) };
     }
@@ -141,8 +141,8 @@ public sealed class CaseQueries(
             return null;
         var context = await WithMemberNamesAsync(found, views.Context(viewer, language));
         var sentences = new HistorySentences(
-            found.Drawing,
-            found.Drawings.Find,
+            found.Definition,
+            found.Definitions.Find,
             context,
             await deliveries.OfCaseAsync(id)
         );
@@ -151,7 +151,7 @@ public sealed class CaseQueries(
         CaseEntryView ViewOf(CaseEntry entry, int index)
         {
             var visible = entry.Events.Select(@event =>
-                PrivateFields.Visible(@event, found.Drawing, viewer.Person, found.State)
+                PrivateFields.Visible(@event, found.Definition, viewer.Person, found.State)
             );
             return new CaseEntryView(
                 Number: index + 1,
@@ -202,7 +202,7 @@ public sealed class CaseQueries(
         return new DeadlineRowView(
             Case: CaseViews.Reference(@case, definition, context),
             Deadline: DeadlineViews.Of(deadline, @case, definition, context),
-            Step: item is null ? null : Words.Step(item.Step, definition, context),
+            Step: item is null ? null : CaseLabels.Step(item.Step, definition, context),
             WorkItem: deadline.WorkItem is null || item is null ? null : new WorkItemKey(@case.Id, item.Id).ToString(),
             Assignees: item is null ? [] : [.. item.Assignees.Select(context.Assignee)]
         );
@@ -220,8 +220,8 @@ public sealed class CaseQueries(
             Procedure: new ProcedureReference(definition.Id, definition.Version, procedureName),
             Organisation: context.Organisation(row.Organisation),
             Subject: new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, name),
-            State: Words.Id(row.Status),
-            StateWords: Words.State(row.Status, context),
+            State: CaseLabels.Id(row.Status),
+            StateWords: CaseLabels.State(row.Status, context),
             Outcome: row.Outcome is { } result ? context.Say(NameOfResult(result, definition)) : null,
             Waits: NameOfWaitingStep(row, definition, context),
             Deadline: row.Waits is { IsSecret: false } open
@@ -248,7 +248,7 @@ public sealed class CaseQueries(
             return null;
         if (waits.IsSecret && definition.Nodes.GetValueOrDefault(waits.Step) is HumanStep secret)
             return context.Say(secret.NeutralName);
-        return Words.Step(waits.Step, definition, context).Name;
+        return CaseLabels.Step(waits.Step, definition, context).Name;
     }
 
     private static DeadlineFilter FilterOf(DeadlineQuery query) =>

@@ -18,7 +18,7 @@ internal static class CaseViews
     {
         var @case = found.State;
         var entries = found.Entries;
-        var definition = found.Drawing;
+        var definition = found.Definition;
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
         var undoRights = UndoCommands.RightsOf(found, context);
@@ -37,24 +37,24 @@ internal static class CaseViews
             Title = Title(@case, definition, context),
             Procedure = new ProcedureReference(definition.Id, definition.Version, context.Say(definition.Name)),
             Organisation = context.Organisation(@case.Organisation),
-            OrganisationWords = context.OrganisationWords(@case.Organisation),
+            OrganisationWords = context.OrganisationWithParents(@case.Organisation),
             Subject = Subject(@case, context),
-            State = Words.Id(@case.Status),
-            StateWords = Words.State(@case.Status, context),
+            State = CaseLabels.Id(@case.Status),
+            StateWords = CaseLabels.State(@case.Status, context),
             Faults =
             [
                 .. @case.Faults.Select(token => new FaultView(
                     token.Id,
-                    Words.Step(token.Node, definition, context),
+                    CaseLabels.Step(token.Node, definition, context),
                     token.Fault!
                 )),
             ],
             Outcome = @case.Outcome,
-            OutcomeWords = Words.Outcome(@case, definition, context),
+            OutcomeWords = CaseLabels.Outcome(@case, definition, context),
             OpenedOn = @case.OpenedAt.Day,
             ClosedOn = @case.ClosedAt?.Day,
             OpenWorkItems = [.. @case.WorkItems.Values.Select(item => OpenItem(item, @case, definition, context))],
-            Meanwhile = found.Meanwhile is { } activity ? context.Say(activity) : null,
+            Meanwhile = found.HiddenStepName is { } activity ? context.Say(activity) : null,
             Dossier = [.. dossier.Lines.Select(line => WithScans(line, scans))],
             DossierChecked = dossier.Checked,
             DossierRequired = dossier.Required,
@@ -63,20 +63,20 @@ internal static class CaseViews
             RulesUsed = RulesUsed(@case, context),
             Papers = [.. CasePapers.Of(entries, definition, context).Select(paper => WithScans(paper, scans, context))],
             Deadlines = deadlines,
-            Clock = DeadlineViews.Leading(deadlines),
+            Clock = DeadlineViews.MostUrgent(deadlines),
             Suspension = @case.Suspension is { } suspension ? ViewOf(suspension, context) : null,
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
             HasAgenda = @case.Agenda is not null,
             HasSentData = found.Messages().Any(),
             WaitingCorrections = correctionRights.Waiting.Count(),
-            HasCircle = @case.Circle is not null && found.Drawings.Only is null,
+            HasCircle = @case.Circle is not null && found.Definitions.Only is null,
             May = CaseActsViews.Of(@case, definition, context) with
             {
                 Discard = undoRights.MayDiscard,
                 UndoClosing = undoRights.MayUndoClosing ? undoRights.Closing : null,
-                Correct = [.. correctionRights.Correctable.Select(step => Words.Step(step, definition, context))],
-                ReopenFrom = [.. undoRights.Reopenable.Select(step => Words.Step(step, definition, context))],
+                Correct = [.. correctionRights.Correctable.Select(step => CaseLabels.Step(step, definition, context))],
+                ReopenFrom = [.. undoRights.Reopenable.Select(step => CaseLabels.Step(step, definition, context))],
             },
         };
     }
@@ -111,7 +111,7 @@ internal static class CaseViews
     private static PaperView WithScans(CasePaper paper, ScannedPapers scans, ViewContext context) =>
         Paper(paper, context) with
         {
-            Scans = NullIfEmpty([.. scans.On(new(paper.Drawn.Code, paper.Id))]),
+            Scans = NullIfEmpty([.. scans.On(new(paper.Definition.Code, paper.Id))]),
         };
 
     private static ScanView[]? NullIfEmpty(ScanView[] scans) => scans.Length == 0 ? null : scans;
@@ -132,7 +132,7 @@ internal static class CaseViews
     /// <summary>A case about an organisation that has no name of its own takes the organisation's name.</summary>
     private static string NameOf(CaseState @case, ViewContext context) =>
         @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
-            ? Viewing.CaseNames.In(
+            ? Viewing.CaseNameTranslation.In(
                 context.Language,
                 @case,
                 @case.Subject.Organisation ?? @case.Organisation,
@@ -159,19 +159,19 @@ internal static class CaseViews
     ) =>
         new(
             new WorkItemKey(@case.Id, item.Id).ToString(),
-            Words.Step(item.Step, definition, context),
+            CaseLabels.Step(item.Step, definition, context),
             [.. item.Assignees.Select(context.Assignee)],
             item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
                 ? DeadlineViews.Of(deadline, @case, definition, context)
                 : null,
             item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person),
-            Why.Of(item.Assignees, item.Pending is not null, context),
+            AssignmentReasons.Of(item.Assignees, item.Pending is not null, context),
             Claimed(item, context),
             Returned(item, definition, context),
             item.Pending is not null
         )
         {
-            Part = Words.Part(item.Step, item.Part, definition, context),
+            Part = CaseLabels.Part(item.Step, item.Part, definition, context),
             BindingDeadline = BindingDeadlines.Of(item, @case, definition, context),
             DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
             CanChangeHands = item.InWriting is null && !definition.Step(item.Step).IsUnattended,
@@ -184,14 +184,14 @@ internal static class CaseViews
 
     public static ReturnedView? Returned(WorkItem item, Definition definition, ViewContext context) =>
         item.Returned is { } back
-            ? new ReturnedView(Words.Step(back.From, definition, context).Name, back.By, back.Reason, back.At.Day)
+            ? new ReturnedView(CaseLabels.Step(back.From, definition, context).Name, back.By, back.Reason, back.At.Day)
             : null;
 
     public static PaperView Paper(CasePaper paper, ViewContext context) =>
         new(
             paper.Id,
-            paper.Drawn.Code,
-            context.Say(paper.Drawn.Name),
+            paper.Definition.Code,
+            context.Say(paper.Definition.Name),
             paper.Number,
             paper.Date,
             context.English
@@ -202,7 +202,7 @@ internal static class CaseViews
             paper.LapsedOn
         )
         {
-            IsList = paper.Drawn.List,
+            IsList = paper.Definition.List,
         };
 
     private static SortedDictionary<string, DateOnly> Dates(CaseState @case, Definition definition)
@@ -293,7 +293,7 @@ internal static class CaseViews
                 ?? new Text(done.Outcome);
             return new VoteResultView(
                 done.Step,
-                Words.Step(done.Step, definition, context).Name,
+                CaseLabels.Step(done.Step, definition, context).Name,
                 done.On,
                 context.Say(label),
                 done.Explanation is { } words ? context.Say(words) : "",

@@ -18,7 +18,7 @@ public sealed class CircleQueries(
     CircleStore circles,
     CaseDryRun dryRuns,
     CaseRunner runner,
-    Views views
+    ViewContexts views
 )
 {
     public async Task<CircleView?> FindAsync(Viewer viewer, CaseId id, string? cursor, Language language)
@@ -28,7 +28,7 @@ public sealed class CircleQueries(
         if (found is { State.Circle: null })
             return null;
         var isHead = await circles.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), scope.Now);
-        if (found is { Drawings.Only: not null } && !isHead)
+        if (found is { Definitions.Only: not null } && !isHead)
             return null;
         if (found is null && !isHead && !await MayTakeOverAsync(viewer, id))
             return null;
@@ -49,7 +49,7 @@ public sealed class CircleQueries(
         var names = rows.Where(row => row.Person is not null)
             .GroupBy(row => row.Person!.Value)
             .ToDictionary(same => same.Key, same => same.First().Name);
-        var accessLog = isHead ? await circles.LooksAsync(id, cursor) : null;
+        var accessLog = isHead ? await circles.AccessLogAsync(id, cursor) : null;
         var logEntries = accessLog?.Items.Select(visit => new AccessLogEntryView(
             names.GetValueOrDefault(visit.Person) ?? context.NameOf(visit.Person),
             visit.First.InVietnam,
@@ -95,7 +95,12 @@ public sealed class CircleQueries(
     /// Gives temporary access to the head of the handling body, or to an inspection head above it. Anybody else gets
     /// the same answer as for a case that does not exist.
     /// </summary>
-    public async Task<ActResult> AskAsync(Viewer viewer, CaseId id, string? reason, Idempotency? idempotency = null)
+    public async Task<CommandResult> RequestAccessAsync(
+        Viewer viewer,
+        CaseId id,
+        string? reason,
+        Idempotency? idempotency = null
+    )
     {
         if (
             (
@@ -103,9 +108,9 @@ public sealed class CircleQueries(
                 && !await MayTakeOverAsync(viewer, id)
             ) || await cases.FindAsync(ReadScope.ForSystem, id) is not { } found
         )
-            return ActResult.No(Refusal.NoSuchCase);
+            return CommandResult.Refused(Refusal.NoSuchCase);
         return CaseCommands.Result(
-            await runner.HandleAsync(
+            await runner.RunAsync(
                 id,
                 AccessRequest(viewer, found.State, reason, views.Context(viewer, Language.Vietnamese)),
                 idempotency
@@ -152,7 +157,7 @@ public sealed class CircleQueries(
     private string DescribePart(Knower row, CaseState @case, ViewContext context)
     {
         var step = row.Step is { } id
-            ? Procedures.Api.Application.Cases.Words.Step(id, views.Definition(@case), context).Name
+            ? Procedures.Api.Application.Cases.CaseLabels.Step(id, views.Definition(@case), context).Name
             : null;
         return row.As switch
         {

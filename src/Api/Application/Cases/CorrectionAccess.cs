@@ -10,13 +10,13 @@ namespace Procedures.Api.Application.Cases;
 internal static class CorrectionAccess
 {
     public static CorrectionRights RightsOf(FoundCase found, ViewContext context) =>
-        new(found.State, found.Entries, found.Drawing, context.Organisations, context.Viewer.Person, context.Today);
+        new(found.State, found.Entries, found.Definition, context.Organisations, context.Viewer.Person, context.Today);
 
     /// <summary>Returns the fields that the viewer may correct. Fields that the viewer may not read are left out.</summary>
     public static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)
     {
         var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
-        var fields = CorrectionRights.FieldsOf(found.Drawing.Step(sent.Done.Step), sent);
+        var fields = CorrectionRights.FieldsOf(found.Definition.Step(sent.Done.Step), sent);
         return [.. fields.Where(IsSeen).Select(field => field.Id)];
 
         bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);

@@ -110,7 +110,7 @@ internal static class DeadlineViews
         return new DeadlineView(
             0,
             step,
-            Procedures.Api.Application.Cases.Words.Step(step, definition, context).Name,
+            Procedures.Api.Application.Cases.CaseLabels.Step(step, definition, context).Name,
             day,
             day,
             "",
@@ -141,7 +141,7 @@ internal static class DeadlineViews
         };
 
     /// <summary>The deadline that a case's clock shows: an overdue one first, then the statutory one, then the nearest.</summary>
-    public static DeadlineView? Leading(IEnumerable<DeadlineView> deadlines) =>
+    public static DeadlineView? MostUrgent(IEnumerable<DeadlineView> deadlines) =>
         deadlines
             .Where(deadline => deadline.State is not (Waiting or Reached))
             .OrderBy(deadline => deadline.State == Late ? 0 : 1)

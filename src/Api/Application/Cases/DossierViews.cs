@@ -33,8 +33,8 @@ internal static class DossierViews
             state.PaperDate,
             state.ValidUntil,
             state.KeptAt,
-            Words.Basis(line.Basis, state.PaperDate ?? context.Today, context),
-            Words.Dossier(shown, context),
+            CaseLabels.Basis(line.Basis, state.PaperDate ?? context.Today, context),
+            CaseLabels.Dossier(shown, context),
             state.CheckedBy is { } by ? context.NameOf(by) : null
         )
         {

@@ -29,7 +29,7 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
                 .OfType<WorkItem>()
                 .Where(item => item.Assignees.All(assignee => assignee.Person != viewer.Person))
                 .Select(item => new EndedWorkView(
-                    Words.Step(item.Step, definition, context).Name,
+                    CaseLabels.Step(item.Step, definition, context).Name,
                     [.. item.Assignees.Select(context.Assignee)]
                 )),
         ];

@@ -629,7 +629,7 @@ internal sealed class HistorySentences(
             ticked.Length > 1
                 ? new Text($"{ticked.Length} giấy tờ", $"{ticked.Length} papers")
                 : definition.DossierLine(codes)?.Name ?? new Text(codes);
-        var state = Words.Dossier(ticked[0].Line.State, context);
+        var state = CaseLabels.Dossier(ticked[0].Line.State, context);
         var date = ticked[0].Line.PaperDate is { } day
             ? context.Say($", ngày {day.Print()}", $", dated {day.Print()}")
             : "";
@@ -777,7 +777,7 @@ internal sealed class HistorySentences(
     private string Organisation(OrganisationId id) => context.OrganisationName(id);
 
     private string People(ImmutableArray<Assignee> people) =>
-        string.Join(", ", people.Select(assignee => $"{assignee.Name} ({context.RoleWithin(assignee.Role)})"));
+        string.Join(", ", people.Select(assignee => $"{assignee.Name} ({context.RoleInSentence(assignee.Role)})"));
 
     private static string Names(ImmutableArray<Recipient> people) =>
         string.Join(", ", people.Select(recipient => recipient.Name).Distinct());

@@ -17,7 +17,7 @@ public sealed record RestrictedFault(string Mark, bool IsAsked);
 /// Repairs a fault in a restricted case, which takes two people. The head of the handling body proposes a repair on the case page. An
 /// administrator, who sees only a mark, approves it.
 /// </summary>
-public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, CaseRunner runner, Views views)
+public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, CaseRunner runner, ViewContexts views)
 {
     private static readonly string[] Heads = [Roles.InspectionHead, Roles.CommitteeSecretary, Roles.CellSecretary];
     private static readonly Refusal SamePerson = new(
@@ -42,7 +42,14 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
             : [];
 
     /// <summary>Proposes a repair for a parked token. The repair runs when an administrator approves it.</summary>
-    public async Task<Refusal?> AskAsync(Viewer viewer, CaseId id, int token, RepairAct act, string? to, string? reason)
+    public async Task<Refusal?> ProposeAsync(
+        Viewer viewer,
+        CaseId id,
+        int token,
+        RepairAct act,
+        string? to,
+        string? reason
+    )
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { State: var state })
             return Refusal.NoSuchCase;
@@ -52,7 +59,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
             return Refusal.AlreadyDone;
         if (string.IsNullOrWhiteSpace(reason))
             return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
-        await faults.AskAsync(
+        await faults.RequestRepairAsync(
             new(
                 id,
                 token,
@@ -69,11 +76,11 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
     }
 
     /// <summary>Runs the proposed repair in the name of the person who proposed it. The administrator learns nothing about the case.</summary>
-    public async Task<Refusal?> DoAsync(Viewer administrator, string mark)
+    public async Task<Refusal?> ApproveAsync(Viewer administrator, string mark)
     {
         if (!administrator.Administrator)
             return Refusal.NotAllowed;
-        if (await faults.AskedAsync(mark) is not { } request)
+        if (await faults.RequestedRepairAsync(mark) is not { } request)
             return Refusals.NotFound;
         if (request.By.Person == administrator.Person)
             return SamePerson;
@@ -86,7 +93,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
         {
             By = request.By with { Administrator = true },
         };
-        var result = await runner.HandleAsync(request.Case, repair);
+        var result = await runner.RunAsync(request.Case, repair);
         await faults.ForgetAsync(mark);
         return result is RunResult.Done ? null : NotRepaired;
     }

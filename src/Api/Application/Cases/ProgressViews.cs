@@ -69,7 +69,7 @@ internal static class ProgressViews
             rows.AddRange(StepsAhead(@case, definition).Select(step => RowAhead(step, context)));
         return definition.Layout.HasPhases ? [.. InPhases(rows, definition.Layout, context)] : rows;
 
-        string Name(string step) => Words.Step(step, definition, context).Name;
+        string Name(string step) => CaseLabels.Step(step, definition, context).Name;
         string? Outcome(string step, string outcome) =>
             (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Outcome(outcome) is { } chosen
                 ? context.Say(chosen.Label)

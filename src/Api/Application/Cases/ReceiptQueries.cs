@@ -18,7 +18,7 @@ public sealed record Receipt(
     string StepId
 );
 
-public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, Views views)
+public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, ViewContexts views)
 {
     private static readonly TimeSpan LongestCommit = TimeSpan.FromSeconds(10);
 
@@ -29,7 +29,7 @@ public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, Views vie
         var entry = found?.Entries.LastOrDefault(entry => entry.Person == viewer.Person);
         if (
             entry?.Events.OfType<WorkItemCompleted>().FirstOrDefault() is not { } done
-            || found!.Drawing.Nodes.GetValueOrDefault(done.Step) is not HumanStep step
+            || found!.Definition.Nodes.GetValueOrDefault(done.Step) is not HumanStep step
         )
             return null;
         return new Receipt(

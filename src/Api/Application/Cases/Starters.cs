@@ -101,7 +101,7 @@ internal static class Starters
             : OrganisationTypes.IsCell(type);
 
     /// <summary>Whether the viewer is among those who could have opened this case.</summary>
-    public static bool Include(CaseState @case, Definition definition, ViewContext context) =>
+    public static bool IncludesViewer(CaseState @case, Definition definition, ViewContext context) =>
         definition.Start.Who.Any(who =>
         {
             var place = who.Of ?? Places.Cell;

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Cases;
 public sealed record StrandedHolderView(int Person, string Name, string Post, int Items);
 
 /// <summary>Shows the administrator the tasks whose assignees cannot sign in.</summary>
-public sealed class StrandedWork(StrandedWorkStore store, Views views)
+public sealed class StrandedWork(StrandedWorkStore store, ViewContexts views)
 {
     public const int Most = 200;
 
@@ -16,7 +16,7 @@ public sealed class StrandedWork(StrandedWorkStore store, Views views)
         if (!viewer.Administrator)
             return [];
         var context = views.Context(viewer, language);
-        return (await store.HoldersAsync(Most)).ConvertAll(holder =>
+        return (await store.AssigneesAsync(Most)).ConvertAll(holder =>
         {
             var organisation = context.OrganisationName(holder.Organisation);
             return new StrandedHolderView(

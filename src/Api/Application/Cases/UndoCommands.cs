@@ -30,11 +30,11 @@ public sealed class UndoCommands(
     CaseDryRun dryRuns,
     CaseStore cases,
     MemberStore members,
-    Views views
+    ViewContexts views
 )
 {
     /// <param name="step">from which the case is reopened; null: it is discarded</param>
-    public async Task<ActResult> DoAsync(
+    public async Task<CommandResult> UndoAsync(
         Viewer viewer,
         CaseId id,
         string? step,
@@ -43,9 +43,9 @@ public sealed class UndoCommands(
     )
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
-            return ActResult.No(Refusal.NoSuchCase);
+            return CommandResult.Refused(Refusal.NoSuchCase);
         var command = CommandOf(found, step, reason, views.Context(viewer, Language.Vietnamese));
-        return CaseCommands.Result(await runner.HandleAsync(id, command, idempotency));
+        return CaseCommands.Result(await runner.RunAsync(id, command, idempotency));
     }
 
     /// <summary>Previews the undo without storing anything. It shows only what the viewer may know of the case.</summary>
@@ -63,10 +63,10 @@ public sealed class UndoCommands(
         if (decision is Refused refused)
             return (null, refused.Refusal);
         var after = ((Accepted)decision).State;
-        if (await runner.RefusalOfReopeningAsync(found.State, after, found.Drawing) is { } alreadyOpen)
+        if (await runner.RefusalOfReopeningAsync(found.State, after, found.Definition) is { } alreadyOpen)
             return (null, alreadyOpen);
 
-        var ends = EndedWorkView.Of(decision, found.State, null, found.Drawing, viewer, context);
+        var ends = EndedWorkView.Of(decision, found.State, null, found.Definition, viewer, context);
         return (await DescribeAsync(found, step, context) with { Ends = ends }, null);
     }
 
@@ -86,11 +86,11 @@ public sealed class UndoCommands(
         };
         var steps = found.State.Visits.Where(visit => visit.Value.Number >= first).OrderBy(visit => visit.Value.Number);
         var papers = CasePapers
-            .Of(found.Entries, found.Drawing, context)
+            .Of(found.Entries, found.Definition, context)
             .Where(paper => paper.FirstEntry >= first && paper.LapsedOn is null);
         return new UndoPreview(
             NeedsReason: step is not null || RightsOf(found, context).NeedsReason,
-            Steps: [.. steps.Select(visit => Words.Step(visit.Key, found.Drawing, context).Name)],
+            Steps: [.. steps.Select(visit => CaseLabels.Step(visit.Key, found.Definition, context).Name)],
             Papers: [.. papers.Select(paper => VoidedPart(paper, context))],
             Register:
             [
@@ -104,7 +104,7 @@ public sealed class UndoCommands(
 
         string CorrectionOf(string corrected)
         {
-            var name = Words.Step(corrected, found.Drawing, context).Name;
+            var name = CaseLabels.Step(corrected, found.Definition, context).Name;
             return context.Say(
                 $"Đính chính của bước “{name}” vẫn có giá trị.",
                 $"The correction of “{name}” stays valid."
@@ -113,7 +113,7 @@ public sealed class UndoCommands(
     }
 
     internal static UndoRights RightsOf(FoundCase found, ViewContext context) =>
-        new(found.State, found.Entries, found.Drawing, context.Organisations, context.Viewer.Person, context.Today);
+        new(found.State, found.Entries, found.Definition, context.Organisations, context.Viewer.Person, context.Today);
 
     private static Command CommandOf(FoundCase found, string? step, string? reason, ViewContext context)
     {
@@ -123,8 +123,8 @@ public sealed class UndoCommands(
 
     private static string VoidedPart(CasePaper paper, ViewContext context)
     {
-        var name = $"{context.Say(paper.Drawn.Name)} {paper.Number}".Trim();
-        return paper.Drawn.List
+        var name = $"{context.Say(paper.Definition.Name)} {paper.Number}".Trim();
+        return paper.Definition.List
             ? context.Say($"{name} (chỉ phần của hồ sơ này)", $"{name} (only this case's row)")
             : name;
     }

@@ -7,7 +7,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Choosing;
 
 /// <summary>The searches behind the chooser of organisations and people.</summary>
-public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views views)
+public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewContexts views)
 {
     /// <summary>A list up to this length is shown whole, so that a cell's secretary need not type.</summary>
     private const int MostShownWhole = 45;
@@ -77,7 +77,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
                 continue;
             var isWhole = found.Next is null;
             var shown = isWhole ? found.Items : found.Items[..ShownOfLongList];
-            await reads.NoteAsync(viewer, shown.Select(member => member.Person.Value));
+            await reads.RecordAsync(viewer, shown.Select(member => member.Person.Value));
             return new Choices([.. shown.Select(member => Person(member, context))], isWhole ? shown.Length : null);
         }
         return Choices.None;
@@ -151,7 +151,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
             member.Person.Value,
             member.Cell,
             member.Name,
-            context.OrganisationWords(member.Cell),
+            context.OrganisationWithParents(member.Cell),
             string.Join(" · ", notes)
         );
     }

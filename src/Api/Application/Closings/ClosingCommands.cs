@@ -12,7 +12,7 @@ public sealed class ClosingCommands(
     ClosingPlanner planner,
     ClosingStore closings,
     CaseStore cases,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Refusal NoneChosen = Refusal.At(
@@ -75,11 +75,11 @@ public sealed class ClosingCommands(
         var marks = new Dictionary<CaseId, string?>();
         foreach (var chosen in request.Cases!)
             marks[new CaseId(Guid.Parse(chosen.Id!))] = chosen.Mark;
-        var (visible, _) = await cases.SeenAsync(viewer.AsCloser().ForReads(), [.. marks.Keys]);
+        var (visible, _) = await cases.VisibilityAsync(viewer.AsCloser().ForReads(), [.. marks.Keys]);
         var note = string.IsNullOrWhiteSpace(request.Note) ? null : request.Note.Trim();
         var close = new CloseInBulk(Guid.CreateVersion7(), request.Reason!) { By = Actor.Clock, Note = note };
         var plan = await planner.PlanAsync(visible, close, marks, context);
-        if (plan.Taken is not { Length: > 0 } toClose)
+        if (plan.Included is not { Length: > 0 } toClose)
             return (null, plan.FirstRefusal ?? Refusal.NoSuchCase);
 
         var closed = new ClosedCases(close.Reason, [.. toClose.Select(state => state.Number)]);
@@ -93,7 +93,7 @@ public sealed class ClosingCommands(
                 (state.Id, (Command)planner.CommandFor(state, plan, close with { Mark = marks[state.Id] }, context))
             ),
         ];
-        var refusal = await runner.HandleAllAsync(async transaction =>
+        var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
             new(commands, [await ClosingStore.AddingAsync(transaction, ClosingWords.Closed, closing, idempotency)])
         );
         if (refusal is not null)
@@ -107,6 +107,6 @@ public sealed class ClosingCommands(
                 Refusal.NoSuchCase.Code,
                 context.Say(Refusal.NoSuchCase.Sentence)
             ));
-        return (new(closing.Id, toClose.Length, [.. plan.Left(context), .. unknown]), null);
+        return (new(closing.Id, toClose.Length, [.. plan.Skipped(context), .. unknown]), null);
     }
 }

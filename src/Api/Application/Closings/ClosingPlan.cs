@@ -16,7 +16,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
     private readonly Dictionary<CaseId, Refusal> refusals = [];
 
     /// <summary>The cases that are not left out. A case comes before its sub-cases.</summary>
-    public CaseState[] Taken => [.. InOrder.Where(state => Takes(state.Id))];
+    public CaseState[] Included => [.. InOrder.Where(state => Includes(state.Id))];
 
     /// <summary>The refusal to return when every case is skipped.</summary>
     public Refusal? FirstRefusal =>
@@ -24,7 +24,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
 
     private IEnumerable<CaseState> InOrder =>
         cases
-            .Values.OrderBy(state => LineOf(state).Count())
+            .Values.OrderBy(state => SelfAndAncestors(state).Count())
             .ThenBy(state => state.OpenedAt)
             .ThenBy(state => state.Number, StringComparer.Ordinal);
 
@@ -34,7 +34,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
             ? (new(earlier.Closing.Id, earlier.Closing.Cases.Numbers.Length, []), null)
             : (null, Idempotency.KeyReused);
 
-    public bool Takes(CaseId id) => cases.ContainsKey(id) && !refusals.ContainsKey(id);
+    public bool Includes(CaseId id) => cases.ContainsKey(id) && !refusals.ContainsKey(id);
 
     public void LeaveOut(CaseId id, Refusal refusal) => refusals.TryAdd(id, refusal);
 
@@ -42,7 +42,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
     public void Drop(CaseId id) => cases.Remove(id);
 
     /// <summary>The case, the case that opened it, and so on, as far as they are in the plan.</summary>
-    public IEnumerable<CaseState> LineOf(CaseState state)
+    public IEnumerable<CaseState> SelfAndAncestors(CaseState state)
     {
         yield return state;
         while (state.Parent is { } parent && cases.TryGetValue(parent.Case, out var above))
@@ -50,9 +50,9 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
     }
 
     public ClosingPreview Preview(ViewContext context, bool isCut = false) =>
-        new([.. Taken.Select(state => View(state, context))], Left(context), isCut);
+        new([.. Included.Select(state => View(state, context))], Skipped(context), isCut);
 
-    public LeftCaseView[] Left(ViewContext context) =>
+    public LeftCaseView[] Skipped(ViewContext context) =>
         [
             .. from state in InOrder
             let refusal = refusals.GetValueOrDefault(state.Id)

@@ -12,7 +12,7 @@ public sealed class ClosingPlanner(
     OpenCaseStore openCases,
     CaseDryRun dryRuns,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The most cases in one closing. They share one transaction, and other writers wait for it.</summary>
@@ -29,7 +29,7 @@ public sealed class ClosingPlanner(
     )
     {
         var plan = new ClosingPlan((await openCases.StatesAsync(ids)).Values, views.Definition);
-        foreach (var state in plan.Taken)
+        foreach (var state in plan.Included)
         {
             var command = CommandFor(state, plan, close with { Mark = marks.GetValueOrDefault(state.Id) }, context);
             if (await dryRuns.RefusalOfAsync(state, command) is { } refusal)
@@ -46,7 +46,7 @@ public sealed class ClosingPlanner(
         close with
         {
             By = Actors.At(context.Viewer, state.Organisation, context),
-            IsRetired = plan.LineOf(state).Any(@case => IsRetired(@case.Procedure)),
+            IsRetired = plan.SelfAndAncestors(state).Any(@case => IsRetired(@case.Procedure)),
         };
 
     internal bool IsRetired(string procedure) => referenceData.Current.Definitions.Latest(procedure) is null;
@@ -55,7 +55,7 @@ public sealed class ClosingPlanner(
     private static void KeepFamiliesTogether(ClosingPlan plan, string reason, Dictionary<CaseId, int> openSubCases)
     {
         var includedSubCases = new Dictionary<CaseId, int>();
-        foreach (var state in Enumerable.Reverse(plan.Taken))
+        foreach (var state in Enumerable.Reverse(plan.Included))
         {
             if (includedSubCases.GetValueOrDefault(state.Id) < openSubCases.GetValueOrDefault(state.Id))
                 plan.LeaveOut(state.Id, ClosingRefusals.HasOpenSubCases);
@@ -64,8 +64,8 @@ public sealed class ClosingPlanner(
         }
         if (reason != ClosingReasons.OpenedByMistake)
             return;
-        foreach (var state in plan.Taken)
-            if (state.Parent is { } parent && !plan.Takes(parent.Case))
+        foreach (var state in plan.Included)
+            if (state.Parent is { } parent && !plan.Includes(parent.Case))
                 plan.LeaveOut(state.Id, ClosingRefusals.OpenedByAnother);
     }
 }

@@ -15,7 +15,7 @@ public sealed class ClosingQueries(
     CaseStore cases,
     CaseQueries caseQueries,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     private const int LatestShown = 20;
@@ -93,8 +93,8 @@ public sealed class ClosingQueries(
         var close = new CloseInBulk(Guid.Empty, filter.Reason!) { By = Actor.Clock };
         var plan = await planner.PlanAsync(withSubCases, close, ImmutableDictionary<CaseId, string?>.Empty, context);
         // a sub-case that does not fit the filter is closed only together with the case that opened it
-        foreach (var state in plan.Taken)
-            if (!matching.Contains(state.Id) && !plan.Takes(state.Parent!.Case))
+        foreach (var state in plan.Included)
+            if (!matching.Contains(state.Id) && !plan.Includes(state.Parent!.Case))
                 plan.Drop(state.Id);
         return (plan.Preview(context, isCut: found.Count > ClosingPlanner.MostCases), null);
     }

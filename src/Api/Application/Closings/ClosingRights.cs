@@ -16,7 +16,7 @@ public static class ClosingRights
         viewer with
         {
             Posts = viewer.Posts.RemoveAll(post => !IsOfOfficer(post) && post.Role != Roles.Administrator),
-            IsOpenOnly = true,
+            HidesRestricted = true,
         };
 
     /// <summary>The organisation of the highest post through which the viewer closes cases.</summary>

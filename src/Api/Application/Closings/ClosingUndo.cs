@@ -19,7 +19,7 @@ public sealed class ClosingUndo(
     OpenCaseStore openCases,
     CampaignStore campaigns,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Refusal NothingToUndo = new(
@@ -65,13 +65,13 @@ public sealed class ClosingUndo(
         var context = views.Context(viewer, language);
         var changes = await CampaignChangesAsync(found.Cases);
         ClosingPlan plan = null!;
-        await runner.HandleEachAsync(
+        await runner.RunSkippingRefusedAsync(
             async (transaction, runCommand) =>
             {
                 plan = await TryEachAsync(found, context, async (state, undo) =>
                     (await runCommand(state.Id, undo) as RunResult.Refused)?.Refusal
                 );
-                var reopened = plan.Taken;
+                var reopened = plan.Included;
                 foreach (var state in reopened.Where(state => changes.ContainsKey(state.Id)))
                     await runCommand(state.Id, changes[state.Id]);
                 var numbers = found.Closing.Cases with { Numbers = [.. reopened.Select(state => state.Number)] };
@@ -81,8 +81,8 @@ public sealed class ClosingUndo(
                     : [await ClosingStore.AddingAsync(transaction, ClosingWords.Undone, undone, idempotency)];
             }
         );
-        var count = plan.Taken.Length;
-        return count == 0 ? (null, plan.FirstRefusal ?? NothingToUndo) : (new(id, count, plan.Left(context)), null);
+        var count = plan.Included.Length;
+        return count == 0 ? (null, plan.FirstRefusal ?? NothingToUndo) : (new(id, count, plan.Skipped(context)), null);
     }
 
     /// <param name="tryAsync">undoes the closing of one case, or only says whether that would be refused</param>
@@ -93,7 +93,7 @@ public sealed class ClosingUndo(
     )
     {
         var plan = new ClosingPlan(found.Cases, views.Definition);
-        foreach (var state in plan.Taken)
+        foreach (var state in plan.Included)
         {
             var undo = new UndoClosing(found.Closing.Id)
             {
@@ -119,7 +119,7 @@ public sealed class ClosingUndo(
         if (state.Parent is not { } link)
             return null;
         var parent = found.Parents[link.Case];
-        if (ClosingReasons.Of(parent.State) is not null && !plan.Takes(link.Case))
+        if (ClosingReasons.Of(parent.State) is not null && !plan.Includes(link.Case))
             return ClosingRefusals.ParentIsClosed;
         var hasStoppedAsking = parent
             .Entries.SelectMany(entry => entry.Events.Only<AskingEnded>())
@@ -149,7 +149,7 @@ public sealed class ClosingUndo(
         var ids = await closings.StillClosedAsync(viewer.AsCloser().ForReads(), closing.Cases);
         var all = new ClosingPlan((await openCases.StatesAsync(ids)).Values, views.Definition);
         var states = all
-            .Taken.Where(state => only is null || all.LineOf(state).Any(ancestor => ancestor.Id == only))
+            .Included.Where(state => only is null || all.SelfAndAncestors(state).Any(ancestor => ancestor.Id == only))
             .ToArray();
 
         var subCases = states.Where(state => state.Parent is not null).ToArray();

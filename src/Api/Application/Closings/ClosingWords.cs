@@ -45,10 +45,11 @@ public static class ClosingWords
     /// <summary>"Đóng 264 hồ sơ: không thực hiện".</summary>
     public static Text Summary(ClosingView closing)
     {
-        var count = Written.Number(closing.Count);
+        var count = DisplayFormat.Number(closing.Count);
         var reason = closing.ReasonWords.ToLowerInvariant();
         return new($"Đóng {count} hồ sơ: {reason}", $"Closed as {reason}: {count}");
     }
 
-    private static string CountOf(AuditLogRow row) => Written.Number(ClosedCases.Read(row.Detail!).Numbers.Length);
+    private static string CountOf(AuditLogRow row) =>
+        DisplayFormat.Number(ClosedCases.Read(row.Detail!).Numbers.Length);
 }

@@ -19,9 +19,9 @@ public sealed class CorrectionCommands(
     CaseStore cases,
     CorrectionQueries queries,
     PaperFollowUps followUps,
-    Suggesting suggesting,
+    SuggestionFinder suggesting,
     SigningStore signing,
-    Views views
+    ViewContexts views
 )
 {
     private const string ChangesPaper = "correction-changes-paper";
@@ -128,7 +128,7 @@ public sealed class CorrectionCommands(
             return new RunResult.Refused(Refusals.NotFound);
         if (original.Correction is not null)
             return new RunResult.Refused(Refusal.NotAllowed);
-        var command = new CorrectPaper(original.Drawn.Code, number, request.Wrong, request.Right, request.Reason)
+        var command = new CorrectPaper(original.Definition.Code, number, request.Wrong, request.Right, request.Reason)
         {
             By = ActorOf(viewer, found),
             Date = original.Date,
@@ -151,7 +151,7 @@ public sealed class CorrectionCommands(
         var (proposal, _) = await TryAsync(viewer, found, command);
         if (proposal is not { Reopens: false, To.IsEmpty: true })
             return await WriteAsync(viewer, found, command, proposal, [], idempotency);
-        var papers = await followUps.StatingAsync(proposal, found, viewer);
+        var papers = await followUps.AffectedAsync(proposal, found, viewer);
         var context = views.Context(viewer, Language.Vietnamese);
         var ofPapers = await followUps.OfAsync(papers, proposal.Correction, found, context);
         var companions = ofPapers.SelectMany(followUp => followUp.Commands);
@@ -173,14 +173,14 @@ public sealed class CorrectionCommands(
         var ofMeeting = proposal is { To.IsEmpty: true }
             ? await followUps.OfMeetingAsync(proposal, found, context)
             : null;
-        var (result, _) = await runner.HandleWithAsync(
+        var (result, _) = await runner.RunUnlessFirstRefusedAsync(
             id,
             command,
             [.. companions.Select(next => (id, next)), .. ofMeeting?.Commands ?? []],
             idempotency
         );
         if (result is RunResult.Done && proposal is not null)
-            await suggesting.DropGroundlessAsync(proposal.Effects, context.Now);
+            await suggesting.DropObsoleteAsync(proposal.Effects, context.Now);
         return result;
     }
 
@@ -203,7 +203,7 @@ public sealed class CorrectionCommands(
             return (null, null);
         if (events.OfType<CaseRewound>().Any())
         {
-            var refusal = await runner.RefusalOfReopeningAsync(found.State, after, found.Drawing);
+            var refusal = await runner.RefusalOfReopeningAsync(found.State, after, found.Definition);
             return refusal is null
                 ? (new(await WantedAsync(found, correct), [], []) { Reopens = true }, null)
                 : (null, refusal);
@@ -227,16 +227,16 @@ public sealed class CorrectionCommands(
 
     /// <summary>Refuses while a numbered paper states the wrong value. A reopening voids such papers instead.</summary>
     private async Task<Refusal?> RefusalOfPapersAsync(CorrectionProposed? proposal, FoundCase found, Viewer viewer) =>
-        proposal is { Reopens: false } && await followUps.StatingAsync(proposal, found, viewer) is [var first, ..]
+        proposal is { Reopens: false } && await followUps.AffectedAsync(proposal, found, viewer) is [var first, ..]
             ? StatedInPaper(first.Paper)
             : null;
 
     private static Refusal StatedInPaper(CasePaper paper) =>
         new(
             ChangesPaper,
-            $"Nội dung này đã ghi trong {paper.Drawn.Name.Vi} số {paper.Number}. "
+            $"Nội dung này đã ghi trong {paper.Definition.Name.Vi} số {paper.Number}. "
                 + "Đề nghị ban hành văn bản đính chính, hoặc đề nghị cấp trên mở lại hồ sơ từ bước này.",
-            $"{paper.Drawn.Name.En} no. {paper.Number} says this. "
+            $"{paper.Definition.Name.En} no. {paper.Number} says this. "
                 + "Issue a correcting paper, or ask the level above to reopen the case from this step."
         );
 
@@ -259,7 +259,7 @@ public sealed class CorrectionCommands(
     }
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found, Viewer viewer) =>
-        CasePapers.Of(found.Entries, found.Drawing, views.Context(viewer, Language.Vietnamese));
+        CasePapers.Of(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
 
     private Actor ActorOf(Viewer viewer, FoundCase found) =>
         Actors.At(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));

@@ -40,9 +40,9 @@ public sealed class CorrectionQueries(
     WaitingCorrectionStore waiting,
     CaseDryRun dryRuns,
     MemberStore members,
-    Suggesting suggesting,
+    SuggestionFinder suggesting,
     UndoCommands undoCommands,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The form of a finished step, with the fields that can be corrected. Null: the viewer may not correct it.</summary>
@@ -66,17 +66,17 @@ public sealed class CorrectionQueries(
         var data = typed is { } shown ? FormFields.Over(sent.Data, shown) : sent.Data;
         var offer = await dryRuns.OfferAsync(state, item.Id, Actors.At(viewer, state.Organisation, context), data);
 
-        var named = FormMembers.WithoutKnownName([(found.Drawing.Step(step).Fields, sent.Data)], context);
+        var named = FormMembers.WithoutKnownName([(found.Definition.Step(step).Fields, sent.Data)], context);
         context = context with { Members = await members.NamesAsync(named) };
         var draft = new FormDraft(data, null, null, null, 0, item.Version);
         var view = WorkItemViews.Of(
             state,
             item,
-            found.Drawing,
+            found.Definition,
             offer,
             draft,
             demo: false,
-            found.Drawing.SecretSteps(),
+            found.Definition.SecretSteps(),
             context
         );
         var correctable = OfferedFields(found, sent, viewer);
@@ -117,8 +117,8 @@ public sealed class CorrectionQueries(
             var step = proposal.Correction.Step;
             proposals.Add(
                 new(
-                    CaseViews.Reference(found.State, found.Drawing, context),
-                    Words.Step(step, found.Drawing, context),
+                    CaseViews.Reference(found.State, found.Definition, context),
+                    CaseLabels.Step(step, found.Definition, context),
                     entry.PersonName,
                     entry.At.Day,
                     proposal.Correction.Reason,
@@ -153,21 +153,21 @@ public sealed class CorrectionQueries(
         ViewContext context
     )
     {
-        var names = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context));
+        var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context));
         var author = found.State.Visits.GetValueOrDefault(correction.Step)?.By;
         var seesPrivate = PrivateFields.MaySee(context.Viewer.Person, author, found.State);
-        return FormChanges.Of(correction, found.Drawing, seesPrivate, context with { Members = names });
+        return FormChanges.Of(correction, found.Definition, seesPrivate, context with { Members = names });
     }
 
     /// <summary>The changes without those of private fields, for words that somebody else will read.</summary>
-    internal async Task<IReadOnlyList<FormChange>> OpenChangesAsync(
+    internal async Task<IReadOnlyList<FormChange>> NonPrivateChangesAsync(
         StepCorrected correction,
         FoundCase found,
         ViewContext context
     )
     {
-        var names = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context));
-        return FormChanges.Of(correction, found.Drawing, seesPrivate: false, context with { Members = names });
+        var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context));
+        return FormChanges.Of(correction, found.Definition, seesPrivate: false, context with { Members = names });
     }
 
     /// <summary>Says what a reopening from the step voids, and what it leaves.</summary>
@@ -198,7 +198,7 @@ public sealed class CorrectionQueries(
         var visit = found.State.Visits.GetValueOrDefault(correction.Step);
         context = context with
         {
-            Members = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context)),
+            Members = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context)),
         };
         var follows = new List<string>();
         var was = ResultOf(visit?.Vote, visit?.Words);
@@ -207,7 +207,7 @@ public sealed class CorrectionQueries(
             follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));
         // a suggestion is visible only to the post that it is addressed to
-        var groundless = await suggesting.GroundlessAsync(proposal.Effects, context.Now);
+        var groundless = await suggesting.ObsoleteAsync(proposal.Effects, context.Now);
         var posts = context.Viewer.Posts.Select(post => (post.Organisation, post.Role)).ToHashSet();
         foreach (
             var suggestion in groundless.Where(suggestion => posts.Contains((suggestion.Organisation, suggestion.Role)))
@@ -219,7 +219,7 @@ public sealed class CorrectionQueries(
                 )
             );
         var hasMinutes = CasePapers
-            .Of(found.Entries, found.Drawing, context)
+            .Of(found.Entries, found.Definition, context)
             .Exists(paper => paper.Entry == correction.Entry && paper.TakesCorrectionSheet);
         if (hasMinutes)
             follows.Add(

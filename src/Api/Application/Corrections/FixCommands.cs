@@ -13,7 +13,7 @@ public sealed class FixCommands(
     FixPlanner planner,
     CorrectionCommands corrections,
     WorkItemCommands workItems,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Refusal PlanChanged = new(
@@ -24,14 +24,14 @@ public sealed class FixCommands(
 
     /// <summary>Returns the refusal, or null when it is done.</summary>
     /// <param name="shown">the way that the viewer has confirmed; no other is taken</param>
-    public async Task<Refusal?> FixAsync(Viewer viewer, CaseId id, StepCorrection correction, FixWay shown)
+    public async Task<Refusal?> FixAsync(Viewer viewer, CaseId id, StepCorrection correction, FixMethod shown)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return Refusal.NoSuchCase;
         var (plan, refusal) = await planner.PlanAsync(correction, found, views.Context(viewer, Language.Vietnamese));
         if (plan is null)
             return refusal;
-        if (plan.Way != shown || plan.Way == FixWay.Ask)
+        if (plan.Way != shown || plan.Way == FixMethod.Ask)
             return PlanChanged;
         if (plan.Item is { } item)
             return (
@@ -40,7 +40,7 @@ public sealed class FixCommands(
 
         var planned = correction with
         {
-            Reopens = plan.Way is FixWay.Reopen or FixWay.ProposeReopening,
+            Reopens = plan.Way is FixMethod.Reopen or FixMethod.ProposeReopening,
             NeedsConsent = plan.NeedsConsent,
         };
         return CaseCommands.Result(await corrections.CorrectWithPapersAsync(viewer, found, planned)).Refusal;

@@ -1,10 +1,10 @@
-using Procedures.Api.Application.Cases.Talks;
+using Procedures.Api.Application.Cases.Questions;
 using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Application.Corrections;
 
 /// <summary>The mechanism by which a mistake is corrected.</summary>
-public enum FixWay
+public enum FixMethod
 {
     /// <summary>The value is corrected at once.</summary>
     Correct,
@@ -26,9 +26,9 @@ public enum FixWay
 }
 
 /// <summary>How a mistake will be corrected, and what follows from that.</summary>
-public sealed record FixPlan(FixWay Way, CorrectionPreview Preview)
+public sealed record FixPlan(FixMethod Way, CorrectionPreview Preview)
 {
-    /// <summary>For <see cref="FixWay.Ask"/>: who can do it.</summary>
+    /// <summary>For <see cref="FixMethod.Ask"/>: who can do it.</summary>
     public FixHelp? Help { get; init; }
 
     /// <summary>The task that is taken back.</summary>

@@ -20,8 +20,8 @@ public sealed class FixPlanner(
     CorrectionCommands corrections,
     CorrectionQueries queries,
     PaperFollowUps followUps,
-    FixHelpers helpers,
-    Views views
+    FixContacts helpers,
+    ViewContexts views
 )
 {
     /// <param name="correction">with <c>Reopens</c>, the step is done again even if a correction would do</param>
@@ -48,7 +48,7 @@ public sealed class FixPlanner(
         var context = views.Context(viewer, language);
         if (await corrections.TryAgreeingAsync(viewer, found, step) is not { } agreed)
             return [];
-        var papers = await followUps.StatingAsync(agreed, found, viewer);
+        var papers = await followUps.AffectedAsync(agreed, found, viewer);
         var ofPapers = await followUps.OfAsync(papers, agreed.Correction, found, context);
         var ofMeeting = await followUps.OfMeetingAsync(agreed, found, context);
         return [.. ofMeeting.Words, .. ofPapers.Select(followUp => followUp.Words)];
@@ -79,11 +79,11 @@ public sealed class FixPlanner(
         return (await PlanRequestAsync(correction, why, IsOfficerAbove, found, context), null);
 
         bool IsOfficerAbove(PersonId person) =>
-            FixHelpers.CorrectionRightsOf(person, found, context).IsOfficerAbove(correction.Step);
+            FixContacts.CorrectionRightsOf(person, found, context).IsOfficerAbove(correction.Step);
     }
 
     private static bool HasPapers(StepCorrected correction, FoundCase found, ViewContext context) =>
-        CasePapers.Of(found.Entries, found.Drawing, context).Exists(paper => paper.Entry == correction.Entry);
+        CasePapers.Of(found.Entries, found.Definition, context).Exists(paper => paper.Entry == correction.Entry);
 
     private static bool HasValues(StepCorrection correction) => correction.Data.ValueKind == JsonValueKind.Object;
 
@@ -96,18 +96,18 @@ public sealed class FixPlanner(
     )
     {
         var preview = await corrections.PreviewAsync(proposal, found, context);
-        var papers = await followUps.StatingAsync(proposal, found, context.Viewer);
+        var papers = await followUps.AffectedAsync(proposal, found, context.Viewer);
         if (!proposal.To.IsEmpty)
         {
             var later = papers
-                .Select(stating => FixHelpers.NameOf(stating.Paper, context))
+                .Select(stating => FixContacts.NameOf(stating.Paper, context))
                 .Select(name =>
                     context.Say(
                         $"{name} đã ghi nội dung này. Sau khi được đồng ý, nơi ban hành sẽ được đề nghị đính chính.",
                         $"{name} states this. Once it is agreed, its issuer is asked to correct that paper."
                     )
                 );
-            var proposed = new FixPlan(FixWay.Propose, preview with { Follows = [.. preview.Follows, .. later] });
+            var proposed = new FixPlan(FixMethod.Propose, preview with { Follows = [.. preview.Follows, .. later] });
             return (proposed with { NeedsConsent = correction.NeedsConsent }, null);
         }
 
@@ -115,7 +115,7 @@ public sealed class FixPlanner(
         if (!correction.NeedsConsent && ofPapers.Exists(followUp => followUp.IsOfOthers))
             return await PlanAsync(correction with { NeedsConsent = true }, found, context);
         string[] follows = [.. preview.Follows, .. ofPapers.Select(followUp => followUp.Words)];
-        return (new(FixWay.Correct, preview with { Follows = follows }), null);
+        return (new(FixMethod.Correct, preview with { Follows = follows }), null);
     }
 
     /// <summary>Plans to have the step done again.</summary>
@@ -130,7 +130,7 @@ public sealed class FixPlanner(
         var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
         if (proposal is not null)
         {
-            var way = proposal.To.IsEmpty ? FixWay.Reopen : FixWay.ProposeReopening;
+            var way = proposal.To.IsEmpty ? FixMethod.Reopen : FixMethod.ProposeReopening;
             return (new(way, await corrections.PreviewAsync(proposal, found, context)), null);
         }
         if (refusal!.Errors.ContainsKey("reason"))
@@ -165,12 +165,12 @@ public sealed class FixPlanner(
         return (await PlanRequestAsync(correction, why, MayFix, found, context), null);
 
         bool MayFix(PersonId person) =>
-            FixHelpers.UndoRightsOf(person, found, context).RefusalToReopen(step) is null
+            FixContacts.UndoRightsOf(person, found, context).RefusalToReopen(step) is null
             || (!isAuthor && IsResponsible(person));
 
         bool IsResponsible(PersonId person)
         {
-            var rights = FixHelpers.CorrectionRightsOf(person, found, context);
+            var rights = FixContacts.CorrectionRightsOf(person, found, context);
             return rights.SentAt(step) is { } sent && rights.AnswersFor(sent);
         }
     }
@@ -199,12 +199,12 @@ public sealed class FixPlanner(
 
         var stopped = @case
             .WorkItems.Values.Where(item => !((Accepted)decision).State.Waits(item.Id) && item.Step != correction.Step)
-            .Select(item => Words.Step(item.Step, found.Drawing, context).Name)
+            .Select(item => CaseLabels.Step(item.Step, found.Definition, context).Name)
             .Select(name =>
                 context.Say($"Bước “{name}” chờ đến khi đồng chí gửi lại.", $"“{name}” waits until you send it again.")
             );
         var preview = new CorrectionPreview(await ChangesAsync(correction, found, context), [.. stopped], []);
-        return new(FixWay.TakeBack, preview) { Item = new WorkItemKey(@case.Id, workItem) };
+        return new(FixMethod.TakeBack, preview) { Item = new WorkItemKey(@case.Id, workItem) };
     }
 
     private async Task<FixPlan> PlanRequestAsync(
@@ -219,12 +219,12 @@ public sealed class FixPlanner(
         var quoted =
             changes.Count == 0
                 ? []
-                : await queries.OpenChangesAsync(
+                : await queries.NonPrivateChangesAsync(
                     await corrections.WantedAsync(context.Viewer, found, correction),
                     found,
                     context
                 );
-        return new(FixWay.Ask, new(changes, [], []))
+        return new(FixMethod.Ask, new(changes, [], []))
         {
             Help = await helpers.ForStepAsync(correction, quoted, why, mayFix, found, context),
         };

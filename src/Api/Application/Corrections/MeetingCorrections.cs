@@ -20,7 +20,7 @@ public sealed class MeetingCorrections(
     ListedCases listed,
     CaseStore cases,
     CaseDryRun dryRuns,
-    StatingPapers statingPapers
+    AffectedPapers statingPapers
 )
 {
     private const int MostNamed = 10;
@@ -29,17 +29,17 @@ public sealed class MeetingCorrections(
     {
         var correction = proposal.Correction;
         var minutes = CasePapers
-            .Of(found.Entries, found.Drawing, context)
-            .Find(paper => paper.Entry == correction.Entry && ListMinutes.Are(paper, found.Drawing));
+            .Of(found.Entries, found.Definition, context)
+            .Find(paper => paper.Entry == correction.Entry && ListMinutes.IsListMinutes(paper, found.Definition));
         if (minutes is null)
             return new([], []);
 
-        var header = found.Drawing.Step(correction.Step).Together?.Header ?? [];
+        var header = found.Definition.Step(correction.Step).Together?.Header ?? [];
         var changed = FormFields.Differing(correction.Before, correction.Data).Intersect(header).ToArray();
         if (proposal.Reopens)
             return new([], changed.Length == 0 ? [] : [OnlyInOwnCase(context)]);
 
-        var rows = await listed.OnAsync(minutes, found.State, found.Drawings, context.Viewer, context);
+        var rows = await listed.OnAsync(minutes, found.State, found.Definitions, context.Viewer, context);
         var commands = new List<(CaseId Case, Command Command)>();
         var skipped = new List<string>();
         foreach (var row in rows.Where(row => row.State.Id != found.State.Id || row.Step != correction.Step))

@@ -16,14 +16,14 @@ internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Wor
 
 /// <summary>Follows up a correction in the numbered papers and shared minutes that state the old value.</summary>
 public sealed class PaperFollowUps(
-    StatingPapers statingPapers,
+    AffectedPapers statingPapers,
     MeetingCorrections meetings,
-    FixHelpers helpers,
+    FixContacts helpers,
     PaperRequests requests,
     SigningStore signing
 )
 {
-    internal Task<List<StatingPaper>> StatingAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
+    internal Task<List<AffectedPaper>> AffectedAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
         statingPapers.OfAsync(proposal, found, viewer);
 
     internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
@@ -44,7 +44,7 @@ public sealed class PaperFollowUps(
 
     /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
     internal async Task<List<PaperFollowUp>> OfAsync(
-        IReadOnlyList<StatingPaper> papers,
+        IReadOnlyList<AffectedPaper> papers,
         StepCorrected correction,
         FoundCase found,
         ViewContext context
@@ -52,7 +52,7 @@ public sealed class PaperFollowUps(
     {
         var by = Actors.At(context.Viewer, found.State.Organisation, context);
         var byOwner = papers.ToLookup(stating =>
-            FixHelpers.MayCorrect(context.Viewer.Person, stating.Paper, found, context)
+            FixContacts.MayCorrect(context.Viewer.Person, stating.Paper, found, context)
         );
         var followUps = new List<PaperFollowUp>();
         foreach (var stating in byOwner[true])
@@ -63,7 +63,7 @@ public sealed class PaperFollowUps(
     }
 
     private async Task<PaperFollowUp> IssueAsync(
-        StatingPaper stating,
+        AffectedPaper stating,
         string reason,
         Actor by,
         FoundCase found,
@@ -71,7 +71,7 @@ public sealed class PaperFollowUps(
     )
     {
         var paper = stating.Paper;
-        var name = FixHelpers.NameOf(paper, context);
+        var name = FixContacts.NameOf(paper, context);
         // the national system gives the number, and a private value is worded by hand
         if (stating.Changes.Count == 0 || await signing.IssuesNationallyAsync(paper.Issuer))
             return new(
@@ -81,7 +81,7 @@ public sealed class PaperFollowUps(
                     $"{name} states this. Afterwards, open that paper and click “Correct” to issue its correction."
                 )
             );
-        var correct = new CorrectPaper(paper.Drawn.Code, paper.Number!, stating.Wrong, stating.Right, reason)
+        var correct = new CorrectPaper(paper.Definition.Code, paper.Number!, stating.Wrong, stating.Right, reason)
         {
             By = by,
             Date = paper.Date,
@@ -96,14 +96,14 @@ public sealed class PaperFollowUps(
     }
 
     private async Task<PaperFollowUp> RequestAsync(
-        StatingPaper stating,
+        AffectedPaper stating,
         StepCorrected correction,
         Actor by,
         FoundCase found,
         ViewContext context
     )
     {
-        var name = FixHelpers.NameOf(stating.Paper, context);
+        var name = FixContacts.NameOf(stating.Paper, context);
         var help = await helpers.ForPaperAsync(stating, correction.Step, found, context);
         if (help.Colleagues is not [var issuer, ..])
         {

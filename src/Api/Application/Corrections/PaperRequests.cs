@@ -48,10 +48,10 @@ public sealed partial class PaperRequests(CaseStore cases)
     private static bool IsMet(PaperRequest request, CorrectedWords issued)
     {
         var wanted = new CorrectedWords(request.Wrong, request.Right).Rows();
-        return request.Right.Length > 0 && wanted.All(change => CorrectedWords.Give([issued], change));
+        return request.Right.Length > 0 && wanted.All(change => CorrectedWords.AlreadyCover([issued], change));
     }
 
-    /// <summary>The two lines with which <see cref="FixHelpers"/> starts a request.</summary>
+    /// <summary>The two lines with which <see cref="FixContacts"/> starts a request.</summary>
     [GeneratedRegex(
         "(Đã ghi|It says):(?<wrong>.*?)(Sửa thành|It should say):(?<right>.*)",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture

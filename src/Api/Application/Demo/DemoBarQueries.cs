@@ -16,10 +16,10 @@ public enum DemoWait
     Ended,
 }
 
-public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoSeat? Seat = null);
+public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoLogin? Seat = null);
 
 /// <summary>Shows a visitor of the demo who acts next in a case. It names only work that the visitor may see.</summary>
-public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, DemoSeats logins)
+public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, DemoLogins logins)
 {
     /// <param name="isFollowed">the demo signed the viewer in for this case, so the viewer may continue even where no work is visible</param>
     /// <returns>null if there is nothing to show this viewer</returns>

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
@@ -7,7 +7,13 @@ using Procedures.Api.Storage.Mail;
 namespace Procedures.Api.Application.Demo;
 
 /// <summary>Lets a visitor of the demo watch a reminder fire.</summary>
-public sealed class DemoClock(CaseClock clock, IClockAdvance advance, Outbox outbox, OutboxPreview preview, Views views)
+public sealed class DemoClock(
+    CaseClock clock,
+    IClockAdvance advance,
+    Outbox outbox,
+    OutboxPreview preview,
+    ViewContexts views
+)
 {
     /// <summary>The number of days by which the start page's button moves the clock.</summary>
     public const int Days = 3;
@@ -22,6 +28,6 @@ public sealed class DemoClock(CaseClock clock, IClockAdvance advance, Outbox out
         var reader = views.ProvinceReader() with { Administrator = true };
         var reminders = new OutboxSearch(Receiver: null, MailKinds.Reminder, Day: null);
         var listing = await outbox.ListAsync(reader.ForReads(), state: null, cursor: null, search: reminders);
-        return preview.IsOpen && listing.Items is [var newest, ..] ? $"/administration/outbox/{newest.Id}" : null;
+        return preview.IsAvailable && listing.Items is [var newest, ..] ? $"/administration/outbox/{newest.Id}" : null;
     }
 }

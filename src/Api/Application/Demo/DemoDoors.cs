@@ -28,7 +28,7 @@ public sealed record DemoShowcase(DemoDoor Door, string Procedure, OrganisationI
 
 /// <summary>What waits behind a door now.</summary>
 /// <param name="Seat">null if none of the people who could continue has an account</param>
-public sealed record DemoDoorView(DemoDoor Door, DemoSeat? Seat)
+public sealed record DemoDoorView(DemoDoor Door, DemoLogin? Seat)
 {
     /// <summary>Null: no case waits, so the door leads to a new one.</summary>
     public string? Step { get; init; }
@@ -42,10 +42,10 @@ public sealed record DemoDoorView(DemoDoor Door, DemoSeat? Seat)
 /// <summary>Finds the person and the page behind each door of the demo's start page.</summary>
 public sealed class DemoDoors(
     IEnumerable<DemoShowcase> showcases,
-    DemoSeats logins,
+    DemoLogins logins,
     OpenCaseStore cases,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     public async Task<IReadOnlyList<DemoDoorView>> CasesAsync(Language language)
@@ -56,7 +56,7 @@ public sealed class DemoDoors(
         return doors;
     }
 
-    public async Task<DemoSeat?> SeatAsync(DemoDoor door, Language language)
+    public async Task<DemoLogin?> SeatAsync(DemoDoor door, Language language)
     {
         if (showcases.FirstOrDefault(showcase => showcase.Door == door) is { } match)
             return (await ViewAsync(match, language)).Seat;
@@ -74,7 +74,7 @@ public sealed class DemoDoors(
             }
         );
 
-        Task<DemoSeat?> AtProvinceAsync(string role, string address) =>
+        Task<DemoLogin?> AtProvinceAsync(string role, string address) =>
             logins.OfPostAsync(role, referenceData.Current.Directory.Root, address, language);
     }
 
@@ -91,7 +91,7 @@ public sealed class DemoDoors(
         return new(showcase.Door, await StarterAsync(showcase, language));
     }
 
-    private DemoDoorView Waiting(DemoDoor door, CaseState state, WorkItem item, DemoSeat seat, Language language)
+    private DemoDoorView Waiting(DemoDoor door, CaseState state, WorkItem item, DemoLogin seat, Language language)
     {
         var definition = views.Definition(state);
         var phases = definition.Layout.Phases;
@@ -105,13 +105,13 @@ public sealed class DemoDoors(
     }
 
     /// <summary>A procedure that is switched off leads to the administrator, who can switch it on.</summary>
-    private Task<DemoSeat?> StarterAsync(DemoShowcase showcase, Language language)
+    private Task<DemoLogin?> StarterAsync(DemoShowcase showcase, Language language)
     {
         var current = referenceData.Current;
         var directory = current.Directory;
         if (current.Definitions.Latest(showcase.Procedure) is not { Start.Who: [{ Role: { } role } who, ..] })
         {
-            var group = current.Definitions.LatestDrawn(showcase.Procedure)?.Topic;
+            var group = current.Definitions.LatestEvenIfOff(showcase.Procedure)?.Topic;
             var address = group is null ? "/administration/rollout" : $"/administration/rollout/groups/{group.Id}";
             return logins.OfPostAsync(Roles.Administrator, directory.Root, address, language);
         }

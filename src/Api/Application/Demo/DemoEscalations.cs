@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Mail;
@@ -17,13 +17,13 @@ public sealed class DemoEscalations(
     Outbox outbox,
     OutboxPreview preview,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The page of the newest such email. Null: there is none to read.</summary>
     public async Task<string?> NewestAsync()
     {
-        if (!preview.IsOpen)
+        if (!preview.IsAvailable)
             return null;
         var reader = views.ProvinceReader() with { Administrator = true };
         var newestFirst = (await EscalationsAsync()).OrderByDescending(escalation => escalation.On);

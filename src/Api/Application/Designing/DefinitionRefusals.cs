@@ -11,7 +11,7 @@ public static class DefinitionRefusals
         "Tệp không phải JSON hợp lệ, hoặc không phải một bản vẽ quy trình.",
         "The file is not valid JSON, or no drawing of a procedure."
     );
-    public static readonly Refusal NoLetters = new(
+    public static readonly Refusal EmptyOrNotUtf8 = new(
         NotJson.Code,
         "Tệp trống, hoặc chữ trong tệp không ở dạng UTF-8. Đề nghị lưu lại tệp dạng UTF-8.",
         "The file is empty, or its letters are not UTF-8. Save it as UTF-8."
@@ -41,7 +41,7 @@ public static class DefinitionRefusals
         "Người khác vừa lưu quy trình này sau khi đồng chí mở. Phần đồng chí đang sửa vẫn còn trên trang; đề nghị mở bản mới nhất để so sánh rồi lưu lại.",
         "Somebody else has saved this procedure since you opened it. What you changed is still on the page; open the latest draft, compare and save again."
     );
-    public static readonly Refusal AlreadyThere = new(
+    public static readonly Refusal DraftExists = new(
         "already-exists",
         "Quy trình này đang có bản nháp chưa công bố; nhập tệp sẽ ghi đè bản nháp đó. Đề nghị xác nhận ghi đè, hoặc công bố hay xóa bản nháp trước.",
         "There is a draft of this procedure that was not published; the import would overwrite it. Confirm that, or publish or delete the draft first."
@@ -56,7 +56,7 @@ public static class DefinitionRefusals
         "Không xóa được: có hồ sơ đang dùng phiên bản này, hoặc phiên bản đang có hiệu lực. Đề nghị ngừng công bố thay vì xóa.",
         "It cannot be deleted: cases use this version, or it is in force. Retract it instead."
     );
-    public static readonly Refusal KeepsSecrets = new(
+    public static readonly Refusal HasRestrictedContent = new(
         InUse.Code,
         "Phiên bản đã công bố có nội dung hạn chế thì không xóa được. Đồng chí có thể thôi dùng quy trình.",
         "A published version with restricted content cannot be deleted. You can stop using the procedure."

@@ -17,7 +17,7 @@ public sealed class DraftPapers(
     Simulations simulations,
     SimulatedPapers simulated,
     DraftChecks checks,
-    PaperPress press,
+    TemplateCatalogue press,
     CaseClock clock
 )
 {
@@ -36,7 +36,7 @@ public sealed class DraftPapers(
         if (Find(draft, step, index) is not { } paper)
             return null;
         var data = simulations.DataFor(draft);
-        var templates = press.On(data.Own, clock.Today);
+        var templates = press.On(data.Overrides, clock.Today);
         var inForce = templates.TextOf(paper.Template);
         var text = paper.OwnTextIn(draft) ?? inForce;
         var fields = PaperFields.Of([(draft, paper)], data.Rules);
@@ -44,8 +44,8 @@ public sealed class DraftPapers(
         var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
         var values = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;
         // the name of a congress would replace the issuer in the letterhead
-        values ??= TemplateTrials.Labelled([.. fields.Where(field => field.Path != "paper.congress")]);
-        TemplateFieldView[] views = [.. fields.Select(field => TemplateTrials.View(field, values, language))];
+        values ??= TemplatePreviews.PlaceholderValues([.. fields.Where(field => field.Path != "paper.congress")]);
+        TemplateFieldView[] views = [.. fields.Select(field => TemplatePreviews.View(field, values, language))];
         NameEmptyFields(views, text, values);
 
         var engine = new TemplateEngine(templates.Texts.With(TemplateTexts.Plain, text));
@@ -72,7 +72,7 @@ public sealed class DraftPapers(
             var isPrinted = text.Contains("{{" + field.Path + "}}", StringComparison.Ordinal);
             var isTested = text.Contains($" {field.Path}}}", StringComparison.Ordinal);
             if (isPrinted && !isTested && values.ContainsKey(field.Path.Split('.')[0]))
-                PaperWriter.Put(values, field.Path, $"[{field.Name}]");
+                MergeFieldBuilder.Put(values, field.Path, $"[{field.Name}]");
         }
     }
 }

@@ -3,7 +3,7 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>Adds what the editors need and a person who writes a file by hand may leave out: versions of steps, and ports.</summary>
 internal static class ElsaDefaults
 {
-    public static void Put(JsonObject root)
+    public static void Apply(JsonObject root)
     {
         root["version"] ??= 1;
         foreach (var activity in IncomingDefinition.Activities(root))

@@ -9,10 +9,10 @@ internal static class ForeignIds
     private const string ElsaIdProperty = "elsaDefinitionId";
 
     /// <summary>Whether a workflow came from Elsa's procedure of that id.</summary>
-    public static bool IsOf(JsonObject workflow, string elsaId) =>
+    public static bool HasElsaId(JsonObject workflow, string elsaId) =>
         IncomingDefinition.Text((workflow["customProperties"] as JsonObject)?[ElsaIdProperty]) == elsaId;
 
-    public static void Keep(JsonObject workflow, string elsaId)
+    public static void StoreElsaId(JsonObject workflow, string elsaId)
     {
         if (workflow["customProperties"] is not JsonObject custom)
             workflow["customProperties"] = custom = [];

@@ -114,7 +114,7 @@ public sealed class IncomingDefinition
         {
             refusal =
                 json.Length == 0
-                    ? DefinitionRefusals.NoLetters
+                    ? DefinitionRefusals.EmptyOrNotUtf8
                     : DefinitionRefusals.NotJson with
                     {
                         Sentence = exception.Problem.Sentence,
@@ -135,7 +135,7 @@ public sealed class IncomingDefinition
         else
         {
             if (imported)
-                ElsaDefaults.Put(root);
+                ElsaDefaults.Apply(root);
             definition = new IncomingDefinition(file)
             {
                 Name = name,
@@ -152,9 +152,9 @@ public sealed class IncomingDefinition
         Elsa2.Wrote(file) ? refusal with { Sentence = Elsa2.Sentence } : refusal;
 
     /// <summary>Gives the workflow our id, and keeps Elsa's id inside it.</summary>
-    public void TakeId(string id)
+    public void ReplaceId(string id)
     {
-        ForeignIds.Keep(Json, DefinitionId!);
+        ForeignIds.StoreElsaId(Json, DefinitionId!);
         DefinitionId = id;
     }
 
@@ -185,10 +185,10 @@ public sealed class IncomingDefinition
         Placeholders.Restore(root);
         foreach (var list in new[] { "activities", "connections" })
             root[list] ??= new JsonArray();
-        NodeIds.Put(root);
+        NodeIds.Assign(root);
         foreach (var activity in Activities(root))
             NormaliseStep(activity);
-        Placing.Put(root, () => WorkflowDocument.Parse(ElsaFormat.Compact(Json)).ToDefinition());
+        DefaultLayout.Apply(root, () => WorkflowDocument.Parse(ElsaFormat.Compact(Json)).ToDefinition());
         return ElsaFormat.Compact(Json);
     }
 
@@ -260,7 +260,7 @@ public sealed class IncomingDefinition
     {
         if (StepKinds.Of(Text(activity["type"]) ?? "") is not { } kind)
             return;
-        PortLists.Take(activity, kind);
+        PortLists.RemoveFrom(activity, kind);
         foreach (var input in kind.Inputs)
         {
             if (activity[input.Property] is { } value)
@@ -383,7 +383,7 @@ public static class NodeIds
     public static string Root(JsonObject root) => $"Workflow1:{IncomingDefinition.Text(root["id"])}";
 
     /// <summary>Gives every node a node id. Studio cannot find a node without one, and files from other tools have none.</summary>
-    public static void Put(JsonObject root)
+    public static void Assign(JsonObject root)
     {
         root["nodeId"] = Root(root);
         foreach (var activity in IncomingDefinition.Activities(root))
@@ -396,7 +396,7 @@ public static class NodeIds
 /// <summary>Steps of a kind that Studio cannot draw are shown as Elsa.NotFoundActivity and restored on saving: an unknown type leaves its whole canvas empty.</summary>
 public static class Placeholders
 {
-    public static void Put(JsonObject root)
+    public static void ReplaceUnknownSteps(JsonObject root)
     {
         if (root["activities"] is not JsonArray activities)
             return;

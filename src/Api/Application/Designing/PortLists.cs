@@ -12,14 +12,14 @@ public static class PortLists
     public const string Name = "Ports";
     private const string Property = "ports";
 
-    public static void Put(JsonObject root)
+    public static void AddTo(JsonObject root)
     {
         foreach (var activity in IncomingDefinition.Activities(root))
             if (StepKinds.Of(IncomingDefinition.Text(activity["type"]) ?? "") is { DrawsOutcomes: true } kind)
                 activity[Property] = Of(kind, activity["outcomes"] as JsonArray);
     }
 
-    public static void Take(JsonObject activity, StepKind kind)
+    public static void RemoveFrom(JsonObject activity, StepKind kind)
     {
         if (kind.DrawsOutcomes)
             activity.Remove(Property);

@@ -12,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Reads the published procedures: what they are, who may start one and with which form.</summary>
-public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dryRuns, Views views, DemoMode demo)
+public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dryRuns, ViewContexts views, DemoMode demo)
 {
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
@@ -33,7 +33,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
     /// Returns the procedure with its start form; null if there is none. <paramref name="organisation"/> is where the case would be opened.
     /// The default is the first place where the viewer may open one.
     /// </summary>
-    public async Task<ProcedureView?> OneAsync(Viewer viewer, string id, Language language, int? organisation = null)
+    public async Task<ProcedureView?> FindAsync(Viewer viewer, string id, Language language, int? organisation = null)
     {
         if (definitions.Latest(id) is not { } definition)
             return null;
@@ -66,7 +66,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
                         step.Id,
                         step.Kind,
                         context.Say(step.Label),
-                        Words.Basis(step.Basis, context.Today, context)
+                        CaseLabels.Basis(step.Basis, context.Today, context)
                     )),
             ],
             [
@@ -74,7 +74,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
                     line.Code,
                     context.Say(line.Name),
                     line.Required,
-                    Words.Basis(line.Basis, context.Today, context)
+                    CaseLabels.Basis(line.Basis, context.Today, context)
                 )),
             ]
         );

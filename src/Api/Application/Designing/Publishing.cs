@@ -61,8 +61,8 @@ public sealed record PublicationView(
 /// Publishes a draft. It describes the changes and which running cases would become overdue, and moves the chosen groups in blocks. All of
 /// this can be undone until somebody acts. The request is stored with the version, so repeating it continues an interrupted move.
 /// </summary>
-public sealed class PublishingWork(
-    DefinitionWork definitions,
+public sealed class PublishingCommands(
+    DefinitionCommands definitions,
     DefinitionVersionStore versions,
     PublicationStore publications,
     ReferenceDataCache referenceData,
@@ -139,7 +139,7 @@ public sealed class PublishingWork(
                 overdue + (await BecomesOverdueAsync(state, from, next, mapping, viewer, current, cancel) ? 1 : 0)
             );
         }
-        var published = current.Definitions.LatestDrawn(procedure);
+        var published = current.Definitions.LatestEvenIfOff(procedure);
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
         var problems = checks.Defects(document);
         var canRun = problems.All(problem => problem.Severity != Severity.Error);
@@ -234,14 +234,14 @@ public sealed class PublishingWork(
             var moves = await MovesAsync(procedure, move, mapping, viewer);
             if (await rehearsals.RefusalAsync(document.ToDefinition(), moves) is { } deadEnd)
                 return (null, deadEnd);
-            var previous = referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId;
+            var previous = referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId;
             var publication = new Publication(
                 latest.Version.Id,
                 procedure,
                 previous,
                 versions.Now,
                 viewer.Person,
-                new AskedMove(move, mapping, reason.Trim(), total),
+                new RequestedMigration(move, mapping, reason.Trim(), total),
                 0,
                 [],
                 null
@@ -268,7 +268,7 @@ public sealed class PublishingWork(
             return null;
         var canUndo =
             publication is { UndoneAt: null, Previous: not null }
-            && referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId == publication.VersionId
+            && referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId == publication.VersionId
             && (await TouchedCasesAsync(publication.VersionId)).Count == 0;
         return new PublicationView(
             publication.VersionId,
@@ -291,7 +291,7 @@ public sealed class PublishingWork(
     {
         if (
             await publications.LatestAsync(procedure) is not { UndoneAt: null, Previous: { } previous } publication
-            || referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId != publication.VersionId
+            || referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId != publication.VersionId
         )
             return (null, NothingToUndo);
         if (await TouchedCasesAsync(publication.VersionId) is { Count: > 0 and var touched })
@@ -357,7 +357,7 @@ public sealed class PublishingWork(
                 language
             );
             failed = failed.AddRange(failures);
-            await publications.NoteAsync(publication.VersionId, moved, failed);
+            await publications.RecordProgressAsync(publication.VersionId, moved, failed);
             batch.Clear();
         }
     }
@@ -381,9 +381,7 @@ public sealed class PublishingWork(
             {
                 try
                 {
-                    if (
-                        await runner.HandleAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused
-                    )
+                    if (await runner.RunAsync(state.Id, command(state), cancel: default) is RunResult.Refused refused)
                         RecordFailure(state, refused.Refusal.Sentence);
                     else if (!state.Class.IsNeedToKnow())
                         Interlocked.Increment(ref done);
@@ -557,7 +555,7 @@ public sealed class PublishingWork(
     )
     {
         foreach (
-            var batch in (await publications.OpenAsync(procedure, exceptVersion, viewer.ForReads(), cancel)).Chunk(
+            var batch in (await publications.OpenCasesAsync(procedure, exceptVersion, viewer.ForReads(), cancel)).Chunk(
                 BatchSize
             )
         )

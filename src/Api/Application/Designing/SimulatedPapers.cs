@@ -12,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their workflows.</summary>
-public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, PaperPress press)
+public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, TemplateCatalogue press)
 {
     private const int MaxCacheSize = 60;
 
@@ -23,7 +23,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     > cache = [];
 
     /// <summary>Returns the merge values of a paper in a simulated case; null if example values alone do not lead to that paper.</summary>
-    public async Task<Dictionary<string, object?>?> WordsAsync(
+    public async Task<Dictionary<string, object?>?> MergeValuesAsync(
         Definition definition,
         PrintedPaper paper,
         DateOnly today,
@@ -55,10 +55,10 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                 && Of(simulation.Run.Province, press.Citations)
                     .Where(printed =>
                         printed.Procedure == definition.Id
-                        && printed.Paper.Drawn.Code == paper.Code
+                        && printed.Paper.Definition.Code == paper.Code
                         && printed.Paper.Step == step
                     )
-                    .Select(printed => printed.Writer.Write())
+                    .Select(printed => printed.Writer.Build())
                     .LastOrDefault()
                     is { } values
             )
@@ -68,7 +68,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     }
 
     /// <summary>Returns the papers of all cases of a simulation, or of one case.</summary>
-    public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(
+    public static IEnumerable<(string Procedure, CasePaper Paper, MergeFieldBuilder Writer)> Of(
         SimulatedProvince province,
         Citations citations,
         SimulatedCase? only = null
@@ -97,7 +97,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                     .Select(paper =>
                     {
                         var state = PaperPrinter.AsOf(@case.Entries, paper.Entry);
-                        PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
+                        MergeFieldBuilder Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
                             new(
                                 paper,
                                 state,
@@ -109,12 +109,12 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                             )
                             {
                                 List = list,
-                                Comments = PaperWriter.CommentsIn(@case.Entries, paper.Entry),
-                                Askings = WrittenAsking.In(@case.Entries, paper.Entry),
+                                Comments = MergeFieldBuilder.CommentsIn(@case.Entries, paper.Entry),
+                                WrittenVotes = WrittenVoteRequest.In(@case.Entries, paper.Entry),
                                 Competence = province.CompetenceOfPaper(@case, state, paper.Date),
                             };
                         // A paper that lists many cases gets one row, for this case.
-                        return (@case.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
+                        return (@case.Definition.Id, paper, Writer(paper.Definition.List ? [Writer([]).AsRow(1)] : []));
                     })
             );
     }

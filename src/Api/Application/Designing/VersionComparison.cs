@@ -55,7 +55,7 @@ public sealed class VersionComparison(
     internal IEnumerable<DefinitionChange> ChangesBetween(WorkflowDocument before, WorkflowDocument after)
     {
         var current = referenceData.Current;
-        var templates = TemplateTexts.On(current.Shipped, current.Own, clock.Today);
+        var templates = TemplateTexts.On(current.Shipped, current.Overrides, clock.Today);
         return DefinitionChanges
             .Between(before, after, current.Rules, clock.Today, current.Province, current.Directory.Roles)
             .Concat(WordingChanges.Between(before.ToDefinition(), after.ToDefinition(), templates));

@@ -60,7 +60,7 @@ public sealed class VersionInForce(
 
     /// <summary>Returns the version in force, or the last one of a retired procedure.</summary>
     internal static Definition? Of(string procedure, ReferenceData current) =>
-        current.Definitions.LatestDrawn(procedure)
+        current.Definitions.LatestEvenIfOff(procedure)
         ?? current.Definitions.AllOf(procedure).MaxBy(version => version.Version);
 
     internal Task<Refusal?> PublishAsync(

@@ -3,7 +3,7 @@ namespace Procedures.Api.Application.Exports;
 /// <summary>The filters of a list, by the parameter names in its page's URL. The search text is "q".</summary>
 public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parameters)
 {
-    public const string Words = "q";
+    public const string SearchParameter = "q";
 
     private readonly Dictionary<string, string> parameters = parameters
         .Where(pair => !string.IsNullOrWhiteSpace(pair.Value))
@@ -21,5 +21,6 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
     public bool Flag(string name) => string.Equals(this[name], "true", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>"tìm “mai”"; nothing where nothing was searched for.</summary>
-    public IEnumerable<Text> Searched => this[Words] is { } words ? [new($"tìm “{words}”", $"search “{words}”")] : [];
+    public IEnumerable<Text> SearchLabels =>
+        this[SearchParameter] is { } words ? [new($"tìm “{words}”", $"search “{words}”")] : [];
 }

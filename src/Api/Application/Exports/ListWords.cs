@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Exports;
 internal static class ListWords
 {
     /// <summary>Returns the name of the list's organisation: the requested one, or else the highest in which the viewer has a post.</summary>
-    public static Text? OfWhom(ViewContext context, int? requested)
+    public static Text? OwnerName(ViewContext context, int? requested)
     {
         var organisation = requested is { } id
             ? new OrganisationId(id)
@@ -17,14 +17,14 @@ internal static class ListWords
     }
 
     /// <summary>Builds a text in both languages, because the audit log keeps the Vietnamese one whatever the viewer's language.</summary>
-    public static Text Both(this ViewContext context, Func<ViewContext, string> write) =>
+    public static Text InBothLanguages(this ViewContext context, Func<ViewContext, string> write) =>
         new(
             write(context with { Language = Language.Vietnamese }),
             write(context with { Language = Language.English })
         );
 
     /// <summary>Names the assignees for a list of work: "bí thư chi bộ Trần Thị Bình". Several are separated by semicolons.</summary>
-    public static string Holders(IEnumerable<AssigneeView> assignees) =>
+    public static string AssigneeNames(IEnumerable<AssigneeView> assignees) =>
         string.Join(
             "; ",
             assignees.Select(assignee =>

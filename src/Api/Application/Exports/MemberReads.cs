@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Exports;
 
 /// <summary>
 /// Counts the distinct members whose data each person reads in a day, on pages or through the API. Every <see cref="PerEntry"/> members add
-/// an entry to the audit log, which counts towards the alarm of <see cref="TakenPeople"/>.
+/// an entry to the audit log, which counts towards the alarm of <see cref="ExportMonitor"/>.
 /// </summary>
 public sealed class MemberReads(IDatabase database, CaseClock clock)
 {
@@ -24,9 +24,9 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
     private readonly Dictionary<PersonId, HashSet<int>> readBy = [];
     private DateOnly day;
 
-    public async Task NoteAsync(Viewer reader, params IEnumerable<int> members)
+    public async Task RecordAsync(Viewer reader, params IEnumerable<int> members)
     {
-        var people = reader.IsRehearsal ? 0 : CountNew(reader.Person, members);
+        var people = reader.IsWarmUp ? 0 : CountNew(reader.Person, members);
         if (people == 0)
             return;
         var entry = new AuditLogEntry(Detail: $"{people}", People: people);

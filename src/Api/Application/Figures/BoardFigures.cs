@@ -118,7 +118,7 @@ public sealed class BoardFigures(
         CancellationToken cancel
     )
     {
-        var reported = await sums.GetAsync(on, () => store.SaidAsync(on, cancel));
+        var reported = await sums.GetAsync(on, () => store.ProfilesAsync(on, cancel));
         return register with { Profiles = reported.Profiles, Seats = reported.Seats };
     }
 

@@ -77,7 +77,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
             null,
             name,
             context.Organisation(row.Organisation),
-            context.OrganisationWords(row.Organisation),
+            context.OrganisationWithParents(row.Organisation),
             row.On
         )
         {

@@ -49,7 +49,7 @@ public sealed class FigureEntries(
     ) => store.TargetsAsync(figure, year, cancel);
 
     /// <summary>Whether the viewer may enter figures for an organisation.</summary>
-    public bool May(Viewer viewer, OrganisationId organisation) =>
+    public bool CanEnter(Viewer viewer, OrganisationId organisation) =>
         referenceData.Current.Directory.Find(organisation) is not null
         && ReportingUnits.MayKeep(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
 
@@ -77,7 +77,7 @@ public sealed class FigureEntries(
         var tree = referenceData.Current.Directory;
         if (tree.Find(organisation) is not { } found || !viewer.Sees(tree.PathAt(organisation, clock.Today)))
             return Refusals.NotFound;
-        if (!May(viewer, organisation))
+        if (!CanEnter(viewer, organisation))
             return Refusal.NotAllowed;
         FigureEntry[] entries = [.. submitted.Select(entry => entry with { Source = entry.Source.Trim() })];
         if (entries.Select(Validate).OfType<Refusal>().FirstOrDefault() is { } refusal)
@@ -94,7 +94,11 @@ public sealed class FigureEntries(
                         .Select(entry => entry.Period)
                         .Distinct()
                 )
-                    if ((await FigureLockStore.WhoAsync(period, session.ReadAsync)).Contains(organisation))
+                    if (
+                        (await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync)).Contains(
+                            organisation
+                        )
+                    )
                         return Locked;
                 var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
                 await session.CommitAsync([

@@ -15,7 +15,7 @@ public sealed class FigureLists(
     FigureLockStore locks,
     MemberStore members,
     ProvinceSums sums,
-    Views views
+    ViewContexts views
 )
 {
     public const int Size = 50;
@@ -169,7 +169,7 @@ public sealed class FigureLists(
                         entry.Person.Value,
                         names.GetValueOrDefault(entry.Person) ?? "",
                         context.Organisation(entry.Cell),
-                        context.OrganisationWords(entry.Cell),
+                        context.OrganisationWithParents(entry.Cell),
                         hasDay ? entry.Day : null
                     )
                     {
@@ -250,7 +250,7 @@ public sealed class FigureLists(
                             Row(cell, context) with
                             {
                                 Name = village.Name ?? context.OrganisationName(cell),
-                                Place = context.OrganisationWords(cell),
+                                Place = context.OrganisationWithParents(cell),
                                 Said = village.Head,
                             }
                         )
@@ -266,7 +266,7 @@ public sealed class FigureLists(
         ViewContext context
     ) =>
         OrganisationQueries.PageAfter(
-            all.Order(TreePlace.OrderIn(context.Organisations, context.Today)),
+            all.Order(TreePosition.OrderIn(context.Organisations, context.Today)),
             cursor,
             size,
             context.Organisations,

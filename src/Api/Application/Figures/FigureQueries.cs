@@ -21,7 +21,7 @@ public sealed class FigureQueries(
     FigureEntries entries,
     FigureLockStore locks,
     MemberBookCache members,
-    Views views
+    ViewContexts views
 )
 {
     private const string SmallGroupRule = GuardedOverrides.SmallGroup;
@@ -60,7 +60,7 @@ public sealed class FigureQueries(
             found.Lock?.At.InVietnam,
             below,
             all,
-            entries.May(viewer, unit),
+            entries.CanEnter(viewer, unit),
             [.. lines.Where(line => !IsOfKind(line))],
             [.. lines.Where(IsOfKind)],
             grouping,
@@ -293,7 +293,7 @@ public sealed class FigureQueries(
             [
                 .. found.OrderBy(
                     part => new OrganisationId(part.Unit!.Value),
-                    TreePlace.OrderIn(context.Organisations, context.Today)
+                    TreePosition.OrderIn(context.Organisations, context.Today)
                 ),
             ]
             : [.. found.OrderByDescending(part => part.Members).ThenBy(part => part.Id, StringComparer.Ordinal)];

@@ -52,7 +52,7 @@ public sealed class Flowchart
     public FlowchartView ToView() => FlowchartViews.Of(this);
 
     internal bool IsUnfolded(string step, Unfolding unfolding) =>
-        unfolding == Unfolding.All || unfolding.Names(Tree.Steps[step]) || withUsedPaths.Contains(step);
+        unfolding == Unfolding.All || unfolding.Includes(Tree.Steps[step]) || withUsedPaths.Contains(step);
 
     internal string? TakenTarget(PathStep step, StepExit exit) =>
         exit.Targets.FirstOrDefault(target => Taken.Contains(new(step.Id, exit.Port, target)));

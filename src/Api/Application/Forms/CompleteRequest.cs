@@ -38,7 +38,7 @@ public sealed record CompleteRequest(
     public Dictionary<string, object>? Unknown { get; set; }
 
     /// <summary>Builds a request with the form's initial values.</summary>
-    public static CompleteRequest Untouched(FormView form)
+    public static CompleteRequest WithInitialValues(FormView form)
     {
         var values = form
             .Fields.Where(field => field.Value is not null)
@@ -52,7 +52,7 @@ public sealed record CompleteRequest(
 internal static class CompleteRequests
 {
     public static CompleteWorkItem ToCommandWithPassages(FoundWorkItem open, CompleteRequest request, Actor by) =>
-        StandingPassages.AddTo(ToCommand(new WorkItemKey(open.State.Id, open.Item.Id), request, by), open);
+        SavedPassages.AddTo(ToCommand(new WorkItemKey(open.State.Id, open.Item.Id), request, by), open);
 
     public static CompleteWorkItem ToCommand(WorkItemKey key, CompleteRequest request, Actor by)
     {
@@ -72,14 +72,14 @@ internal static class CompleteRequests
         {
             By = by,
             OnSheet = request.OnSheet,
-            Passages = StandingPassages.Sorted(request.Passages),
+            Passages = SavedPassages.Sorted(request.Passages),
         };
     }
 
     public static Refusal? Validate(CompleteRequest request)
     {
         foreach (var (code, tick) in request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty)
-            if (tick.Wrong() is { } refusal)
+            if (tick.Validate() is { } refusal)
                 return Refusal.At($"dossier.{code}", refusal.Code, refusal.Sentence);
         return
             request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) }

@@ -18,7 +18,7 @@ public sealed record DossierTickRequest(
 
     public DossierTick ToTick() => new(State!, PaperDate, ValidUntil, KeptAt, Scan);
 
-    public Refusal? Wrong() =>
+    public Refusal? Validate() =>
         !SettableStates.Contains(State)
             ? Refusal.At(
                 "state",

@@ -45,7 +45,7 @@ internal static class FormChanges
         ];
 
     /// <summary>Returns the members who appear in a correction and are not in the directory.</summary>
-    public static IReadOnlyCollection<PersonId> Strangers(
+    public static IReadOnlyCollection<PersonId> UnnamedMembers(
         StepCorrected correction,
         Definition definition,
         ViewContext context

@@ -16,7 +16,7 @@ public sealed class ApprovalGuard(
     PaperDrafts drafts,
     CaseDryRun dryRuns,
     CaseStore cases,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Refusal IssuedNationally = new(
@@ -68,7 +68,7 @@ public sealed class ApprovalGuard(
         if (await cases.FindAsync(viewer.ForReads(), @case.Id) is not { } found || found.State.Version != @case.Version)
             return Refusal.StaleVersion;
         var ready = new ReadyDocument(found, completion, accepted);
-        if (await drafts.GoesOutAsync(ready))
+        if (await drafts.IsIssuedNationallyAsync(ready))
             return IssuedNationally;
         if (await drafts.OfAsync(viewer, ready) is not { } draft)
             return null;

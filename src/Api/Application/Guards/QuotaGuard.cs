@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Guards;
 /// <summary>
 /// Enforces the quota of a list wherever its rows are decided. The commands of one call may belong to several lists.
 /// </summary>
-public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks, Views views)
+public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, NamedLocks locks, ViewContexts views)
 {
     /// <summary>The code of the refusal of a row that is over the quota.</summary>
     public const string OverQuota = "over-quota";
@@ -28,7 +28,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks
             return await write(new Refusal?[commands.Count]);
         // each lock holds a connection, so the lists of one organisation share a lock
         var names = rows.Select(row => $"quota {row.List.Organisation}");
-        return await locks.TakeAllAsync(names, async () => await write(await RefusalsAsync(commands, rows, context)));
+        return await locks.WithLocksAsync(names, async () => await write(await RefusalsAsync(commands, rows, context)));
     }
 
     /// <summary>Returns the quota's refusal for each command, or null if the quota allows the grade.</summary>
@@ -38,7 +38,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks
     ) => await RefusalsAsync(commands, await GradeRowsAsync(commands), context);
 
     /// <summary>Adjusts example values so that the quota accepts them.</summary>
-    public async Task<JsonElement> WithinAsync(
+    public async Task<JsonElement> FitExamplesAsync(
         JsonElement form,
         CaseState @case,
         WorkItem item,
@@ -118,7 +118,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks
     private async Task<List<(int At, Text Why)>> OverInListAsync(GradedRow[] rows, ViewContext context)
     {
         var over = new List<(int, Text)>();
-        var others = await lists.BesideAsync(
+        var others = await lists.OtherRowsAsync(
             rows[0].List,
             [.. rows.Select(row => row.Own)],
             rows[0].DryRun.By,
@@ -141,7 +141,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks
                     row.Value.Quota.Row with
                     {
                         Key = row.Key,
-                        TakesNoPlace = QuotaLists.IsDown(row.Value.DryRun.Typed),
+                        TakesNoPlace = QuotaLists.IsDowngraded(row.Value.DryRun.Typed),
                     }
                 )
                 .Concat(others.Values.Where(row => row.Ballot == sameBallot.Key));
@@ -172,6 +172,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks
         public SheetKey List => DryRun.Item.Together!.Key with { On = null };
         public OwnRow Own =>
             new(new(DryRun.Case.Id, DryRun.Item.Id), DryRun.Item.Version, DryRun.Item.Step, Quota.Row.Ballot);
-        public bool AsksForPlace => Quota.Refuses && Quota.Row.Grade == Quota.Grade && !QuotaLists.IsDown(DryRun.Typed);
+        public bool AsksForPlace =>
+            Quota.Refuses && Quota.Row.Grade == Quota.Grade && !QuotaLists.IsDowngraded(DryRun.Typed);
     }
 }

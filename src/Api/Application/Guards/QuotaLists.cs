@@ -24,7 +24,7 @@ public sealed record OwnRow(WorkItemKey Key, int Version, string Step, string Ba
 public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
 {
     /// <summary>Returns the other rows. One of the user's own rows is included if it has changed since it was read.</summary>
-    public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> BesideAsync(
+    public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> OtherRowsAsync(
         SheetKey sheet,
         IReadOnlyList<OwnRow> own,
         Actor by,
@@ -64,7 +64,7 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
                 )),
         ];
         foreach (var (dryRun, line) in open.Zip(await dryRuns.RowsAsync(open)))
-            Add(dryRun.Case, dryRun.Item.Step, line, dryRun.Typed is null || IsDown(dryRun.Typed));
+            Add(dryRun.Case, dryRun.Item.Step, line, dryRun.Typed is null || IsDowngraded(dryRun.Typed));
         (CaseState State, string Step)[] decided = [.. items[false].Select(item => (item.State, item.Step))];
         foreach (var (entry, line) in decided.Zip(await dryRuns.DecidedAsync(decided, by)))
             Add(entry.State, entry.Step, line, false);
@@ -77,6 +77,6 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
         }
     }
 
-    internal static bool IsDown(JsonElement? typed) =>
+    internal static bool IsDowngraded(JsonElement? typed) =>
         typed is { } data && Value.At(data, GradedFields.Down).YesNo == true;
 }

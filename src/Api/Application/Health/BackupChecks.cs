@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Health;
 namespace Procedures.Api.Application.Health;
 
 /// <summary>Checks that the last backup is recent, and that a recent one was opened and verified.</summary>
-internal sealed class BackupChecks(HealthStore store) : IChecks
+internal sealed class BackupChecks(HealthStore store) : IHealthChecks
 {
     private const string Backup = "backup";
     private const string Verification = "verification";

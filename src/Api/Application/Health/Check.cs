@@ -25,7 +25,7 @@ public sealed record Check(string Id, Urgency Urgency, Text State)
 }
 
 /// <summary>Some checks that belong together. A check never depends on restricted content.</summary>
-public interface IChecks
+public interface IHealthChecks
 {
     Task<Check[]> RunAsync();
 }

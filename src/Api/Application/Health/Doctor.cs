@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Health;
 
 /// <summary>The one list of checks. It feeds the administrator's pages, the command "doctor", the metrics and the email.</summary>
-public sealed class Doctor(IEnumerable<IChecks> groups)
+public sealed class Doctor(IEnumerable<IHealthChecks> groups)
 {
     /// <summary>Returns every check, the most urgent first.</summary>
     public async Task<IReadOnlyList<Check>> CheckAsync()

@@ -3,7 +3,7 @@ using Procedures.Api.Application.Setup;
 namespace Procedures.Api.Application.Health;
 
 /// <summary>Checks that the units have what their procedures need. The result names no person, because it goes into logs and emails.</summary>
-internal sealed class GapChecks(GapQueries gaps) : IChecks
+internal sealed class GapChecks(GapQueries gaps) : IHealthChecks
 {
     private const string Id = "gaps";
 

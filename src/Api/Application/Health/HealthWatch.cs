@@ -22,7 +22,7 @@ public sealed class HealthWatch(
 
     public async Task RunAsync()
     {
-        await store.NoteAsync(HealthStore.Watch);
+        await store.RecordAsync(HealthStore.Watch);
         await referenceData.RefreshAsync();
         var before = await store.BadChecksAsync();
         Check[] failed = [.. (await doctor.CheckAsync()).Where(check => check.IsBad)];

@@ -11,7 +11,7 @@ internal sealed class OfficeChecks(
     TwoPersonRule rule,
     ReferenceDataCache referenceData,
     CaseClock clock
-) : IChecks
+) : IHealthChecks
 {
     private const string Work = "work";
     private const string Approvers = "approvers";
@@ -39,7 +39,7 @@ internal sealed class OfficeChecks(
 
     private async Task<Check> CheckApproversAsync()
     {
-        var active = (await rule.OfProvinceAsync()).Count(approver => approver.IsAble);
+        var active = (await rule.ProvinceApproversAsync()).Count(approver => approver.IsAble);
         if (active >= TwoPersonRule.ApproversNeeded)
             return Check.Fine(Approvers, "Cấp tỉnh có đủ người duyệt quyền", "The province has its approvers");
         Text state =

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Application.Health;
 
 /// <summary>Checks that the standby, if there is one, has every commit that was reported.</summary>
-internal sealed class ReplicationChecks(IDatabase database) : IChecks
+internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
 {
     private const string Id = "replication";
 

@@ -3,7 +3,7 @@ using Procedures.Api.Application.Signing;
 namespace Procedures.Api.Application.Health;
 
 /// <summary>Checks that the revocation lists are current. Otherwise a signature with a newly revoked certificate is accepted.</summary>
-internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : IChecks
+internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : IHealthChecks
 {
     private const string Revocation = "revocation";
 

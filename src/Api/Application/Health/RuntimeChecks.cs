@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Procedures.Api.Application.Health;
 
 /// <summary>Names the version of .NET, so that the operator can compare it with a security advisory.</summary>
-internal sealed class RuntimeChecks : IChecks
+internal sealed class RuntimeChecks : IHealthChecks
 {
     private const string Runtime = "runtime";
 

@@ -18,7 +18,7 @@ internal sealed class SendingChecks(
     GatewayClient gateway,
     WebhookOutbox webhooks,
     CaseClock clock
-) : IChecks
+) : IHealthChecks
 {
     private const string Mail = "mail";
     private const string Addresses = "addresses";
@@ -131,7 +131,7 @@ internal sealed class SendingChecks(
 
     private async Task<Check> CheckWebhooksAsync()
     {
-        if (await webhooks.InTroubleAsync(most: 1) is [])
+        if (await webhooks.FailingAsync(most: 1) is [])
             return Check.Fine(
                 Webhooks,
                 "Không có thông tin nào kẹt khi gửi sang hệ thống khác",

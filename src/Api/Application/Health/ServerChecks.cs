@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Health;
 
 /// <summary>Checks that the disk has free space, the timers run, and every setting is understood.</summary>
 public sealed class ServerChecks(IDatabase database, HealthStore store, CaseClock clock, IConfiguration configuration)
-    : IChecks
+    : IHealthChecks
 {
     private const string Disk = "disk";
     private const string Timers = "timers";

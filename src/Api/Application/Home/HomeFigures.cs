@@ -18,7 +18,7 @@ internal static class HomeFigures
         var detail =
             due == 0 ? null : context.Say($"{due} việc đến hạn hôm nay hoặc đã quá hạn", $"{due} due today or late");
         var words = context.Say("việc chờ đồng chí", work.Total == 1 ? "item waits for you" : "items wait for you");
-        return new("work", Written.Number(work.Total), words, detail, "/work");
+        return new("work", DisplayFormat.Number(work.Total), words, detail, "/work");
     }
 
     public static HomeFigure? Late(LateGroup[] groups, OrganisationId unit, ViewContext context)
@@ -27,11 +27,11 @@ internal static class HomeFigures
             return null;
         var all = groups.Sum(group => group.Items.Count);
         var detail =
-            $"{Written.Number(largest.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(largest.Filter.Unit).Name}";
+            $"{DisplayFormat.Number(largest.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(largest.Filter.Unit).Name}";
         var words = context.Say("việc quá hạn", all == 1 ? "item is late" : "items are late");
         return new(
             "late",
-            Written.Number(all),
+            DisplayFormat.Number(all),
             words,
             groups is [{ Filter.Itself: true }] ? null : detail,
             new LateFilter(unit).Address

@@ -49,7 +49,7 @@ public sealed class HomeQueries(
     SituationQueries situations,
     LateQueries lateWork,
     FigureQueries figures,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The longest time that a request waits for the register to be read.</summary>
@@ -80,12 +80,12 @@ public sealed class HomeQueries(
             people: false
         );
         var situation = await figures.IsReadyWithinAsync(RegisterTimeout, cancel)
-            ? await situations.ShownAsync(unit, context)
+            ? await situations.CachedAsync(unit, context)
             : null;
         var work = await readingWork;
         var overview = situation?.Top;
         var overviewView = situation is null ? null : await units.ViewAsync(situation.Top, situation.Campaigns);
-        var late = (overview?.Late ?? await lateWork.ShownAsync(unit)).Below(unit);
+        var late = (overview?.Late ?? await lateWork.CachedAsync(unit)).Below(unit);
 
         List<HomeFigure?> headlines = [HomeFigures.Work(work, context), HomeFigures.Late(late, unit, context)];
         if (overview is not null && overviewView is not null)
@@ -115,8 +115,8 @@ public sealed class HomeQueries(
 
     private static LateUnitView LineOf(LateGroup group, ViewContext context)
     {
-        var holder = group.MostHeld is { } most
-            ? $"{most.Holder.Name}, {context.RoleWithin(most.Holder.Role)} ({most.Items.Count}/{group.Items.Count})"
+        var holder = group.MainAssignee is { } most
+            ? $"{most.Assignee.Name}, {context.RoleInSentence(most.Assignee.Role)} ({most.Items.Count}/{group.Items.Count})"
             : "";
         return new(
             context.Organisation(group.Filter.Unit),

@@ -66,8 +66,10 @@ public sealed class ImportCommands(
         "The preview has changed. Look at it again before confirming."
     );
 
-    public bool May(Viewer viewer, ListKind kind) =>
-        ImportRights.ReachOf(viewer, kind, referenceData.Current.Directory) is not null;
+    private MemberImports Members => new(database, reader.People(), clock);
+
+    public bool MayImport(Viewer viewer, ListKind kind) =>
+        ImportPermissions.ReachOf(viewer, kind, referenceData.Current.Directory) is not null;
 
     /// <summary>Takes a file and begins to read it.</summary>
     public async Task<(int Number, Refusal? Refusal)> UploadAsync(
@@ -78,19 +80,19 @@ public sealed class ImportCommands(
         CancellationToken cancel = default
     )
     {
-        if (ImportRights.ReachOf(viewer, kind, referenceData.Current.Directory) is not { } reach)
+        if (ImportPermissions.ReachOf(viewer, kind, referenceData.Current.Directory) is not { } reach)
             return (0, Refusal.NotAllowed);
         switch (await files.SaveAsync(content, name, viewer.Person, ListFiles.MaxBytes, anyType: true, cancel))
         {
-            case FileSaving.TooLarge:
+            case UploadResult.TooLarge:
                 return (0, TooLarge);
-            case FileSaving.TooMuch:
+            case UploadResult.TooMuch:
                 return (0, UploadAllowances.Spent);
-            case FileSaving.Saved { File: { Size: > 0 } file }:
+            case UploadResult.Saved { File: { Size: > 0 } file }:
                 var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today);
                 service.Wake();
                 return (number, null);
-            case FileSaving.Saved { File: var empty }:
+            case UploadResult.Saved { File: var empty }:
                 await database.WriteAsync(FileStore.Dropping(empty.Id), cancel);
                 return (0, Empty);
             default:
@@ -101,7 +103,7 @@ public sealed class ImportCommands(
     /// <summary>An import that the viewer may see; null for all others.</summary>
     public async Task<Import?> FindAsync(Viewer viewer, int number, CancellationToken cancel = default) =>
         await imports.FindAsync(number, cancel) is { } found
-        && ImportRights.Covers(viewer, found, referenceData.Current.Directory)
+        && ImportPermissions.Covers(viewer, found, referenceData.Current.Directory)
             ? found
             : null;
 
@@ -169,35 +171,17 @@ public sealed class ImportCommands(
             var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
                 locked.Kind == ListKind.Members
-                    ? await new MemberImports(database, reader.People(), clock).ConfirmAsync(
-                        transaction,
-                        locked,
-                        act,
-                        directory
-                    )
+                    ? await Members.ConfirmAsync(transaction, locked, act, directory)
                     : await OrganisationImportStore.ConfirmAsync(transaction, locked, directory, clock.Now);
-            if (
-                await CheckAsync(
-                    transaction,
-                    guard,
-                    new GuardedImport(number, locked.Version),
-                    new($"Nhập tệp {locked.FileName}", $"Import {locked.FileName}"),
-                    addresses,
-                    written
-                ) is
-                { } guardRefusal
-            )
+            var guarded = new GuardedImport(number, locked.Version);
+            var title = new Text($"Nhập tệp {locked.FileName}", $"Import {locked.FileName}");
+            if (await CheckAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
                 return (guardRefusal, false);
             var confirming = await ImportStore.ConfirmingAsync(transaction, number, act, written.Outcome);
+            var detail = ImportWords.Written(locked.Kind, written.Outcome.Written, locked.Counts);
             await transaction.CommitAsync([
                 confirming,
-                await AuditCallAsync(
-                    transaction,
-                    viewer,
-                    RegisterAudit.RegisterImported,
-                    locked,
-                    ImportWords.Written(locked.Kind, written.Outcome.Written, locked.Counts)
-                ),
+                await AuditCallAsync(transaction, viewer, RegisterAudit.RegisterImported, locked, detail),
                 .. Rerouting.CallsFor(directory, written.After, clock.Today),
             ]);
             return (null, written.After is not null);
@@ -217,7 +201,7 @@ public sealed class ImportCommands(
     {
         if (await FindAsync(viewer, number) is not { } import)
             return (null, Refusals.NotFound);
-        await database.MeasureGrownAsync(default);
+        await database.UpdateStaleStatisticsAsync(default);
         var (refusal, needsRerouting) = await GuardedAsync(viewer, async (transaction, guard) =>
         {
             var (act, locked, directory) = await BeginAsync(transaction, number);
@@ -228,34 +212,16 @@ public sealed class ImportCommands(
             var addresses = await AccountStore.AddressesAsync(transaction);
             var written =
                 locked.Kind == ListKind.Members
-                    ? await new MemberImports(database, reader.People(), clock).UndoAsync(
-                        transaction,
-                        locked,
-                        act,
-                        directory
-                    )
+                    ? await Members.UndoAsync(transaction, locked, act, directory)
                     : await OrganisationImportStore.UndoAsync(transaction, locked, directory);
-            if (
-                await CheckAsync(
-                    transaction,
-                    guard,
-                    new GuardedImportUndo(number),
-                    new($"Hoàn tác việc nhập tệp {locked.FileName}", $"Undo the import of {locked.FileName}"),
-                    addresses,
-                    written
-                ) is
-                { } guardRefusal
-            )
+            var guarded = new GuardedImportUndo(number);
+            var title = new Text($"Hoàn tác việc nhập tệp {locked.FileName}", $"Undo the import of {locked.FileName}");
+            if (await CheckAsync(transaction, guard, guarded, title, addresses, written) is { } guardRefusal)
                 return (guardRefusal, false);
+            var detail = ImportWords.Undone(locked.Kind, written.Outcome);
             await transaction.CommitAsync([
                 ImportStore.Undoing(number, act, written.Outcome),
-                await AuditCallAsync(
-                    transaction,
-                    viewer,
-                    RegisterAudit.ImportUndone,
-                    locked,
-                    ImportWords.TakenBack(locked.Kind, written.Outcome)
-                ),
+                await AuditCallAsync(transaction, viewer, RegisterAudit.ImportUndone, locked, detail),
                 .. Rerouting.CallsFor(directory, written.After, clock.Today),
             ]);
             return (null, written.After is not null);
@@ -296,11 +262,11 @@ public sealed class ImportCommands(
     }
 
     /// <summary>Abandons the import. Nothing is written, and nothing of the file is kept.</summary>
-    public async Task<Refusal?> LeaveAsync(Viewer viewer, int number)
+    public async Task<Refusal?> AbandonAsync(Viewer viewer, int number)
     {
         if (await FindAsync(viewer, number) is not { } import)
             return Refusals.NotFound;
-        return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : AlreadyEnded;
+        return await imports.AbandonAsync(import) || import.State == ImportStates.Left ? null : AlreadyEnded;
     }
 
     /// <summary>Runs one transaction under the two-person rule. Also returns whether open work must be re-routed.</summary>
@@ -367,20 +333,20 @@ public sealed class ImportCommands(
     /// <summary>Updates the database's statistics, and re-routes open tasks if needed.</summary>
     private async Task AfterCommitAsync(Import import, bool needsRerouting)
     {
-        await database.MeasureAsync(default);
+        await database.UpdateStatisticsAsync(default);
         if (!needsRerouting)
             return;
         await referenceData.RefreshAsync();
         if (import.Kind == ListKind.Organisations)
             await paths.RewriteAsync(clock.Today);
-        await rerouting.SoonAsync();
+        await rerouting.RerouteSoonAsync();
     }
 
     /// <summary>Matches each line again for which the user has made a choice.</summary>
     private async Task ApplyChoicesAsync(Import import, KeyValuePair<string, string>[] newAnswers)
     {
         await numbers.LoadAsync();
-        var rows = new MemberRows(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
+        var rows = new MemberLineMatcher(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
         foreach (var (place, chosen) in newAnswers.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (
@@ -388,13 +354,13 @@ public sealed class ImportCommands(
                 { Line: not null, Remarks.Choices.IsDefaultOrEmpty: false } row
             )
             {
-                var line = MemberRows.Taken(row);
+                var line = MemberLineMatcher.Restore(row);
                 var found = await reader
                     .People()
-                    .FindAsync(line.Means, import.AsOf, queries => database.ReadAsync(default, queries));
+                    .FindAsync(line.PeopleToLoad, import.AsOf, queries => database.ReadAsync(default, queries));
                 var staged = rows.Match(line, found, chosen);
                 if (staged is { State: RowState.New, Person: null })
-                    staged = MemberRows.Numbered(
+                    staged = MemberLineMatcher.WithPersonId(
                         staged,
                         new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default))
                     );

@@ -78,7 +78,7 @@ public sealed record ImportRowView(
 );
 
 /// <summary>Reads imports for one viewer.</summary>
-public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands commands, Views views)
+public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands commands, ViewContexts views)
 {
     private const int MaxCells = 6,
         MaxMoves = 500;
@@ -90,19 +90,19 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         return
         [
             .. (await imports.ListAsync(kind))
-                .Where(import => ImportRights.Covers(viewer, import, context.Organisations))
+                .Where(import => ImportPermissions.Covers(viewer, import, context.Organisations))
                 .Select(import => View(import, context)),
         ];
     }
 
-    public async Task<ImportView?> OneAsync(Viewer viewer, int number, Language language)
+    public async Task<ImportView?> FindAsync(Viewer viewer, int number, Language language)
     {
         if (await commands.FindAsync(viewer, number) is not { } found)
             return null;
         var context = views.Context(viewer, language);
         return View(found, context) with
         {
-            Sums = await ControlSums.CompareAsync(imports, found, context.Organisations, context.Today) is { } sums
+            Sums = await ControlTotals.CompareAsync(imports, found, context.Organisations, context.Today) is { } sums
                 ? context.Say(sums)
                 : null,
         };
@@ -119,21 +119,10 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
     {
         if (await commands.FindAsync(viewer, number) is not { } import)
             return null;
-        var after = int.TryParse(
-            Cursor.Read(cursor, 1) is [var text] ? text : null,
-            NumberStyles.None,
-            CultureInfo.InvariantCulture,
-            out var last
-        )
-            ? last
-            : 0;
-        var (lines, next) = await ImportLineStore.OfAsync(
-            database,
-            number,
-            RowStates.Find(state) ?? RowState.New,
-            after,
-            size
-        );
+        var position = Cursor.Read(cursor, 1) is [var text] ? text : null;
+        var after = int.TryParse(position, NumberStyles.None, CultureInfo.InvariantCulture, out var last) ? last : 0;
+        var rowState = RowStates.Find(state) ?? RowState.New;
+        var (lines, next) = await ImportLineStore.OfAsync(database, number, rowState, after, size);
         var context = views.Context(viewer, language);
         return new(
             [.. lines.Select(line => View(line, import, context))],
@@ -187,7 +176,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         )
         {
             var members = await imports.MembersOfAsync(cell);
-            effects.Add(new(context.OrganisationWords(cell), members, members + delta));
+            effects.Add(new(context.OrganisationWithParents(cell), members, members + delta));
         }
         return (effects, difference.Count(pair => pair.Value != 0));
 

@@ -43,11 +43,11 @@ public sealed class ImportReader(
     /// <summary>Reads everything that waits.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
-        while (await imports.TakeAsync(cancel) is { } import)
+        while (await imports.ClaimAsync(cancel) is { } import)
         {
             await using var heartbeat = new Heartbeat(() => imports.RenewAsync(import));
             // A host that has lost the claim must neither add lines nor drop those of the next reader.
-            await database.BeforeOtherHostsAsync($"import {import.Number}", async () =>
+            await database.WithLockAsync($"import {import.Number}", async () =>
             {
                 var isOurs = await imports.RenewAsync(import);
                 if (isOurs)
@@ -76,20 +76,9 @@ public sealed class ImportReader(
                 import.Answers.TryGetValue("header-row", out var typed) && int.TryParse(typed, out var row)
                     ? row
                     : (int?)null;
-            await use(
-                ListFiles.Open(
-                    path,
-                    import.FileName,
-                    import.Kind,
-                    new ReadContext(
-                        (await referenceData.RefreshAsync(cancel)).Directory,
-                        clock.Today,
-                        import.Reach,
-                        import.Answers,
-                        header
-                    )
-                )
-            );
+            var directory = (await referenceData.RefreshAsync(cancel)).Directory;
+            var context = new ReadContext(directory, clock.Today, import.Reach, import.Answers, header);
+            await use(ListFiles.Open(path, import.FileName, import.Kind, context));
             return true;
         }
         finally
@@ -107,7 +96,8 @@ public sealed class ImportReader(
                 await RefuseAsync(import, Failed, cancel);
         }
 #pragma warning disable CA1031 // whatever a file holds, it must not stop those behind it
-        catch (Exception exception) when (exception is not OperationCanceledException && !database.IsPassing(exception))
+        catch (Exception exception)
+            when (exception is not OperationCanceledException && !database.IsTransient(exception))
 #pragma warning restore CA1031
         {
             // Do not log the exception's message: it may contain data from the file.
@@ -142,7 +132,7 @@ public sealed class ImportReader(
             database,
             People(),
             numbers,
-            new MemberRows(current, numbers, import.Reach, asOf, today),
+            new MemberLineMatcher(current, numbers, import.Reach, asOf, today),
             import
         );
         if (
@@ -160,22 +150,18 @@ public sealed class ImportReader(
     {
         await imports.DropLinesAsync(import.Number, cancel);
         var asksForHeader = !head.FirstRows.IsDefaultOrEmpty;
-        if (
-            !await imports.FinishAsync(
-                import,
-                ImportStates.Refused,
-                import.Reach,
-                import.AsOf,
-                new ImportCounts(),
-                head,
-                0,
-                cancel
-            )
-            || asksForHeader
-            || import.File is not { } file
-        )
-            return;
-        await imports.DropFileAsync(import.Number, file, cancel);
+        var isFinished = await imports.FinishAsync(
+            import,
+            ImportStates.Refused,
+            import.Reach,
+            import.AsOf,
+            new ImportCounts(),
+            head,
+            0,
+            cancel
+        );
+        if (isFinished && !asksForHeader && import.File is { } file)
+            await imports.DropFileAsync(import.Number, file, cancel);
     }
 }
 
@@ -192,6 +178,6 @@ public sealed class ImportService(ImportReader reader, ImportStore imports, ILog
         await reader.RunAsync(stopping);
         // Abandon imports that nobody has confirmed within a week.
         foreach (var old in await imports.OlderThanAsync(MaxAge, stopping))
-            await imports.LeaveAsync(old, stopping);
+            await imports.AbandonAsync(old, stopping);
     }
 }

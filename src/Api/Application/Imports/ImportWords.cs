@@ -13,7 +13,7 @@ internal static class ImportWords
             $"Wrote {FormatCount(written)} {(kind == ListKind.Members ? "members" : "organisations")}: {FormatCount(counts.New)} new, {FormatCount(counts.Changed)} changed"
         );
 
-    public static Text TakenBack(ListKind kind, ImportOutcome outcome) =>
+    public static Text Undone(ListKind kind, ImportOutcome outcome) =>
         new(
             $"Hoàn tác {FormatCount(outcome.TakenBack)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {FormatCount(outcome.KeptCount)}",
             $"Took back {FormatCount(outcome.TakenBack)} {(kind == ListKind.Members ? "members" : "organisations")}, kept {FormatCount(outcome.KeptCount)}"
@@ -94,5 +94,5 @@ internal static class ImportWords
             _ => new(mark),
         };
 
-    private static string FormatCount(int number) => Procedures.Api.Application.Shared.Written.Number(number);
+    private static string FormatCount(int number) => Procedures.Api.Application.Shared.DisplayFormat.Number(number);
 }

@@ -10,7 +10,7 @@ internal sealed class MemberPreview(
     IDatabase database,
     RegisterPeople people,
     PersonNumbers numbers,
-    MemberRows rows,
+    MemberLineMatcher rows,
     Import import
 )
 {
@@ -32,13 +32,13 @@ internal sealed class MemberPreview(
     {
         await numbers.LoadAsync(cancel);
         var (known, seen, first) = await people.AllAsync(rows.AsOf, cancel);
-        rows.First = first ?? rows.AsOf;
+        rows.RegisterStart = first ?? rows.AsOf;
         var counts = new Dictionary<string, int>();
         var number = 0;
         foreach (var block in file.Members().Chunk(BatchSize))
         {
             cancel.ThrowIfCancellationRequested();
-            var lines = block.Select(line => rows.Take(++number, line, known)).ToArray();
+            var lines = block.Select(line => rows.Identify(++number, line, known)).ToArray();
             await WriteAsync(lines, counts, cancel);
             if (!await progress(number))
                 return null;
@@ -65,9 +65,9 @@ internal sealed class MemberPreview(
         return (ImportCounts.From(counts), head, seen);
     }
 
-    private async Task WriteAsync(TakenLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)
+    private async Task WriteAsync(IdentifiedLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)
     {
-        var found = await people.FindAsync(lines.SelectMany(line => line.Means), rows.AsOf, queries =>
+        var found = await people.FindAsync(lines.SelectMany(line => line.PeopleToLoad), rows.AsOf, queries =>
             database.ReadAsync(cancel, queries)
         );
         var staged = lines
@@ -78,7 +78,7 @@ internal sealed class MemberPreview(
         for (var index = 0; index < staged.Length; index++)
         {
             if (staged[index] is { State: RowState.New, Person: null })
-                staged[index] = MemberRows.Numbered(staged[index], new PersonId(next++));
+                staged[index] = MemberLineMatcher.WithPersonId(staged[index], new PersonId(next++));
             var line = lines[index];
             var state = staged[index].State;
             counts[state.Id()] = counts.GetValueOrDefault(state.Id()) + 1;
@@ -91,7 +91,7 @@ internal sealed class MemberPreview(
                 && staged[index].Person is { } person
                 && found.TryGetValue(person, out var stored)
             )
-                postQuestions.AddRange(rows.PostsLeft(stored.Known.Record, staged[index].Record!));
+                postQuestions.AddRange(rows.PostQuestions(stored.Known.Record, staged[index].Record!));
         }
         await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
     }
@@ -134,7 +134,11 @@ internal sealed class MemberPreview(
     /// <summary>When two lines are about one person, neither has priority. So the earlier line is marked as a conflict too.</summary>
     private async Task MarkConflictAsync(int earlier, StagedLine later, CancellationToken cancel)
     {
-        var remarks = new LineRemarks([], MemberRows.Twice(later.At), MemberRows.OneOfTwo);
+        var remarks = new LineRemarks(
+            [],
+            MemberLineMatcher.DuplicateReason(later.At),
+            MemberLineMatcher.DuplicateChoices
+        );
         await ImportLineStore.SetConflictAsync(database, import.Number, earlier, remarks, cancel);
     }
 }

@@ -69,7 +69,11 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
     {
         var staged = new StagedLine(number, line.At, RowState.Error, line.Name);
         if (line.Skipped is { } skipReason)
-            return staged with { State = RowState.Skipped, RemarksJson = RemarksJsonOf([], Skips.Words(skipReason)) };
+            return staged with
+            {
+                State = RowState.Skipped,
+                RemarksJson = RemarksJsonOf([], SkipReasons.Words(skipReason)),
+            };
         if (matched is null)
             return staged with { RemarksJson = RemarksJsonOf([], line.Faults[0].Words) };
         if (

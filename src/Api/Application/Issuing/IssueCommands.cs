@@ -14,7 +14,7 @@ public sealed class IssueCommands(
     WorkGuards guards,
     SigningStore signing,
     CaseRunner runner,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Refusal IsList = new(
@@ -56,7 +56,8 @@ public sealed class IssueCommands(
             else
                 obstacles.Add(document, refusal);
         }
-        return obstacles.Refusal ?? await runner.HandleAllAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
+        return obstacles.Refusal
+            ?? await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
     }
 
     private async Task<Refusal?> CheckAsync(Viewer viewer, ReadyDocument ready, DateOnly date)

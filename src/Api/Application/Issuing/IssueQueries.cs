@@ -19,7 +19,7 @@ public sealed class IssueQueries(
     StepPreviews previews,
     BlankQueries blanks,
     PaperPdfs pdfs,
-    Views views
+    ViewContexts views
 )
 {
     private const string FileTitle = "Văn bản đã ban hành";
@@ -57,7 +57,7 @@ public sealed class IssueQueries(
             );
             var gaps = withGaps ? await blanks.GapsAsync(viewer, key) : [];
             issued.AddRange(
-                from paper in CasePapers.Of(found.Entries, found.Drawing, context)
+                from paper in CasePapers.Of(found.Entries, found.Definition, context)
                 where paper.Entry == completion?.Number && paper.Number is not null
                 select new NumberedPaperView(
                     key.Case.ToString(),
@@ -77,7 +77,7 @@ public sealed class IssueQueries(
     {
         var issued = (await IssuedAsync(viewer, items, Language.Vietnamese)).Items;
         var papers = issued.Select(line => (new CaseId(Guid.Parse(line.Case)), line.Paper.Id));
-        return await pdfs.ManyAsync(viewer, papers, FileTitle) is { } file ? new(FileTitle, file) : null;
+        return await pdfs.CombineAsync(viewer, papers, FileTitle) is { } file ? new(FileTitle, file) : null;
     }
 
     private async Task<WaitingPaperView> LineAsync(Viewer viewer, WaitingDocument document, Language language)

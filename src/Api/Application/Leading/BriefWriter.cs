@@ -19,7 +19,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
     private readonly RunningCampaignView[] campaigns = situation.Top.Campaigns(situation.Campaigns);
 
     /// <summary>What next week's brief compares with.</summary>
-    public WeekFigures ToKeep()
+    public WeekFigures Snapshot()
     {
         var figures = Figures().Select(figure => (WeekKeys.Of(figure), figure.Number.N!.Value));
         var units = lateUnits
@@ -43,7 +43,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         ];
         var news = situation.News(reader);
         var monday = Weeks.MondayOf(context.Today);
-        var moment = Written.Moment(overview.Book.At.InVietnam);
+        var moment = DisplayFormat.Timestamp(overview.Metrics.At.InVietnam);
         var changesTitle = lastWeek is null
             ? context.Say("Tình hình hiện nay", "How things stand")
             : context.Say($"Thay đổi từ ngày {lastWeek.Day:dd/MM}", $"Changes since {lastWeek.Day:dd/MM}");
@@ -86,7 +86,10 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
             .ThenBy(group => byWeakness.IndexOf(group.Filter.Unit));
         BriefLine[] units =
         [
-            .. ordered.Where(group => !group.Items.All(item => item.IsHeldBy(reader))).Take(MostNeeds).Select(LineOf),
+            .. ordered
+                .Where(group => !group.Items.All(item => item.IsAssignedTo(reader)))
+                .Take(MostNeeds)
+                .Select(LineOf),
         ];
         var delayed =
             from campaign in campaigns
@@ -98,12 +101,12 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private BriefLine LineOf(LateGroup group)
     {
-        var count = Written.Number(group.Items.Count);
+        var count = DisplayFormat.Number(group.Items.Count);
         var state = context.Say(
             $"{count} việc quá hạn, lâu nhất {group.Days} ngày làm việc",
             $"{count} late, the oldest by {group.Days} working days"
         );
-        var followUp = group.Filter.Unit == overview.Unit ? null : situation.Urgings.NoteOn(group.Filter.Unit);
+        var followUp = group.Filter.Unit == overview.Unit ? null : situation.FollowUps.NoteOn(group.Filter.Unit);
         return new(
             group.PlaceName(context),
             SituationWords.Joined(LateWords.CauseOf(group, overview.Late, context), followUp),
@@ -149,8 +152,8 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private static Text LapseNote(int count) =>
         new(
-            $"Chưa kể {Written.Number(count)} việc đã bị bỏ lỡ, không phải đã làm xong",
-            $"Another {Written.Number(count)} have lapsed; they were not done"
+            $"Chưa kể {DisplayFormat.Number(count)} việc đã bị bỏ lỡ, không phải đã làm xong",
+            $"Another {DisplayFormat.Number(count)} have lapsed; they were not done"
         );
 
     private IEnumerable<BriefLine> GoodNews() =>

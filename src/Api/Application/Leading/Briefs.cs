@@ -20,7 +20,7 @@ public sealed class Briefs(
     MorningStore mornings,
     DigestStore cases,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>Returns the brief with the current figures. Null for somebody who leads no committee.</summary>
@@ -29,7 +29,7 @@ public sealed class Briefs(
         var context = views.Context(viewer, language);
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
             return null;
-        var situation = await situations.ShownAsync(unit, context);
+        var situation = await situations.CachedAsync(unit, context);
         var ownTasks = await mornings.OwnAsync(viewer.Person);
         var brief = await WriteAsync(await WriterAsync(situation), viewer.Person, ownTasks, language);
         return new(brief, situation.View(viewer.Person));
@@ -38,7 +38,7 @@ public sealed class Briefs(
     /// <summary>Counts the province once for all these units, and keeps their figures for the next week.</summary>
     internal async Task<Dictionary<OrganisationId, BriefWriter>> BeginWeekAsync(
         IReadOnlySet<OrganisationId> committees,
-        LateWork late
+        OverdueTasks late
     )
     {
         var writers = new Dictionary<OrganisationId, BriefWriter>();
@@ -46,7 +46,7 @@ public sealed class Briefs(
             return writers;
         foreach (var situation in await situations.ReadAsync(committees, late))
             writers[situation.Top.Unit] = await WriterAsync(situation);
-        await weeks.KeepAsync(writers.Select(writer => (writer.Key, writer.Value.ToKeep())));
+        await weeks.KeepAsync(writers.Select(writer => (writer.Key, writer.Value.Snapshot())));
         return writers;
     }
 
@@ -62,7 +62,7 @@ public sealed class Briefs(
         var context = views.Context(views.ProvinceReader(), language);
         OwnWork[] ordinary = [.. ownTasks.Where(work => !work.Restricted)];
         OwnWork[] urgent = [.. ordinary.Take(BriefWriter.MostNeeds)];
-        var summaries = await cases.HeadsAsync(urgent.Select(work => work.Case));
+        var summaries = await cases.SummariesAsync(urgent.Select(work => work.Case));
         return writer.Write(reader, [.. urgent.Select(LineOf)], ordinary.Length);
 
         BriefLine LineOf(OwnWork work)
@@ -71,7 +71,7 @@ public sealed class Briefs(
             var definition = current.Definitions.Find(summary.DefinitionVersion)!;
             var deadline = BindingDeadlines.OfRow(work.Limits.Binding, summary.Organisation, definition, context);
             return new(
-                Title: Words.Step(work.Step, definition, context).Name,
+                Title: CaseLabels.Step(work.Step, definition, context).Name,
                 Note: context.CaseName(summary.SubjectName, summary.Organisation),
                 State: deadline?.Words ?? "",
                 Button: context.Say("Mở việc", "Open"),

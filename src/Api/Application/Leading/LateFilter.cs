@@ -33,9 +33,9 @@ public sealed record LateFilter(OrganisationId Unit)
     public string Address => AddressOf("/late");
 
     /// <summary>The list with a row for each task, however long it is.</summary>
-    public string EachAddress => $"{Address}&each=true";
+    public string UngroupedAddress => $"{Address}&each=true";
 
-    public string UrgeAddress => AddressOf("/late/urge") + (ToHolders ? "&holders=true" : "");
+    public string FollowUpAddress => AddressOf("/late/urge") + (ToHolders ? "&holders=true" : "");
 
     public string HandOverAddress => AddressOf("/late/hand-over");
 
@@ -46,21 +46,21 @@ public sealed record LateFilter(OrganisationId Unit)
         return Itself ? new($"Cán bộ của {unitName}", $"Officials of {unitName}") : new(unitName);
     }
 
-    internal static string StepOf(LateItem item) => $"{item.Procedure}/{item.Of}";
+    internal static string StepOf(OverdueItem item) => $"{item.Procedure}/{item.Of}";
 
-    internal bool Keeps(LateItem item) =>
+    internal bool Matches(OverdueItem item) =>
         IsInPlace(item)
-        && (Holder is null || item.IsHeldBy(Holder.Value))
+        && (Holder is null || item.IsAssignedTo(Holder.Value))
         && (Case is null || item.Case.Id == Case || item.Parent == Case)
         && (Step is null || StepOf(item) == Step);
 
     /// <summary>The path of the case's unit. If every assignee is above that unit, the path of the lowest of them.</summary>
-    internal static string HeldAt(LateItem item)
+    internal static string HeldAt(OverdueItem item)
     {
         var path = item.UnitPath;
-        return item.Holders.IsEmpty ? path : path[..item.Holders.Max(LengthUpTo)];
+        return item.Assignees.IsEmpty ? path : path[..item.Assignees.Max(LengthUpTo)];
 
-        int LengthUpTo(LateHolder holder)
+        int LengthUpTo(OverdueAssignee holder)
         {
             var part = $"/{holder.Organisation}/";
             var start = path.IndexOf(part, StringComparison.Ordinal);
@@ -68,7 +68,7 @@ public sealed record LateFilter(OrganisationId Unit)
         }
     }
 
-    private bool IsInPlace(LateItem item)
+    private bool IsInPlace(OverdueItem item)
     {
         if (!WhereHeld && !HeldAbove)
             return !Itself || item.Case.Organisation == Unit;

@@ -24,14 +24,14 @@ public sealed record LateStepView(
 public sealed record LateGroupView(string Place, int Count, string Address, IReadOnlyList<LateStepView> Steps);
 
 /// <summary>Sums up a long list of overdue tasks by unit and step, the largest first.</summary>
-public sealed class LateGroups(LateQueries late, UrgingStore followUps, Views views)
+public sealed class LateGroups(LateQueries late, FollowUpStore followUps, ViewContexts views)
 {
     private const int LongestPlainList = 10;
     private const int UnitsOnPage = 8;
     private const int MostSteps = 4;
 
     /// <summary>A short list needs no groups, and neither does one that is narrowed to one place, person or case.</summary>
-    public static bool Suit(LateFilter filter, int count) =>
+    public static bool ShouldGroup(LateFilter filter, int count) =>
         count > LongestPlainList && filter is { Holder: null, Case: null, Itself: false, HeldAbove: false };
 
     /// <param name="filter">from <see cref="LateQueries.FilterFor"/></param>
@@ -44,7 +44,7 @@ public sealed class LateGroups(LateQueries late, UrgingStore followUps, Views vi
     )
     {
         var context = views.Context(viewer, language);
-        var work = await late.ShownAsync(filter.Unit);
+        var work = await late.CachedAsync(filter.Unit);
         var units = work.ByHoldingUnit(filter);
         var skipped = int.TryParse(cursor, out var number) ? Math.Clamp(number, 0, units.Length) : 0;
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
@@ -64,10 +64,10 @@ public sealed class LateGroups(LateQueries late, UrgingStore followUps, Views vi
             new(
                 Procedure: context.Say(work.ProcedureName(step.Items[0])),
                 Count: step.Items.Count,
-                Oldest: LateQueries.Row(step.Items.MinBy(LateWork.PlaceOf)!, work, context),
+                Oldest: LateQueries.Row(step.Items.MinBy(OverdueTasks.SortKeyOf)!, work, context),
                 Holders: LateWords.HoldersOf(step, context),
-                Address: step.Filter.EachAddress,
-                UrgeAddress: context.ToActOn(step.Items, step.Filter).Any() ? step.Filter.UrgeAddress : null
+                Address: step.Filter.UngroupedAddress,
+                UrgeAddress: context.Actionable(step.Items, step.Filter).Any() ? step.Filter.FollowUpAddress : null
             )
             {
                 FollowUp = FollowUpOf(step, history, context),

@@ -14,7 +14,7 @@ public sealed record LateHandOverView(
 );
 
 /// <summary>Lets a leader reassign one person's overdue tasks.</summary>
-public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner runner, Views views)
+public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner runner, ViewContexts views)
 {
     private static readonly Refusal NothingToHandOver = new(
         "nothing-to-hand-over",
@@ -26,19 +26,19 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
     public async Task<LateHandOverView?> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        var work = await late.ShownAsync(filter.Unit);
+        var work = await late.CachedAsync(filter.Unit);
         if (AssignedTasksOf(work, filter, context) is not { } assigned)
             return null;
         var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(assigned, context)], language);
         return new(
-            assigned.Holder.Name,
-            [.. assigned.Items.Take(UrgingQueries.MostItems).Select(item => LateQueries.Row(item, work, context))],
+            assigned.Assignee.Name,
+            [.. assigned.Items.Take(FollowUpQueries.MostItems).Select(item => LateQueries.Row(item, work, context))],
             [.. receivers.OrderBy(receiver => (receiver.AwayUntil is not null, receiver.Items, receiver.Id))],
-            IsCut: assigned.Items.Count > UrgingQueries.MostItems
+            IsCut: assigned.Items.Count > FollowUpQueries.MostItems
         );
     }
 
-    public async Task<Refusal?> DoAsync(Viewer viewer, LateFilter filter, PersonId? receiver, string? reason)
+    public async Task<Refusal?> ReassignAsync(Viewer viewer, LateFilter filter, PersonId? receiver, string? reason)
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (AssignedTasksOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
@@ -47,8 +47,8 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
             return Refusal.At("to", "required", new("Đề nghị chọn người nhận.", "Choose the receiver."));
 
         var workItems = assigned
-            .Items.Take(UrgingQueries.MostItems)
-            .SelectMany(item => item.Holders, (item, holder) => (item.Case, holder.WorkItem));
+            .Items.Take(FollowUpQueries.MostItems)
+            .SelectMany(item => item.Assignees, (item, holder) => (item.Case, holder.WorkItem));
         var commands =
             from work in workItems.Distinct()
             let leader = Actors.At(viewer, work.Case.Organisation, context)
@@ -56,22 +56,24 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
                 work.Case.Id,
                 (Command)new Reassign(work.WorkItem, to, reason ?? "") { By = leader, AsLeader = true }
             );
-        var refusal = await runner.HandleAllAsync(_ => Task.FromResult(new ManyCommands([.. commands], [])));
-        late.Forget();
+        var refusal = await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(new ManyCommands([.. commands], [])));
+        late.ClearCache();
         return refusal;
     }
 
-    private static HeldWork? AssignedTasksOf(LateWork work, LateFilter filter, ViewContext context) =>
-        filter.Holder is null ? null : HeldWork.Of(context.ToActOn(work.List(filter), filter)).SingleOrDefault();
+    private static AssigneeTasks? AssignedTasksOf(OverdueTasks work, LateFilter filter, ViewContext context) =>
+        filter.Holder is null
+            ? null
+            : AssigneeTasks.Of(context.Actionable(work.List(filter), filter)).SingleOrDefault();
 
     /// <summary>
     /// Returns the people with a post in the assignee's organisation or its parent, if the viewer leads that
     /// organisation.
     /// </summary>
-    private static IEnumerable<PersonId> Colleagues(HeldWork assigned, ViewContext context)
+    private static IEnumerable<PersonId> Colleagues(AssigneeTasks assigned, ViewContext context)
     {
         var tree = context.Organisations;
-        var place = assigned.Holder.Organisation;
+        var place = assigned.Assignee.Organisation;
         return tree.AncestorsAt(place, context.Today)
             .Take(1)
             .Prepend(place)

@@ -10,12 +10,12 @@ namespace Procedures.Api.Application.Leading;
 
 /// <summary>Lists overdue tasks with their assignees, for a viewer who sees the unit.</summary>
 public sealed class LateQueries(
-    LateWorkStore store,
-    UrgingStore followUps,
+    OverdueTaskStore store,
+    FollowUpStore followUps,
     ProvinceSums sums,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    Views views
+    ViewContexts views
 )
 {
     private const int PageSize = 50;
@@ -25,40 +25,40 @@ public sealed class LateQueries(
         FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } seen ? new(seen) : null;
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
-    public async Task<int> CountAsync(LateFilter filter) => (await ShownAsync(filter.Unit)).Count(filter);
+    public async Task<int> CountAsync(LateFilter filter) => (await CachedAsync(filter.Unit)).Count(filter);
 
     /// <param name="filter">from <see cref="FilterFor"/></param>
     public async Task<LateListView> ListAsync(Viewer viewer, LateFilter filter, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);
-        var late = await ShownAsync(filter.Unit);
+        var late = await CachedAsync(filter.Unit);
         var all = late.List(filter);
-        LateItem[] page = [.. After(cursor, all).Take(PageSize)];
+        OverdueItem[] page = [.. After(cursor, all).Take(PageSize)];
         var next =
             page is [.., var last] && last != all[^1]
                 ? Cursor.Write(last.Due.DayNumber, last.Case.Number, last.Deadline)
                 : null;
 
         var history = await followUps.OfAsync(page);
-        var followedUpToday = await followUps.UrgedOnAsync(
+        var followedUpToday = await followUps.FollowedUpOnAsync(
             context.Today,
-            page.SelectMany(item => item.Holders).Select(holder => holder.Person)
+            page.SelectMany(item => item.Assignees).Select(holder => holder.Person)
         );
         return new(context.Organisation(filter.Unit), all.Length, [.. page.Select(WithActions)], next)
         {
             Holder = filter.Holder is { } person && all.Length > 0 ? NameOf(all[0], person) : null,
-            MayAct = context.ToActOn(all, filter).Any(),
+            MayAct = context.Actionable(all, filter).Any(),
         };
 
-        LateRowView WithActions(LateItem item)
+        LateRowView WithActions(OverdueItem item)
         {
             var ofCase = filter with { Case = item.Case.Id, Step = LateFilter.StepOf(item) };
-            var subordinates = context.ToActOn([item], filter).SingleOrDefault()?.Holders ?? [];
+            var subordinates = context.Actionable([item], filter).SingleOrDefault()?.Assignees ?? [];
             return Row(item, late, context) with
             {
-                Urgings = [.. UrgingWords.Latest(history[(item.Case.Id, item.Deadline)], item, context)],
+                Urgings = [.. FollowUpWords.Latest(history[(item.Case.Id, item.Deadline)], item, context)],
                 UrgeAddress = subordinates.Any(holder => !followedUpToday.Contains(holder.Person))
-                    ? ofCase.UrgeAddress
+                    ? ofCase.FollowUpAddress
                     : null,
                 HandOverAddress = subordinates is [var first, ..]
                     ? (ofCase with { Holder = first.Person }).HandOverAddress
@@ -66,12 +66,12 @@ public sealed class LateQueries(
             };
         }
 
-        static string NameOf(LateItem item, PersonId person) =>
-            item.Holders.First(holder => holder.Person == person).Name;
+        static string NameOf(OverdueItem item, PersonId person) =>
+            item.Assignees.First(holder => holder.Person == person).Name;
     }
 
     /// <summary>For pages. A large province's result is cached for a minute, or until an overdue task ends.</summary>
-    internal async Task<LateWork> ShownAsync(OrganisationId unit) =>
+    internal async Task<OverdueTasks> CachedAsync(OrganisationId unit) =>
         unit == referenceData.Current.Directory.Root
             ? await sums.ForLeadersAsync(
                 unit,
@@ -81,52 +81,55 @@ public sealed class LateQueries(
             : await ReadAsync(unit, clock.Today);
 
     /// <summary>For commands and emails, which never use the cache.</summary>
-    internal async Task<LateWork> ReadAsync(OrganisationId unit, DateOnly today)
+    internal async Task<OverdueTasks> ReadAsync(OrganisationId unit, DateOnly today)
     {
         var current = referenceData.Current;
         return new(await store.WithinAsync(current.Directory.ReachAt(unit, today), today), current, today);
     }
 
-    internal void Forget() => sums.Forget<LateWork>(referenceData.Current.Directory.Root);
+    internal void ClearCache() => sums.Forget<OverdueTasks>(referenceData.Current.Directory.Root);
 
     internal async Task<LateHolderView[]> HoldersAsync(
-        IReadOnlyList<HeldWork> holders,
+        IReadOnlyList<AssigneeTasks> holders,
         LateFilter filter,
-        LateWork late,
+        OverdueTasks late,
         ViewContext context
     )
     {
-        var followedUpToday = await followUps.UrgedOnAsync(context.Today, holders.Select(assigned => assigned.Person));
+        var followedUpToday = await followUps.FollowedUpOnAsync(
+            context.Today,
+            holders.Select(assigned => assigned.Person)
+        );
         return [.. holders.Select(View)];
 
-        LateHolderView View(HeldWork assigned)
+        LateHolderView View(AssigneeTasks assigned)
         {
             var personFilter = assigned.IsHead
-                ? new(assigned.Holder.Organisation)
+                ? new(assigned.Assignee.Organisation)
                 : filter with
                 {
                     Holder = assigned.Person,
                 };
             var post =
-                $"{context.Role(assigned.Holder.Role)}, {context.Organisation(assigned.Holder.Organisation).Label}";
-            var isLed = assigned.IsHead || context.ToActOn(assigned.Items, personFilter).Any();
+                $"{context.Role(assigned.Assignee.Role)}, {context.Organisation(assigned.Assignee.Organisation).Label}";
+            var isLed = assigned.IsHead || context.Actionable(assigned.Items, personFilter).Any();
             return new(
                 assigned.Person.Value,
-                assigned.Holder.Name,
+                assigned.Assignee.Name,
                 post,
                 assigned.Items.Count,
                 late.DaysLate(assigned.Items[0]),
                 personFilter.Address
             )
             {
-                UrgeAddress = isLed ? personFilter.UrgeAddress : null,
+                UrgeAddress = isLed ? personFilter.FollowUpAddress : null,
                 IsUrgedToday = isLed && followedUpToday.Contains(assigned.Person),
                 AwayUntil = context.Organisations.AbsenceOf(assigned.Person, context.Today)?.To,
             };
         }
     }
 
-    internal static LateRowView Row(LateItem item, LateWork late, ViewContext context) =>
+    internal static LateRowView Row(OverdueItem item, OverdueTasks late, ViewContext context) =>
         new(
             Case: item.Case.Id.ToString(),
             Number: item.Case.Number,
@@ -139,14 +142,14 @@ public sealed class LateQueries(
         {
             Holders =
             [
-                .. item.Holders.Select(holder => $"{holder.Name}, {context.RoleWithin(holder.Role)}").Distinct(),
+                .. item.Assignees.Select(holder => $"{holder.Name}, {context.RoleInSentence(holder.Role)}").Distinct(),
             ],
         };
 
-    private static IEnumerable<LateItem> After(string? cursor, LateItem[] items) =>
+    private static IEnumerable<OverdueItem> After(string? cursor, OverdueItem[] items) =>
         Cursor.Read(cursor, 3) is [var day, var number, var id]
         && int.TryParse(day, out var due)
         && int.TryParse(id, out var deadline)
-            ? items.SkipWhile(item => LateWork.PlaceOf(item).CompareTo((due, number, deadline)) <= 0)
+            ? items.SkipWhile(item => OverdueTasks.SortKeyOf(item).CompareTo((due, number, deadline)) <= 0)
             : items;
 }

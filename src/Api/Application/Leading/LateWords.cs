@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Leading;
 internal static class LateWords
 {
     /// <summary>The step that has most of the work, and who holds the work at that step.</summary>
-    public static string CauseOf(LateGroup group, LateWork late, ViewContext context)
+    public static string CauseOf(LateGroup group, OverdueTasks late, ViewContext context)
     {
         var largest = late.BySteps(group)[0].Items;
         var step = context.Say(late.StepName(largest[0]));
@@ -19,31 +19,34 @@ internal static class LateWords
             1 when group.Items.Count == 1 => context.Say("đang", "it is"),
             1 => context.Say("việc lâu nhất", "the oldest is"),
             var count when count == group.Items.Count => context.Say("tất cả đều", "all are"),
-            var count => context.Say($"{Written.Number(count)} việc", $"{Written.Number(count)} are"),
+            var count => context.Say($"{DisplayFormat.Number(count)} việc", $"{DisplayFormat.Number(count)} are"),
         };
         var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
-        return SituationWords.Joined(stuck, MainAssignee(HeldWork.Of(largest), group, context));
+        return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Of(largest), group, context));
     }
 
     /// <summary>Empty if nobody holds the work.</summary>
     public static string HoldersOf(LateGroup group, ViewContext context)
     {
-        var assignees = HeldWork.Of(group.Items);
+        var assignees = AssigneeTasks.Of(group.Items);
         if (assignees.Length == 0)
             return "";
-        var people = Written.Number(assignees.Length);
+        var people = DisplayFormat.Number(assignees.Length);
         return MainAssignee(assignees, group, context)
             ?? context.Say($"do {people} người giữ", $"assigned to {people} people");
     }
 
     /// <summary>Names the person with the most tasks. Null if there is a tie.</summary>
     /// <param name="listed">the tasks in the linked list; the person's count covers all of them</param>
-    private static string? MainAssignee(HeldWork[] assignees, LateGroup listed, ViewContext context)
+    private static string? MainAssignee(AssigneeTasks[] assignees, LateGroup listed, ViewContext context)
     {
         if (assignees is not [var largest, ..] || assignees.ElementAtOrDefault(1)?.Items.Count == largest.Items.Count)
             return null;
-        var count = listed.Items.Count(item => item.IsHeldBy(largest.Person));
-        var sentence = context.Say($"{largest.Holder.Name} giữ {count} việc", $"{largest.Holder.Name} holds {count}");
+        var count = listed.Items.Count(item => item.IsAssignedTo(largest.Person));
+        var sentence = context.Say(
+            $"{largest.Assignee.Name} giữ {count} việc",
+            $"{largest.Assignee.Name} holds {count}"
+        );
         return count == largest.Items.Count
             ? sentence
             : sentence + context.Say(", kể cả ở bước khác", ", other steps included");

@@ -31,33 +31,33 @@ internal static class Leadership
     }
 
     /// <summary>A leader acts on others within the units that they lead, and never in a case about themselves.</summary>
-    public static bool MayActOn(this ViewContext context, LateItem item, LateHolder holder) =>
+    public static bool MayActOn(this ViewContext context, OverdueItem item, OverdueAssignee holder) =>
         holder.Person != context.Viewer.Person
         && item.Subject != context.Viewer.Person
         && context.Leads(holder.Organisation);
 
     /// <summary>The viewer holds the work, or leads its unit and is not its subject.</summary>
-    public static bool AnswersFor(this ViewContext context, LateItem item) =>
-        item.IsHeldBy(context.Viewer.Person)
+    public static bool IsResponsibleFor(this ViewContext context, OverdueItem item) =>
+        item.IsAssignedTo(context.Viewer.Person)
         || item.Subject != context.Viewer.Person && context.Leads(item.Case.Organisation);
 
-    public static bool AnswersFor(this ViewContext context, UrgedFigure figure) =>
+    public static bool IsResponsibleFor(this ViewContext context, UrgedFigure figure) =>
         context.Organisations.Find(new(figure.Unit)) is not null && context.Leads(new(figure.Unit));
 
     /// <summary>The items with only those assignees on whom the viewer may act. Items without any are left out.</summary>
-    public static IEnumerable<LateItem> ToActOn(
+    public static IEnumerable<OverdueItem> Actionable(
         this ViewContext context,
-        IEnumerable<LateItem> items,
+        IEnumerable<OverdueItem> items,
         LateFilter filter
     ) =>
         from item in items
-        let holders = item.Holders.RemoveAll(holder =>
+        let holders = item.Assignees.RemoveAll(holder =>
             holder.Person != (filter.Holder ?? holder.Person) || !context.MayActOn(item, holder)
         )
         where !holders.IsEmpty
         select item with
         {
-            Holders = holders,
+            Assignees = holders,
         };
 
     private static IEnumerable<ViewerPost> LeadingPosts(Viewer viewer) =>

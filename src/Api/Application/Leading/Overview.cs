@@ -9,7 +9,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Leading;
 
 /// <summary>One unit's figures in words, for the dashboard, the unit page and the weekly brief.</summary>
-internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Late, ViewContext Context)
+internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, OverdueTasks Late, ViewContext Context)
 {
     /// <summary>By parent. A unit that was merged or dissolved stays for a year, because what it did is still counted above it.</summary>
     private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> Children = new(
@@ -17,7 +17,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
             tree
                 .All.Where(unit => Enumerable.Range(0, 13).Any(months => unit.Exists(day.AddMonths(-months))))
                 .Select(unit => unit.Id)
-                .Order(TreePlace.OrderIn(tree, day))
+                .Order(TreePosition.OrderIn(tree, day))
                 .ToLookup(id => tree.ParentAt(id, day))
     );
 
@@ -44,24 +44,24 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
         }
     }
 
-    public IReadOnlyList<UnitFigure> Figures => [LateFigure, .. Book.Of(Unit)];
+    public IReadOnlyList<UnitFigure> Figures => [LateFigure, .. Metrics.Of(Unit)];
 
     public TargetPace? Pace =>
-        Book.Find(Unit, Figure.Admitted).Number is { N: { } done, Of: var target }
+        Metrics.Find(Unit, Figure.Admitted).Number is { N: { } done, Of: var target }
             ? new(done, target, Context.Today)
             : null;
 
     /// <summary>In the first weeks of a year, nobody is judged by its plan.</summary>
-    public bool IsYearStart => Book.Thresholds.IsYearStart(Context.Today);
+    public bool IsYearStart => Metrics.Thresholds.IsYearStart(Context.Today);
 
     public Signal PaceSignal =>
-        IsYearStart || Pace is not { } pace || Book.Find(Unit, Figure.Admitted).IsPartial
+        IsYearStart || Pace is not { } pace || Metrics.Find(Unit, Figure.Admitted).IsPartial
             ? Signal.Unknown
-            : Book.Thresholds.OfPace(pace);
+            : Metrics.Thresholds.OfPace(pace);
 
     public Signal LastYearSignal =>
-        Book.AdmittedLastYear(Unit) is { IsPartial: false } result
-            ? Book.Thresholds.OfResult(result.Number)
+        Metrics.AdmittedLastYear(Unit) is { IsPartial: false } result
+            ? Metrics.Thresholds.OfResult(result.Number)
             : Signal.Unknown;
 
     private OrganisationDirectory Tree => Context.Organisations;
@@ -73,7 +73,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
     /// overdue tasks.
     /// </summary>
     public OrganisationId[] NeedingAttention() =>
-        Book.Derived<OrganisationId[]>((Unit, Late), () =>
+        Metrics.GetOrCompute<OrganisationId[]>((Unit, Late), () =>
             [
                 .. from child in Below
                 let reasons = child.Reasons().Count()
@@ -115,7 +115,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
         );
     }
 
-    public string? Ended()
+    public string? EndedNote()
     {
         if (Exists)
             return null;
@@ -131,7 +131,8 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
         if (!Exists)
             yield break;
         foreach (
-            var figure in Book.Of(Unit)
+            var figure in Metrics
+                .Of(Unit)
                 .Where(figure => figure is { Id: UnitFigure.Paused or UnitFigure.NoSecretary, Number.N: > 0 })
         )
             yield return Reason(figure);
@@ -141,7 +142,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
                 $"kết nạp, kế hoạch đến nay {pace.Planned}",
                 $"admitted, {pace.Planned} planned by now"
             );
-            yield return Link(pace.Done, words, Book.Find(Unit, Figure.Admitted).Address);
+            yield return Link(pace.Done, words, Metrics.Find(Unit, Figure.Admitted).Address);
         }
     }
 

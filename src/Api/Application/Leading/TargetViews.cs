@@ -54,7 +54,7 @@ internal static class TargetViews
 
         int[] RunningTotals(FigurePeriod period, int months)
         {
-            var byMonth = metrics.Derived((unit, period), () =>
+            var byMonth = metrics.GetOrCompute((unit, period), () =>
                 metrics.Admissions(unit, period).CountBy(day => day.Month).ToArray()
             );
             return
@@ -68,7 +68,7 @@ internal static class TargetViews
 
     public static Text Verdict(Overview overview)
     {
-        if (!overview.Book.ThisYear.Targets.TryGetValue(overview.Unit, out var target))
+        if (!overview.Metrics.ThisYear.Targets.TryGetValue(overview.Unit, out var target))
             return new("Chưa ghi chỉ tiêu", "No target is entered");
         if (target == 0)
             return new("Chỉ tiêu năm nay là 0", "This year's target is 0");
@@ -93,7 +93,7 @@ internal static class TargetViews
     /// <summary>Null if the register knows nothing of last year.</summary>
     private static EndedYearView? YearEnded(Overview overview)
     {
-        var result = overview.Book.AdmittedLastYear(overview.Unit);
+        var result = overview.Metrics.AdmittedLastYear(overview.Unit);
         if (!result.Number.IsKnown)
             return null;
         var missing = FigureNumber.Written(result.Number.Of - result.Number.N ?? 0);

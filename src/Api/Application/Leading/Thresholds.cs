@@ -23,7 +23,7 @@ internal sealed class Thresholds
     public required int LatePoor { get; init; }
     public required int LapseDays { get; init; }
     public required int LaunchDays { get; init; }
-    public required int UrgingDays { get; init; }
+    public required int FollowUpDays { get; init; }
 
     public static Thresholds Of(ReferenceData current, DateOnly today)
     {
@@ -43,7 +43,7 @@ internal sealed class Thresholds
             LatePoor = Count("figures.late-poor"),
             LapseDays = Count("figures.lapse-days"),
             LaunchDays = Count("figures.launch-days"),
-            UrgingDays = Count("figures.urging-days"),
+            FollowUpDays = Count("figures.urging-days"),
         };
 
         int Count(string rule) => current.Rules.At(rule, today, current.Province).Count;

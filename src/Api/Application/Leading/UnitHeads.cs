@@ -16,35 +16,35 @@ internal sealed class UnitHeads(OrganisationId targetUnit, ViewContext context)
     );
 
     /// <summary>Groups tasks by the head above their assignee. A task without such a head stays with its assignee.</summary>
-    public HeldWork[] Gather(IEnumerable<HeldWork> holders) =>
+    public AssigneeTasks[] GroupByHead(IEnumerable<AssigneeTasks> holders) =>
         [
             .. from assigned in holders
             from item in assigned.Items
-            let head = HeadFor(item, assigned.Holder)
-            group (Receiver: head ?? assigned.Holder, IsHead: head is not null, Item: item) by (
-                head ?? assigned.Holder
+            let head = HeadFor(item, assigned.Assignee)
+            group (Receiver: head ?? assigned.Assignee, IsHead: head is not null, Item: item) by (
+                head ?? assigned.Assignee
             ).Person into ofRecipient
             let items = ofRecipient
                 .Select(line => line.Item)
-                .DistinctBy(LateWork.PlaceOf)
-                .OrderBy(LateWork.PlaceOf)
+                .DistinctBy(OverdueTasks.SortKeyOf)
+                .OrderBy(OverdueTasks.SortKeyOf)
                 .ToList()
             let main = ofRecipient.MaxBy(line => line.IsHead)
             orderby items.Count descending
-            select new HeldWork(main.Receiver, items) { IsHead = main.IsHead },
+            select new AssigneeTasks(main.Receiver, items) { IsHead = main.IsHead },
         ];
 
-    private LateHolder? HeadFor(LateItem item, LateHolder holder)
+    private OverdueAssignee? HeadFor(OverdueItem item, OverdueAssignee holder)
     {
         if (UnitOf(holder) is not { } unit || !tree.IsWithin(item.Case.Organisation, unit, context.Today))
             return null;
         if (HeadOf(unit) is not { } post || post.Person == item.Subject)
             return null;
-        var head = new LateHolder(post.Person, post.Name, post.Role, unit, holder.WorkItem);
+        var head = new OverdueAssignee(post.Person, post.Name, post.Role, unit, holder.WorkItem);
         return context.MayActOn(item, head) ? head : null;
     }
 
-    private OrganisationId? UnitOf(LateHolder holder) =>
+    private OrganisationId? UnitOf(OverdueAssignee holder) =>
         tree.AncestorsAt(holder.Organisation, context.Today)
             .Prepend(holder.Organisation)
             .Where(unit => (isOwnUnit ? tree.ParentAt(unit, context.Today) : unit) == targetUnit)

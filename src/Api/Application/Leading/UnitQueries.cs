@@ -12,12 +12,12 @@ namespace Procedures.Api.Application.Leading;
 
 /// <summary>The page of a unit and its lists. Each answers null for a unit that the viewer does not see.</summary>
 public sealed class UnitQueries(
-    UnitBooks metricsReader,
-    DutyBooks duties,
+    UnitMetricsReader metricsReader,
+    DutyStatusReader duties,
     LateQueries late,
     CampaignQueries campaigns,
     ProvinceSums sums,
-    Views views
+    ViewContexts views
 )
 {
     private const int MostLines = 5;
@@ -44,7 +44,7 @@ public sealed class UnitQueries(
         )
         {
             Bottleneck = own.Bottleneck(),
-            Ended = own.Ended(),
+            Ended = own.EndedNote(),
         };
     }
 
@@ -65,7 +65,7 @@ public sealed class UnitQueries(
                 .Prepend(top)
                 .Select(row => new UnitRowView(
                     context.Organisation(row.Unit),
-                    row.Ended(),
+                    row.EndedNote(),
                     [.. row.Figures.Select(row.View)]
                 )),
         ];
@@ -76,7 +76,7 @@ public sealed class UnitQueries(
         var context = views.Context(viewer, language);
         if (FigureQueries.UnitOf(viewer, query.Unit, context) is not { } unit)
             return null;
-        var metrics = await metricsReader.ShownAsync(unit);
+        var metrics = await metricsReader.CachedAsync(unit);
         var month = metrics.Meetings.Months.FirstOrDefault(period => period.Id == query.Month);
         return query.Figure switch
         {
@@ -97,13 +97,13 @@ public sealed class UnitQueries(
             _ => null,
         };
 
-        async Task<LapsedDuty?> LapsedAsync() => (await duties.ShownAsync(unit)).Lapses.Find(unit, query.Duty);
+        async Task<LapsedDuty?> LapsedAsync() => (await duties.CachedAsync(unit)).Lapses.Find(unit, query.Duty);
 
         UnitListView List(UnitFigure figure, IEnumerable<OrganisationId> rows)
         {
             var tree = context.Organisations;
             var (page, next) = OrganisationQueries.PageAfter(
-                rows.Order(TreePlace.OrderIn(tree, context.Today)),
+                rows.Order(TreePosition.OrderIn(tree, context.Today)),
                 query.Cursor,
                 PageSize,
                 tree,
@@ -131,7 +131,7 @@ public sealed class UnitQueries(
             var parent = context.Organisations.ParentAt(row, context.Today);
             return SituationWords.Joined(
                 parent is { } committee && committee != unit ? context.Organisation(committee).Name : null,
-                head is null ? null : $"{head.Name}, {context.RoleWithin(head.Role)}",
+                head is null ? null : $"{head.Name}, {context.RoleInSentence(head.Role)}",
                 since is null ? null : context.Say($"chưa họp từ {since.Name.Vi}", $"no meeting since {since.Name.En}")
             );
         }
@@ -139,8 +139,8 @@ public sealed class UnitQueries(
 
     internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context, bool allMonths = true)
     {
-        var readingLate = late.ShownAsync(unit);
-        return new(unit, await metricsReader.ShownAsync(unit, allMonths), await readingLate, context);
+        var readingLate = late.CachedAsync(unit);
+        return new(unit, await metricsReader.CachedAsync(unit, allMonths), await readingLate, context);
     }
 
     internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
@@ -149,10 +149,10 @@ public sealed class UnitQueries(
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {
         var filter = new LateFilter(overview.Unit);
-        var holders = HeldWork.Of(overview.Late.List(filter)).Take(MostLines);
+        var holders = AssigneeTasks.Of(overview.Late.List(filter)).Take(MostLines);
         return new()
         {
-            At = overview.Book.At.InVietnam,
+            At = overview.Metrics.At.InVietnam,
             Targets = [TargetViews.Of(overview)],
             Campaigns = overview.Campaigns(running),
             Attention = [.. overview.Attention().Take(MostLines)],

@@ -9,15 +9,15 @@ namespace Procedures.Api.Application.Mail;
 /// <summary>A reminder or notice to one person, seen against the present state of its case.</summary>
 /// <param name="Id">its row in the outbox</param>
 /// <param name="At">when the case caused it</param>
-/// <param name="About">the case and the recipient on the morning of the email</param>
-internal sealed record CaseNews(long Id, Instant At, MailModel Says, MailSubject About)
+/// <param name="Context">the case and the recipient on the morning of the email</param>
+internal sealed record CaseNews(long Id, Instant At, MailModel Model, MailContext Context)
 {
-    public CaseState Case => About.Case;
+    public CaseState Case => Context.Case;
 
-    public bool IsRestricted => About.IsHidden || Case.Class.IsNeedToKnow();
+    public bool IsRestricted => Context.IsRestricted || Case.Class.IsNeedToKnow();
 
     /// <summary>Null for a notice.</summary>
-    public ReminderMail? Reminder => Says as ReminderMail;
+    public ReminderMail? Reminder => Model as ReminderMail;
 
     /// <summary>The limit that a reminder is about. Null for a notice, and once the deadline has ended.</summary>
     public TimeLimit? Limit => Deadline is null ? null : WorkLimits.LimitOf(Deadline);
@@ -57,13 +57,13 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Says, MailSubject
     /// <summary>The open work that a reminder's deadline limits.</summary>
     public IEnumerable<WorkItem> Work =>
         Case.WorkItems.Values.Where(item =>
-            item.Id == Deadline?.WorkItem || Span?.Covers(item.Step, About.Definition!) == true
+            item.Id == Deadline?.WorkItem || Span?.Covers(item.Step, Context.Definition!) == true
         );
 
     private Deadline? Deadline => Reminder is null ? null : Case.Deadlines.GetValueOrDefault(Reminder.Deadline);
 
     private Span? Span =>
-        About.Definition?.Spans.FirstOrDefault(span => Deadline?.IsSpan == true && span.Id == Deadline.Of);
+        Context.Definition?.Spans.FirstOrDefault(span => Deadline?.IsSpan == true && span.Id == Deadline.Of);
 
     public bool IsAbout(OwnWork task) => task.Case == Case.Id && Work.Any(item => item.Id == task.Item);
 }

@@ -10,11 +10,11 @@ namespace Procedures.Api.Application.Mail;
 /// </summary>
 internal static class InvitationContent
 {
-    public static MailContent Of(InvitationMail invitation, MailSubject context)
+    public static MailContent Of(InvitationMail invitation, MailContext context)
     {
         var meeting = invitation.Called;
         var day = meeting.On.InWords(context.Language);
-        var title = context.IsHidden ? context.Say("Họp", "Meeting") : context.ProcedureName;
+        var title = context.IsRestricted ? context.Say("Họp", "Meeting") : context.ProcedureName;
         var words = context.Words(MailKinds.Invitation);
         return new MailContent
         {
@@ -34,7 +34,7 @@ internal static class InvitationContent
             Lead = Lead(meeting, words, day, title),
             Lines = [.. Lines(meeting, context)],
             Paragraphs =
-                meeting.Agenda is { } agenda && !context.IsHidden && meeting.News != MeetingNews.CalledOff
+                meeting.Agenda is { } agenda && !context.IsRestricted && meeting.News != MeetingNews.CalledOff
                     ?
                     [
                         words.Say("agenda"),
@@ -50,7 +50,7 @@ internal static class InvitationContent
                 TypedTime.Read(meeting.Time),
                 title,
                 meeting.Place,
-                context.IsHidden ? null : meeting.Agenda
+                context.IsRestricted ? null : meeting.Agenda
             )
             {
                 IsCancelled = meeting.News == MeetingNews.CalledOff,
@@ -71,14 +71,14 @@ internal static class InvitationContent
             ),
         };
 
-    private static IEnumerable<MailLine> Lines(MeetingCalled meeting, MailSubject context)
+    private static IEnumerable<MailLine> Lines(MeetingCalled meeting, MailContext context)
     {
         yield return new(context.Say("Đơn vị", "Organisation"), context.Organisation);
         if (meeting is { Place: { } place, News: not MeetingNews.CalledOff })
             yield return new(context.Say("Nơi họp", "Place"), place);
         if (meeting.Changed is { } changed)
             yield return new(context.Say("Thay đổi", "Changed"), changed.In(context.Language));
-        if (meeting.Reason is { } reason && !context.IsHidden)
+        if (meeting.Reason is { } reason && !context.IsRestricted)
             yield return new(context.Say("Lý do", "Reason"), reason);
     }
 }

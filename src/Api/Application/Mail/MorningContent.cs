@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Mail;
 /// <param name="lateUnits">the lines about overdue work below the reader</param>
 internal sealed class MorningContent(MorningMail mail, MorningItems items, ImmutableArray<MailItem> lateUnits)
 {
-    private readonly MailWords words = items.Register.Words(MailKinds.Morning, mail.Day, items.Language);
+    private readonly MailWords words = items.ReferenceData.Words(MailKinds.Morning, mail.Day, items.Language);
 
     /// <summary>The weekly brief shows these too.</summary>
     public ImmutableArray<MailSection> Sections()
@@ -31,7 +31,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
     }
 
     /// <returns>null if nothing in the email is true any more</returns>
-    public MailContent? Whole()
+    public MailContent? Build()
     {
         var sections = Sections();
         if (sections.IsEmpty)

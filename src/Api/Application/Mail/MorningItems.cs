@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Mail;
 internal sealed record MorningItems(
     DateOnly Day,
     IReadOnlyDictionary<CaseId, CaseSummary> Cases,
-    ReferenceData Register,
+    ReferenceData ReferenceData,
     MailAddresses Addresses,
     Language Language
 )
@@ -25,13 +25,18 @@ internal sealed record MorningItems(
     public Definition? Draft { get; init; }
 
     public string NameOf(CaseSummary summary) =>
-        CaseNames.FromStoredName(Language, summary.SubjectName, summary.Organisation, Register.Directory);
+        CaseNameTranslation.FromStoredName(
+            Language,
+            summary.SubjectName,
+            summary.Organisation,
+            ReferenceData.Directory
+        );
 
     public MailItem OfTask(MorningTask task)
     {
         var summary = Cases[task.Case];
-        var definition = Draft ?? Register.Definitions.Find(summary.DefinitionVersion);
-        var calendar = Register.CalendarOf(summary.Organisation, Day);
+        var definition = Draft ?? ReferenceData.Definitions.Find(summary.DefinitionVersion);
+        var calendar = ReferenceData.CalendarOf(summary.Organisation, Day);
         var limits = task.Limits
             ?? new(task.Due is { } due ? [new(LimitKind.Step, task.Step, due, Statutory: false)] : []);
         var left = limits.Binding is { } binding ? DaysLeftText(binding, calendar) + SuffixOf(limits) : null;
@@ -108,7 +113,7 @@ internal sealed record MorningItems(
     private string? Warning(string step, WorkLimits limits, Definition definition, WorkingCalendar calendar)
     {
         var shortfall = Shortfall.Find(step, limits, definition, Day, calendar, rule =>
-            Register.Rules.TryAt(rule, Day, out var value, Register.Province) ? value : null
+            ReferenceData.Rules.TryAt(rule, Day, out var value, ReferenceData.Province) ? value : null
         );
         return shortfall?.Words.In(Language);
     }
@@ -130,7 +135,8 @@ internal sealed record MorningItems(
         return name.StartsWith(organisation, StringComparison.Ordinal) ? name : Joined(", ", name, organisation);
     }
 
-    private string OrganisationOf(CaseSummary summary) => Register.Directory.LabelOf(summary.Organisation).In(Language);
+    private string OrganisationOf(CaseSummary summary) =>
+        ReferenceData.Directory.LabelOf(summary.Organisation).In(Language);
 
     private string? NewsOf(MorningTask task) =>
         task.News switch

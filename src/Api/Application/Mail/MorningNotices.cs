@@ -28,7 +28,7 @@ internal static class MorningNotices
     }
 
     /// <summary>Returns the lines of everything that no listed task shows. Several reminders of one deadline share a line.</summary>
-    public static IEnumerable<MorningNotice> Beside(IReadOnlyList<OwnWork> listed, IReadOnlyList<CaseNews> news)
+    public static IEnumerable<MorningNotice> NotCoveredBy(IReadOnlyList<OwnWork> listed, IReadOnlyList<CaseNews> news)
     {
         var reminders = news.Where(entry => entry.Reminder is not null && !listed.Any(entry.IsAbout))
             .OrderByDescending(entry => entry.IsImportant)
@@ -43,7 +43,7 @@ internal static class MorningNotices
 
     private static MorningNotice OfNotice(CaseNews news)
     {
-        var notice = (NoticeMail)news.Says;
+        var notice = (NoticeMail)news.Model;
         var step = InBothLanguages(news, context => context.NameOf(notice.Step));
         return new(news.Case.Id, notice.Subject, notice.Body, Passing: false, step)
         {
@@ -55,17 +55,17 @@ internal static class MorningNotices
     /// <summary>Counts the days anew, because the reminder may have waited.</summary>
     private static MorningNotice OfReminder(CaseNews news)
     {
-        var today = news.About.AsOf;
+        var today = news.Context.AsOf;
         var work = news.Work.Where(item => !IsRestricted(item, news)).ToArray();
         // the step's own day must not hide an earlier limit
         var limit =
             news.Limit!.Kind == LimitKind.Step && work is [var only]
-                ? WorkLimits.Of(only, news.Case, news.About.Definition!).Binding!
+                ? WorkLimits.Of(only, news.Case, news.Context.Definition!).Binding!
                 : news.Limit;
-        var daysLeft = limit.DaysLeft(today, news.About.Register.CalendarOf(news.Case.Organisation, today));
+        var daysLeft = limit.DaysLeft(today, news.Context.ReferenceData.CalendarOf(news.Case.Organisation, today));
         var reminder = news.Reminder! with { Due = limit.Due, DaysLeft = daysLeft };
         var own = work.FirstOrDefault(item =>
-            MailSubject.HoldersOf(item).Any(holder => holder.Person == news.About.Person)
+            MailContext.AssigneesOf(item).Any(holder => holder.Person == news.Context.Person)
         );
         return new(
             news.Case.Id,
@@ -83,12 +83,12 @@ internal static class MorningNotices
             IsToMember = IsToMember(news),
         };
 
-        string Deadline(MailSubject context) =>
+        string Deadline(MailContext context) =>
             news.IsOfWatchedDay
                 ? $"{limit.Due.Print()}"
                 : $"{LimitWords.Name(limit, context.Definition).In(context.Language)}: {limit.Due.Print()}";
 
-        IEnumerable<string> Details(MailSubject context)
+        IEnumerable<string> Details(MailContext context)
         {
             yield return $"{context.ProcedureName}, {context.Organisation}";
             var calendarDays = limit.Due.DayNumber - today.DayNumber;
@@ -97,20 +97,20 @@ internal static class MorningNotices
             else if (calendarDays > 0)
                 yield return context.Say($"{calendarDays} ngày nữa", $"Days to go: {calendarDays}");
             foreach (var item in work)
-                yield return $"{context.Say("Đang chờ", "Waiting for")} {context.NamesOfHolders(item)}: {context.NameOf(item.Step)}";
+                yield return $"{context.Say("Đang chờ", "Waiting for")} {context.AssigneeNames(item)}: {context.NameOf(item.Step)}";
         }
     }
 
     private static bool IsRestricted(WorkItem item, CaseNews news) =>
-        Projection.ClassOf(item.Step, news.Case.Class, news.About.Definition).IsNeedToKnow();
+        Projection.ClassOf(item.Step, news.Case.Class, news.Context.Definition).IsNeedToKnow();
 
     private static bool IsToMember(CaseNews news) =>
-        news.About.WorkItemFor(null) is null
-        && !news.About.Register.Directory.PostsOf(news.About.Person, news.About.AsOf).Any();
+        news.Context.WorkItemFor(null) is null
+        && !news.Context.ReferenceData.Directory.PostsOf(news.Context.Person, news.Context.AsOf).Any();
 
-    private static Text InBothLanguages(CaseNews news, Func<MailSubject, string> write) =>
+    private static Text InBothLanguages(CaseNews news, Func<MailContext, string> write) =>
         new(
-            write(news.About with { Language = Language.Vietnamese }),
-            write(news.About with { Language = Language.English })
+            write(news.Context with { Language = Language.Vietnamese }),
+            write(news.Context with { Language = Language.English })
         );
 }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Mail;
 internal static class MorningPreview
 {
     /// <param name="context">the case while the reminder's deadline runs</param>
-    public static MailContent Of(Reminded reminded, Recipient to, MailSubject context)
+    public static MailContent Of(Reminded reminded, Recipient to, MailContext context)
     {
         var @case = context.Case;
         var news = new CaseNews(Id: 0, Instant.StartOf(context.AsOf), ReminderMail.From(reminded, to), context);
@@ -28,7 +28,7 @@ internal static class MorningPreview
             Tasks: [.. tasks.Select(task => MorningNotices.TaskOf(task, [news]))],
             MoreTasks: 0,
             Units: [],
-            Notices: [.. MorningNotices.Beside(tasks, [news])],
+            Notices: [.. MorningNotices.NotCoveredBy(tasks, [news])],
             Parked: []
         )
         {
@@ -38,13 +38,13 @@ internal static class MorningPreview
         {
             [@case.Id] = new(@case.Id, @case.Number, @case.Name, @case.DefinitionVersion, @case.Organisation),
         };
-        var items = new MorningItems(context.AsOf, cases, context.Register, context.Addresses, context.Language)
+        var items = new MorningItems(context.AsOf, cases, context.ReferenceData, context.Addresses, context.Language)
         {
             Draft = context.Definition,
         };
-        return new MorningContent(mail, items, lateUnits: []).Whole()!;
+        return new MorningContent(mail, items, lateUnits: []).Build()!;
 
-        bool IsOwn(WorkItem item) => MailSubject.HoldersOf(item).Any(holder => holder.Person == to.Person);
+        bool IsOwn(WorkItem item) => MailContext.AssigneesOf(item).Any(holder => holder.Person == to.Person);
 
         OwnWork TaskOf(WorkItem item)
         {

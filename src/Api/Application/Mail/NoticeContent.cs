@@ -8,11 +8,11 @@ internal static class NoticeContent
 {
     private static readonly char[] LineEnds = ['\r', '\n'];
 
-    public static MailContent Of(NoticeMail notice, MailSubject context) =>
+    public static MailContent Of(NoticeMail notice, MailContext context) =>
         Of(notice, context, context.Words(MailKinds.Notice));
 
-    private static MailContent Of(NoticeMail notice, MailSubject context, MailWords words) =>
-        context.IsHidden
+    private static MailContent Of(NoticeMail notice, MailContext context, MailWords words) =>
+        context.IsRestricted
             ? ForRestrictedStep(context, words)
             : new()
             {
@@ -37,7 +37,7 @@ internal static class NoticeContent
                 Footer = words.Say("footer"),
             };
 
-    private static MailContent ForRestrictedStep(MailSubject context, MailWords words) =>
+    private static MailContent ForRestrictedStep(MailContext context, MailWords words) =>
         new()
         {
             Language = context.Language,

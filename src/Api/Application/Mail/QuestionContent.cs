@@ -5,9 +5,9 @@ namespace Procedures.Api.Application.Mail;
 /// <summary>The email about a question or its answer. It holds none of their words, because an administrator may read the outbox.</summary>
 internal static class QuestionContent
 {
-    public static MailContent Of(QuestionMail mail, MailSubject context)
+    public static MailContent Of(QuestionMail mail, MailContext context)
     {
-        if (context.IsHidden)
+        if (context.IsRestricted)
             return RestrictedContent.Of(context, due: null);
         var number = context.Case.Number;
         var news = mail.IsAnswer

@@ -10,11 +10,11 @@ namespace Procedures.Api.Application.Mail;
 /// </summary>
 internal static class ReminderContent
 {
-    public static MailContent Of(ReminderMail reminder, MailSubject context)
+    public static MailContent Of(ReminderMail reminder, MailContext context)
     {
         var words = context.Words(MailKinds.Reminder);
         var stage = Stage.Of(reminder, context);
-        if (context.IsHidden)
+        if (context.IsRestricted)
             return ForRestrictedStep(reminder, context, words, stage);
         var step = context.NameOf(reminder.Of);
         var @case = context.Case;
@@ -47,7 +47,7 @@ internal static class ReminderContent
         };
     }
 
-    private static ImmutableArray<MailLine> Lines(ReminderMail reminder, MailSubject context, string step, Stage stage)
+    private static ImmutableArray<MailLine> Lines(ReminderMail reminder, MailContext context, string step, Stage stage)
     {
         var deadline = context.Case.Deadlines.GetValueOrDefault(reminder.Deadline);
         var (statutory, rule) = DeadlineRuleOf(reminder.Of, context);
@@ -56,7 +56,7 @@ internal static class ReminderContent
         lines.Add(new(context.Say("Về", "About"), context.CaseName));
         lines.Add(new(context.Say("Hồ sơ", "Case"), $"{context.Case.Number} · {context.ProcedureName}"));
         lines.Add(new(context.Say("Đơn vị", "Organisation"), context.Organisation));
-        if (context.HandlersOf(reminder.Deadline) is { } handlers)
+        if (context.AssigneeNamesFor(reminder.Deadline) is { } handlers)
             lines.Add(new(context.Say("Người xử lý", "Handled by"), handlers));
         var explanation =
             deadline is { Explanation: { Vi.Length: > 0 } words } && deadline.Due == reminder.Due
@@ -83,7 +83,7 @@ internal static class ReminderContent
 
     private static IEnumerable<string> WhatToDo(
         ReminderMail reminder,
-        MailSubject context,
+        MailContext context,
         MailWords words,
         Stage stage,
         bool isAssignee
@@ -113,7 +113,7 @@ internal static class ReminderContent
     /// <summary>Writes the email for a day that simply arrives, such as the end of a probation. Nobody can be late for it.</summary>
     private static MailContent ForWatchedDate(
         ReminderMail reminder,
-        MailSubject context,
+        MailContext context,
         string name,
         MailWords words
     ) =>
@@ -145,7 +145,7 @@ internal static class ReminderContent
     /// <summary>A restricted step: nothing but the number of the case and the day.</summary>
     private static MailContent ForRestrictedStep(
         ReminderMail reminder,
-        MailSubject context,
+        MailContext context,
         MailWords words,
         Stage stage
     )
@@ -170,7 +170,7 @@ internal static class ReminderContent
         };
     }
 
-    private static (bool Statutory, string? Rule) DeadlineRuleOf(string stepOrSpan, MailSubject context) =>
+    private static (bool Statutory, string? Rule) DeadlineRuleOf(string stepOrSpan, MailContext context) =>
         context.Definition?.Nodes.GetValueOrDefault(stepOrSpan) is HumanStep { Deadline: { } deadline }
             ? (deadline.Statutory, deadline.Rule)
         : context.Definition?.Spans.FirstOrDefault(span => span.Id == stepOrSpan) is { } foundSpan
@@ -182,7 +182,7 @@ internal static class ReminderContent
     /// <summary>The state of the deadline on the day of the email.</summary>
     private sealed record Stage(int DaysLeft, int DaysLate, bool Today)
     {
-        public static Stage Of(ReminderMail reminder, MailSubject context) =>
+        public static Stage Of(ReminderMail reminder, MailContext context) =>
             new(
                 Math.Max(0, reminder.DaysLeft),
                 context.AsOf > reminder.Due ? Math.Max(1, -reminder.DaysLeft) : 0,

@@ -28,7 +28,7 @@ internal static class RestrictedContent
     }
 
     /// <param name="due">the day that it is about</param>
-    public static MailContent Of(MailSubject context, DateOnly? due) =>
+    public static MailContent Of(MailContext context, DateOnly? due) =>
         Of(1, context.AsOf, due, context.Addresses, context.Language);
 
     private static MailContent Of(int count, DateOnly day, DateOnly? due, MailAddresses addresses, Language language)

@@ -57,7 +57,12 @@ public sealed record MeetingFiguresView(
 );
 
 /// <summary>Counts the meetings that cells have entered in a year, so that nobody has to report them.</summary>
-public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache referenceData, ProvinceSums sums, Views views)
+public sealed class MeetingFigures(
+    MeetingStore store,
+    ReferenceDataCache referenceData,
+    ProvinceSums sums,
+    ViewContexts views
+)
 {
     /// <param name="within">null: as high as the viewer sees</param>
     public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId? within, Language language)
@@ -136,7 +141,7 @@ public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache refere
                 .. rhythm
                     .Cells.Select(cell => new CellMeetingsView(
                         context.Organisation(cell.Cell),
-                        context.OrganisationWords(cell.Cell),
+                        context.OrganisationWithParents(cell.Cell),
                         regularCells.Contains(cell.Cell),
                         cell.Meetings.ToDictionary(pair => pair.Key, pair => pair.Value.Outcome)
                     ))

@@ -23,7 +23,7 @@ public sealed class DailyOpenings(
     DueWorkStore reads,
     ScheduleStore schedules,
     PeriodOpenings periods,
-    Suggesting suggesting,
+    SuggestionFinder suggesting,
     ILogger<DailyOpenings> log
 )
 {
@@ -59,7 +59,7 @@ public sealed class DailyOpenings(
         if (LooksForSuggestions(now.Day, goal))
             await SuggestAsync(current, now, cancel);
         if (opened >= BatchSize)
-            await database.MeasureAsync(cancel);
+            await database.UpdateStatisticsAsync(cancel);
         // Move the schedule last. If the host dies earlier, the run is repeated, and the database keys prevent duplicate cases.
         var today = Instant.StartOf(now.Day) + Morning;
         var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;
@@ -135,7 +135,12 @@ public sealed class DailyOpenings(
     )
     {
         await foreach (
-            var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel)
+            var record in reads.MembersWithoutOpenCaseAsync(
+                definition.Id,
+                StateRequiredBy(daily.Members),
+                today,
+                cancel
+            )
         )
         {
             var takesPart = firstDay.Opens(record.Cell, period: null, current.Directory, today);
@@ -208,7 +213,7 @@ public sealed class DailyOpenings(
     /// <summary>
     /// Returns the member state that the condition requires, or null if there is none. With it, only part of the register has to be read.
     /// </summary>
-    internal static string? StateAskedBy(Condition condition) =>
+    internal static string? StateRequiredBy(Condition condition) =>
         condition switch
         {
             Compare
@@ -217,7 +222,7 @@ public sealed class DailyOpenings(
                 Operator: Operator.Is,
                 Value: LiteralTerm { Value: var state }
             } => state.Print() is { Length: > 0 } name ? name : null,
-            All all => all.Conditions.Select(StateAskedBy).FirstOrDefault(state => state is not null),
+            All all => all.Conditions.Select(StateRequiredBy).FirstOrDefault(state => state is not null),
             _ => null,
         };
 

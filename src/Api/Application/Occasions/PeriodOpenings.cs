@@ -75,7 +75,7 @@ public sealed class PeriodOpenings(
                 .. current.Directory.All.Where(organisation => !existing.HasAll(organisation.Id.Value)),
             ];
             if (candidates.Length > 0)
-                foreach (var (key, value) in await reads.NotedAsync(current.Directory, cancel))
+                foreach (var (key, value) in await reads.RecordsAsync(current.Directory, cancel))
                     preloaded[key] = value;
             var facts = Facts(current, preloaded);
             foreach (var organisation in candidates)
@@ -234,7 +234,7 @@ public sealed class PeriodOpenings(
         [
             .. AutomaticOpenings(definition)
                 .Where(opening => !opening.OfOrganisations)
-                .Select(opening => DailyOpenings.StateAskedBy(opening.Scope))
+                .Select(opening => DailyOpenings.StateRequiredBy(opening.Scope))
                 .Distinct(),
         ];
         return states.Contains(null) ? [null] : states;

@@ -27,11 +27,11 @@ public sealed record SuggestionView(
 /// </summary>
 public sealed class SuggestedWork(
     SuggestionStore suggestions,
-    Suggesting suggesting,
+    SuggestionFinder suggesting,
     CaseRunner runner,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The page size.</summary>
@@ -86,7 +86,7 @@ public sealed class SuggestedWork(
         viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(ReaderOf(viewer), cancel);
 
     /// <summary>Opens the suggested case.</summary>
-    public async Task<ActResult> OpenAsync(
+    public async Task<CommandResult> OpenAsync(
         Viewer viewer,
         long id,
         Idempotency? idempotency = null,
@@ -94,7 +94,7 @@ public sealed class SuggestedWork(
     )
     {
         if (await FindAsync(viewer, id, cancel) is not { } found)
-            return ActResult.No(Gone);
+            return CommandResult.Refused(Gone);
         var context = views.Context(viewer, Language.Vietnamese);
         var subject = found.Person is { } person
             ? new Subject(Subject.Member, person, null, "")
@@ -140,7 +140,9 @@ public sealed class SuggestedWork(
         if (!viewer.IsUnconfirmed)
             return new(viewer.Person, [.. posts], Hidden: []);
         var current = referenceData.Current;
-        var restricted = current.Definitions.Drawn.Where(definition => definition.Class.IsNeedToKnow());
+        var restricted = current.Definitions.PublishedOrSwitchedOff.Where(definition =>
+            definition.Class.IsNeedToKnow()
+        );
         return new(
             viewer.Person,
             [.. posts.Where(post => !current.Directory.Roles.IsInspection(post.Role))],

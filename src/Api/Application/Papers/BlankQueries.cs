@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Papers;
 public sealed record PaperGapView(string Paper, string Id, string Label);
 
 /// <summary>The pages ask for every blank before a step is sent. The API does not, and reports them afterwards.</summary>
-public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, Views views)
+public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
     /// <summary>Returns the gaps in the papers that a task has made. Of a list, only the row of its own case is read.</summary>
     public async Task<IReadOnlyList<PaperGapView>> GapsAsync(Viewer viewer, WorkItemKey key)
@@ -22,12 +22,12 @@ public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, Views vi
         var completion = found.Entries.LastOrDefault(entry =>
             entry.Events.OfType<WorkItemCompleted>().Any(done => done.WorkItem == key.Item)
         );
-        var papers = CasePapers.Of(found.Entries, found.Drawing, views.Context(viewer, Language.Vietnamese));
+        var papers = CasePapers.Of(found.Entries, found.Definition, views.Context(viewer, Language.Vietnamese));
 
         var gaps = new List<PaperGapView>();
         foreach (var paper in papers.Where(paper => paper.Entry == completion?.Number))
         {
-            var ownRow = new ListedCase(PaperPrinter.AsOf(found.Entries, paper.Entry), found.Drawing, paper.Step);
+            var ownRow = new ListedCase(PaperPrinter.AsOf(found.Entries, paper.Entry), found.Definition, paper.Step);
             var content = await printer.PrintListAsync(paper, found, viewer, [ownRow]);
             var open = content.Blanks.Where(blank => blank.IsOpen);
             gaps.AddRange(open.Select(blank => new PaperGapView(paper.Id, blank.Id, blank.Label)));

@@ -25,9 +25,9 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
     ) =>
         await files.SaveAsync(content, name, viewer.Person, MaxBytes, cancel: cancel) switch
         {
-            FileSaving.Saved { File: var stored } => (stored, null),
-            FileSaving.TooLarge => (null, Refusals.TooLarge(MaxBytes)),
-            FileSaving.TooMuch => (null, UploadAllowances.Spent),
+            UploadResult.Saved { File: var stored } => (stored, null),
+            UploadResult.TooLarge => (null, Refusals.TooLarge(MaxBytes)),
+            UploadResult.TooMuch => (null, UploadAllowances.Spent),
             _ => (null, WrongType),
         };
 

@@ -45,7 +45,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         var books = new List<PaperBookView>();
         foreach (var series in SeriesOf(issuer))
         {
-            var (_, last) = await PaperBookStore.OpenAsync(
+            var (_, last) = await PaperBookStore.CurrentBookAsync(
                 Read,
                 issuer,
                 series.Key,
@@ -139,7 +139,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         string series
     )
     {
-        var (open, last) = await PaperBookStore.OpenAsync(
+        var (open, last) = await PaperBookStore.CurrentBookAsync(
             session.ReadAsync,
             organisation.Id,
             series,

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Papers;
 /// <summary>What has happened to a paper since it was made.</summary>
 /// <param name="RevokedBy">the number of the paper that has revoked it in the register</param>
 /// <param name="CorrectedOn">the days of the corrections that changed what it states, but have no paper of their own</param>
-internal sealed record PaperFate(
+internal sealed record PaperUpdates(
     string? RevokedBy,
     IReadOnlyList<PaperView> Corrections,
     IReadOnlyList<DateOnly> CorrectedOn,
@@ -44,7 +44,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     public string In(Language language) => $"{Title.In(language)}. {Detail?.In(language)}".TrimEnd();
 
     /// <summary>Returns every notice of a paper. A new kind of notice is added here.</summary>
-    internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperFate fate)
+    internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperUpdates fate)
     {
         if (fate.VoidRows.Count > 0)
             yield return PartlyVoid(fate.VoidRows);

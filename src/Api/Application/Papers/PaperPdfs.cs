@@ -14,11 +14,15 @@ public sealed class PaperPdfs(PaperQueries papers)
     /// Returns one file in which each paper starts on a new page. Papers that the reader may not know are left out, and a list that several
     /// cases share appears once. Null if no paper is left.
     /// </summary>
-    public async Task<byte[]?> ManyAsync(Viewer viewer, IEnumerable<(CaseId Case, string Paper)> wanted, string title)
+    public async Task<byte[]?> CombineAsync(
+        Viewer viewer,
+        IEnumerable<(CaseId Case, string Paper)> wanted,
+        string title
+    )
     {
         var found = new List<PrintedPaperView>();
         foreach (var (@case, paper) in wanted)
-            if (await papers.OneAsync(viewer, @case, paper, Language.Vietnamese) is { } printed)
+            if (await papers.FindAsync(viewer, @case, paper, Language.Vietnamese) is { } printed)
                 found.AddRange(printed.WithCorrections());
         var sheets = found.DistinctBy(printed => printed.Sheet).Select(printed => printed.ForFile());
         return found.Count > 0 ? FileOf(sheets, title) : null;
@@ -41,7 +45,7 @@ public sealed class PaperPdfs(PaperQueries papers)
         PdfFile.WriteWithContents(
             file,
             [.. all.Select(printed => (printed.Paper.Name, printed.ForFile()))],
-            firstPages => new WordPaper(ContentsSheet.Print(title, all, firstPages)),
+            firstPages => new WordPaper(TableOfContents.Print(title, all, firstPages)),
             title
         );
         return new(title, file.ToArray());

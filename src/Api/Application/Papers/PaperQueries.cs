@@ -49,9 +49,9 @@ public sealed record PrintedPaperView(
     public PaperNotice? PartlyVoid { get; init; }
 
     /// <summary>The characters that a PDF cannot print. Only a preview lists them, because an issued paper cannot change.</summary>
-    public IReadOnlyList<MissingSign> MissingSigns => DeferredMissingSigns?.Value ?? [];
+    public IReadOnlyList<MissingCharacter> MissingSigns => DeferredMissingSigns?.Value ?? [];
 
-    internal Lazy<IReadOnlyList<MissingSign>>? DeferredMissingSigns { get; init; }
+    internal Lazy<IReadOnlyList<MissingCharacter>>? DeferredMissingSigns { get; init; }
 
     /// <summary>The sheet as it is printed: the notices, and then the frozen text.</summary>
     public string Sheet => string.Concat(Notices.Select(notice => notice.Html)) + PastedSigns.Replace(Html);
@@ -77,18 +77,18 @@ public sealed record GroundView(string Words, string? Rule, bool Cited);
 /// </summary>
 public sealed class PaperQueries(
     CaseStore cases,
-    Views views,
+    ViewContexts views,
     PaperPrinter printer,
     FrozenPapers frozen,
     PaperCorrections corrections,
-    PaperFates fates,
-    PaperCodes codes
+    PaperUpdateQueries fates,
+    PaperQrCodes codes
 )
 {
     /// <summary>
     /// Returns the merge fields of a case's last matching paper, for trying a template. Null if there is none that the viewer may see.
     /// </summary>
-    public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> WordsAsync(
+    public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> MergeFieldsAsync(
         Viewer viewer,
         CaseId id,
         Func<PrintedPaper, bool> wanted
@@ -99,28 +99,28 @@ public sealed class PaperQueries(
         var context = views.Context(viewer, Language.Vietnamese);
         if (
             CasePapers
-                .Of(found.Entries, found.Drawing, context)
-                .LastOrDefault(paper => paper.Correction is null && wanted(paper.Drawn))
+                .Of(found.Entries, found.Definition, context)
+                .LastOrDefault(paper => paper.Correction is null && wanted(paper.Definition))
             is not { } last
         )
             return null;
-        return (last.Drawn, await printer.WordsAsync(last, found, viewer), found.State.Number);
+        return (last.Definition, await printer.MergeFieldsAsync(last, found, viewer), found.State.Number);
     }
 
-    public async Task<PrintedPaperView?> OneAsync(Viewer viewer, CaseId id, string paper, Language language)
+    public async Task<PrintedPaperView?> FindAsync(Viewer viewer, CaseId id, string paper, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        var definition = found.Drawing;
+        var definition = found.Definition;
         var context = views.Context(viewer, language);
         var papers = CasePapers.Of(found.Entries, definition, context);
-        if (papers.FirstOrDefault(candidate => candidate.Id == paper || candidate.Earlier == paper) is not { } wanted)
+        if (papers.FirstOrDefault(candidate => candidate.Id == paper || candidate.LegacyId == paper) is not { } wanted)
             return null;
         var rights = CorrectionAccess.RightsOf(found, context);
         return await ReadAsync(new(wanted, found, papers), viewer, context) with
         {
             MayCorrect = found.State.Papers.Any(issued => wanted.Is(issued) && rights.MayCorrect(issued)),
-            Scans = ScannedPapers.In(found.Entries).On(new(wanted.Drawn.Code, wanted.Id)),
+            Scans = ScannedPapers.In(found.Entries).On(new(wanted.Definition.Code, wanted.Id)),
             MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
         };
     }
@@ -132,7 +132,7 @@ public sealed class PaperQueries(
             return [];
         var context = views.Context(viewer, language);
         var papers = new List<PrintedPaperView>();
-        var all = CasePapers.Of(found.Entries, found.Drawing, context);
+        var all = CasePapers.Of(found.Entries, found.Definition, context);
         foreach (var paper in all)
             papers.Add(await ReadAsync(new(paper, found, all), viewer, context));
         return papers;
@@ -164,7 +164,7 @@ public sealed class PaperQueries(
         ));
         var assumed = content.Assumed.Select(value => new AssumedView(context.Say(value.Words), value.Rule));
         var classThen = PaperPrinter.AsOf(found.Entries, paper.Entry).Class;
-        var isRestricted = Projection.ClassOf(paper.Step, classThen, found.Drawing).IsNeedToKnow();
+        var isRestricted = Projection.ClassOf(paper.Step, classThen, found.Definition).IsNeedToKnow();
         return new(
             CaseViews.Paper(paper, context),
             state.Number,
@@ -177,7 +177,7 @@ public sealed class PaperQueries(
             DeferredCode = new(() => codes.Of(state.Id, paper.Id, content.Html)),
             FileName = isRestricted
                 ? paper.Number ?? state.Number
-                : $"{paper.Number} {paper.Drawn.Name.In(context.Language)}".Trim(),
+                : $"{paper.Number} {paper.Definition.Name.In(context.Language)}".Trim(),
         };
     }
 }

@@ -24,7 +24,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
         return line is null ? null : new(new(line.Code), line.Name, line.Scans ?? []);
     }
 
-    public Task<ActResult> AddAsync(
+    public Task<CommandResult> AddAsync(
         Viewer viewer,
         CaseId? id,
         string lineId,
@@ -33,7 +33,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
     ) => DoAsync(viewer, id, lineId, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
 
     /// <summary>Removes a scan from its line.</summary>
-    public Task<ActResult> TakeOffAsync(
+    public Task<CommandResult> RemoveAsync(
         Viewer viewer,
         CaseId? id,
         string lineId,
@@ -50,7 +50,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
             idempotency
         );
 
-    private async Task<ActResult> DoAsync(
+    private async Task<CommandResult> DoAsync(
         Viewer viewer,
         CaseId? id,
         string lineId,
@@ -59,12 +59,12 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
     )
     {
         if (id is not { } caseId || await cases.CaseAsync(viewer, caseId, Language.Vietnamese) is not { } found)
-            return ActResult.No(Refusal.NoSuchCase);
+            return CommandResult.Refused(Refusal.NoSuchCase);
         if (Find(found, lineId) is not { } line)
-            return ActResult.No(Refusals.NotFound);
+            return CommandResult.Refused(Refusals.NotFound);
         // checked here, because the engine checks no permission once the case has ended
         if (!found.May.Scan)
-            return ActResult.No(Refusal.NotAllowed);
-        return await commands.DoAsync(viewer, caseId, by => command(line, by), _ => true, idempotency);
+            return CommandResult.Refused(Refusal.NotAllowed);
+        return await commands.RunAsync(viewer, caseId, by => command(line, by), _ => true, idempotency);
     }
 }

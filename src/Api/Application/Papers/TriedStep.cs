@@ -29,7 +29,7 @@ internal sealed record TriedStep(FoundCase Case, IReadOnlyList<CasePaper> Papers
             events
         );
         var after = found with { Entries = [.. found.Entries, entry] };
-        var papers = CasePapers.Of(after.Entries, after.Drawing, context, sketched: isSketch ? number : null);
+        var papers = CasePapers.Of(after.Entries, after.Definition, context, sketched: isSketch ? number : null);
         return new(after, papers.FindAll(paper => paper.Entry == number), isSketch);
     }
 }

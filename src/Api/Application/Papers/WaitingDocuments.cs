@@ -26,7 +26,7 @@ public sealed record ReadyDocument(FoundCase Case, CompleteWorkItem Command, Acc
     /// <summary>The first paper that the step would issue.</summary>
     public IssuedPaper Paper => Accepted.Events.OfType<PaperIssued>().First().Paper;
 
-    public HumanStep Step => Case.Drawing.Step(Case.State.WorkItems[Command.WorkItem].Step);
+    public HumanStep Step => Case.Definition.Step(Case.State.WorkItems[Command.WorkItem].Step);
 }
 
 /// <summary>A paper that waits to be issued.</summary>
@@ -49,7 +49,7 @@ public sealed class WaitingDocuments(
     CaseStore cases,
     SigningStore signing,
     CaseDryRun dryRuns,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Refusal IssuesNothing = new(
@@ -117,7 +117,7 @@ public sealed class WaitingDocuments(
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return (null, Refusal.AlreadyDone);
-        if (open.Case.Drawing.Step(open.Item.Step) is not { Issues: not null } step)
+        if (open.Case.Definition.Step(open.Item.Step) is not { Issues: not null } step)
             return (null, IssuesNothing);
 
         var context = views.Context(viewer, Language.Vietnamese);

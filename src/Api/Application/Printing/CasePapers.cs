@@ -9,16 +9,16 @@ namespace Procedures.Api.Application.Printing;
 
 /// <summary>A paper of a case: issued with a number, or printed from what a step or an interrupt recorded.</summary>
 /// <param name="Id">the step that made the paper and its number within that step: "cell-vote-1". It reveals nothing else about the case</param>
-/// <param name="Earlier">its id in the URLs of earlier versions: the entry that made it and its position in that entry</param>
+/// <param name="LegacyId">its id in the URLs of earlier versions: the entry that made it and its position in that entry</param>
 /// <param name="Entry">the number of that entry; the paper shows what was known then</param>
 /// <param name="Number">null if the paper has no number from a register</param>
 /// <param name="LapsedOn">the day on which the round that made it was repeated, or an outcome voided it</param>
 /// <param name="Row">its row, if the step issues one paper for each row</param>
 public sealed record CasePaper(
     string Id,
-    string Earlier,
+    string LegacyId,
     int Entry,
-    PrintedPaper Drawn,
+    PrintedPaper Definition,
     string? Number,
     DateOnly Date,
     OrganisationId Issuer,
@@ -31,17 +31,17 @@ public sealed record CasePaper(
     public CorrectedPaper? Correction { get; init; }
 
     /// <summary>Its place in the run of numbers of a congress; null for other papers, and for one that the register numbers.</summary>
-    public int? InCongress { get; init; }
+    public int? CongressSerial { get; init; }
 
     /// <summary>A numbered paper is corrected by a paper with a number of its own instead.</summary>
-    internal bool TakesCorrectionSheet => Number is null && !Drawn.List;
+    internal bool TakesCorrectionSheet => Number is null && !Definition.List;
 
     /// <summary>The entry that made the paper or, for a correction, the paper that it corrects.</summary>
     internal int FirstEntry => Correction?.Original.FirstEntry ?? Entry;
 
     /// <summary>Whether this is that numbered paper, and not a correction with the same number from another book.</summary>
     internal bool Is(IssuedPaper issued) =>
-        Correction is null && Number is not null && issued.Is(Drawn.Code, Number, Date);
+        Correction is null && Number is not null && issued.Is(Definition.Code, Number, Date);
 }
 
 /// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
@@ -129,7 +129,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 }
             papersAfterEntry[entry.Number] = papers;
         }
-        return CongressNumbers.GiveTo(papers, definition);
+        return CongressNumbers.Assign(papers, definition);
     }
 
     private PrintedPaper? DefinitionOf(IssuedPaper issued) =>
@@ -146,7 +146,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         papers = papers.ConvertAll(paper => isVoid(paper) ? paper with { LapsedOn = paper.LapsedOn ?? date } : paper);
 
     private static bool IsNamedIn(Lapsed lapsed, CasePaper paper) =>
-        lapsed.Codes.Contains(paper.Drawn.Code) || lapsed.Steps.Contains(paper.Step);
+        lapsed.Codes.Contains(paper.Definition.Code) || lapsed.Steps.Contains(paper.Step);
 
     private static bool IsVoidedBy(CaseRewound rewound, CasePaper paper) =>
         (rewound.KeepsCorrections ? paper.FirstEntry : paper.Entry) >= rewound.Entry;
@@ -190,7 +190,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     /// <summary>An amendment without a date refers to the latest paper with its number, as when it was first printed.</summary>
     private CasePaper? AmendedPaper(string code, PaperAmendment amendment) =>
         papers
-            .Where(paper => paper.Drawn.Code == code && paper.Number == amendment.Number)
+            .Where(paper => paper.Definition.Code == code && paper.Number == amendment.Number)
             .LastOrDefault(paper =>
                 amendment.Date is null || (paper.Correction is null && paper.Date == amendment.Date)
             );
@@ -201,15 +201,20 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         if (corrected.On is not { } day)
             return;
         papers = papers.ConvertAll(paper =>
-            ListMinutes.Are(paper, definition) && paper.Entry == corrected.Entry ? paper with { Date = day } : paper
+            ListMinutes.IsListMinutes(paper, definition) && paper.Entry == corrected.Entry
+                ? paper with
+                {
+                    Date = day,
+                }
+                : paper
         );
     }
 
     private void AddCorrection(CaseEntry entry, string? number, CorrectedPaper correction)
     {
         var original = correction.Original;
-        var name = new Text($"Đính chính: {original.Drawn.Name.Vi}", $"Correction: {original.Drawn.Name.En}");
-        var paperDefinition = original.Drawn with { Name = name, List = false, Grounds = [] };
+        var name = new Text($"Đính chính: {original.Definition.Name.Vi}", $"Correction: {original.Definition.Name.En}");
+        var paperDefinition = original.Definition with { Name = name, List = false, Grounds = [] };
         Add(entry, paperDefinition, number, entry.At.Day, original.Issuer, original.Step, row: null);
         papers = papers.SetItem(papers.Count - 1, papers[^1] with { Correction = correction });
     }

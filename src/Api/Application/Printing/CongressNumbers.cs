@@ -12,8 +12,8 @@ internal static class CongressNumbers
 {
     private const int ResolutionSerial = 1;
 
-    /// <summary>Sets <see cref="CasePaper.InCongress"/>. A procedure without the resolution does not know the run, and gets no numbers.</summary>
-    public static ImmutableList<CasePaper> GiveTo(ImmutableList<CasePaper> papers, Definition definition)
+    /// <summary>Sets <see cref="CasePaper.CongressSerial"/>. A procedure without the resolution does not know the run, and gets no numbers.</summary>
+    public static ImmutableList<CasePaper> Assign(ImmutableList<CasePaper> papers, Definition definition)
     {
         var issuesResolution = definition
             .Nodes.Values.OfType<HumanStep>()
@@ -23,12 +23,12 @@ internal static class CongressNumbers
 
         var last = ResolutionSerial;
         var numbered = papers.ToBuilder();
-        foreach (var (index, paper) in papers.Index().Where(pair => IsOfCongress(pair.Item.Drawn.Series)))
+        foreach (var (index, paper) in papers.Index().Where(pair => IsOfCongress(pair.Item.Definition.Series)))
         {
             if (paper.Number is { } number)
                 last = Math.Max(last, PaperNumbers.SerialOf(number));
             else if (TakesNumber(paper))
-                numbered[index] = paper with { InCongress = ++last };
+                numbered[index] = paper with { CongressSerial = ++last };
             else if (paper.Correction is { } correction)
                 numbered[index] = paper with
                 {
@@ -43,7 +43,8 @@ internal static class CongressNumbers
 
     /// <summary>A form that is printed with the summons is filled in by hand, and may not be used at all.</summary>
     private static bool TakesNumber(CasePaper paper) =>
-        paper is { Correction: null, Drawn.NumberField: null } && !paper.Drawn.Outcomes.Contains(Meeting.Convene);
+        paper is { Correction: null, Definition.NumberField: null }
+        && !paper.Definition.Outcomes.Contains(Meeting.Convene);
 
     private static bool IsOfCongress(string series) => PaperSeries.SymbolOf(series) == PaperSeries.Congress;
 }

@@ -30,20 +30,20 @@ internal sealed record CorrectedWords(string Wrong, string Right)
     }
 
     /// <summary>Whether these corrections, oldest first, have already given the right value of a change.</summary>
-    public static bool Give(IEnumerable<CorrectedWords> corrections, FormChange change)
+    public static bool AlreadyCover(IEnumerable<CorrectedWords> corrections, FormChange change)
     {
         var rows = corrections.SelectMany(words => words.Rows()).ToList();
         if (rows.FindLast(row => row.Label == change.Label) is { } latest)
             return latest.Now == change.Now;
         // the same count under another label is somebody else's
         return rows.Where(row => row.Label == Unlabelled || !IsCount(change.Now))
-            .Any(row => Contain(row.Now, change.Now));
+            .Any(row => ContainsWords(row.Now, change.Now));
     }
 
     public static bool IsCount(string value) => value.All(char.IsAsciiDigit);
 
     /// <summary>Whether a text has a value as whole words. "1" is not in "11".</summary>
-    public static bool Contain(string text, string value) =>
+    public static bool ContainsWords(string text, string value) =>
         Regex.IsMatch(
             text,
             $@"(?<!\w){Regex.Escape(value)}(?!\w)",

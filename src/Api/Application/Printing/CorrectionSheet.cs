@@ -34,7 +34,7 @@ internal static class CorrectionSheet
     public static string Print(
         CasePaper paper,
         Dictionary<string, object?> words,
-        PaperType templates,
+        TemplateSet templates,
         Definition definition,
         ViewContext context,
         MergeFieldRevision revision
@@ -54,7 +54,7 @@ internal static class CorrectionSheet
             .ToList();
         words["reason"] = reason;
         var isRestricted =
-            revision > MergeFieldRevision.First && templates.Contains(original.Drawn.Template, RestrictedHead);
+            revision > MergeFieldRevision.First && templates.Contains(original.Definition.Template, RestrictedHead);
         var text = isRestricted ? Template.Replace(Head, RestrictedHead, StringComparison.Ordinal) : Template;
         return templates.With(Name, text).Print(Name, words);
     }
@@ -63,8 +63,8 @@ internal static class CorrectionSheet
     private static string NameOf(CasePaper original, Definition definition, MergeFieldRevision revision)
     {
         var number = original.Number is null ? "" : $" số {original.Number}";
-        var name = $"{original.Drawn.Name.Vi}{number} ngày {original.Date.Print()}";
-        var namesStep = revision > MergeFieldRevision.First && original.Drawn.Of.Length > 1;
+        var name = $"{original.Definition.Name.Vi}{number} ngày {original.Date.Print()}";
+        var namesStep = revision > MergeFieldRevision.First && original.Definition.Of.Length > 1;
         return namesStep && definition.Nodes.GetValueOrDefault(original.Step) is { } step
             ? $"{name} ({step.Label.Vi})"
             : name;

@@ -19,11 +19,11 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
 
     private bool IsFirstRelease => edition == FirstRelease;
 
-    public static bool AreOf(string edition) => edition is FirstRelease or "eaf2203" or "cef9949" or "93c5717f";
+    public static bool AppliesTo(string edition) => edition is FirstRelease or "eaf2203" or "cef9949" or "93c5717f";
 
     public (string Post, Holder? Holder) Signer()
     {
-        var role = paper.Drawn.Signs ?? HeadOfIssuer();
+        var role = paper.Definition.Signs ?? HeadOfIssuer();
         var holder = Organisations
             .Holders(role, paper.Issuer, paper.Date)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == paper.Issuer);
@@ -41,7 +41,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
     /// <param name="rows">the cases that the paper lists</param>
     public void Restore(
         Dictionary<string, object?> words,
-        PaperWriter writer,
+        MergeFieldBuilder writer,
         Definition definition,
         ImmutableArray<ListedCase> rows
     )
@@ -53,13 +53,13 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
             Group(words, "subject")!["name"] = state.Subject.Name;
         foreach (var (row, listed) in writer.List.Zip(rows))
         {
-            RestoreSteps(row, listed.State, listed.Drawing);
+            RestoreSteps(row, listed.State, listed.Definition);
             RestoreGrade(row, listed);
         }
         words["totals"] = Totals(writer.List);
     }
 
-    private List<string> Grounds(PaperWriter writer)
+    private List<string> Grounds(MergeFieldBuilder writer)
     {
         var cited = writer.Grounds().Select(ground => ground.Cited).OfType<string>().Distinct().ToList();
         return IsFirstRelease ? cited : cited.FindAll(text => !IsCitedWithArticle(text));
@@ -71,7 +71,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
     private void RestorePaper(Dictionary<string, object?> words, PaperHead head)
     {
         var committee = CommitteeNames.Of(NameOf(paper.Issuer));
-        Set(words, "series", paper.Drawn.Series);
+        Set(words, "series", paper.Definition.Series);
         Set(words, "above", head.Above?.ToUpperInvariant());
         words["issuer"] = committee.ToUpperInvariant();
         words["issuerName"] = committee;
@@ -120,7 +120,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
         if (listed.State.Subject.Person is not null)
             return;
         var isOwnBallot = graded.Count == 0 || graded.Exists(visit => visit.Key == listed.Step);
-        var ballot = listed.Drawing.Nodes.GetValueOrDefault(isOwnBallot ? listed.Step : graded[0].Key);
+        var ballot = listed.Definition.Nodes.GetValueOrDefault(isOwnBallot ? listed.Step : graded[0].Key);
         row["name"] = $"{row["cell"]}: {ballot?.Label.Vi}";
     }
 
@@ -149,7 +149,7 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
             Bodies.PermanentMembers => "THƯỜNG TRỰC",
             _ => "BAN THƯỜNG VỤ",
         };
-        return $"{(paper.Drawn.Signs is null ? "T/M" : "T/L")} {body}";
+        return $"{(paper.Definition.Signs is null ? "T/M" : "T/L")} {body}";
     }
 
     private string HeadOfIssuer()

@@ -16,7 +16,7 @@ public sealed record FreePassage(string Id, string Standard, string? Words)
 
 /// <summary>A stretch of a printed paper, as HTML.</summary>
 /// <param name="Passage">null if the stretch is fixed</param>
-public sealed record PaperStretch(string Html, FreePassage? Passage);
+public sealed record PaperSegment(string Html, FreePassage? Passage);
 
 /// <summary>The place of a free passage in a printed paper.</summary>
 internal sealed record FreeParagraph(string Id, int Start, int End, string StartTag)
@@ -38,7 +38,7 @@ internal static partial class FreePassages
     public static IEnumerable<FreeParagraph> In(string html, CasePaper paper)
     {
         // one text cannot be right for each of several papers, or for all cases of a list
-        if (paper.Drawn.Rows is not null || paper.Drawn.List)
+        if (paper.Definition.Rows is not null || paper.Definition.List)
             return [];
         return Paragraph()
             .Matches(html)
@@ -46,7 +46,7 @@ internal static partial class FreePassages
             .Where(sameName => sameName.Count() == 1)
             .Select(sameName => sameName.Single())
             .Select(paragraph => new FreeParagraph(
-                $"{paper.Drawn.Template ?? TemplateTexts.Plain}.{paragraph.Groups["name"].Value}",
+                $"{paper.Definition.Template ?? TemplateTexts.Plain}.{paragraph.Groups["name"].Value}",
                 paragraph.Index,
                 paragraph.Index + paragraph.Length,
                 paragraph.Groups["tag"].Value

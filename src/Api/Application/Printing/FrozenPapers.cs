@@ -19,7 +19,7 @@ public sealed partial class FrozenPapers(
     PaperPrinter printer,
     PaperEditions editions,
     CaseStore cases,
-    Views views,
+    ViewContexts views,
     ILogger<FrozenPapers> log
 )
 {
@@ -43,7 +43,7 @@ public sealed partial class FrozenPapers(
         var stored = ContentOf(frozen);
         var seesEveryRow = seesIssuer || isStoredWithCase && frozen?.Listed <= 1;
         var content =
-            stored is not null && seesEveryRow && (frozen!.IsOpen || visibleCase.Drawings.Whole)
+            stored is not null && seesEveryRow && (frozen!.IsOpen || visibleCase.Definitions.ShowsSecrets)
                 ? stored
                 : await printer.PrintAsync(paper, visibleCase, reader, stored);
         return content with { IsReworded = await IsRewordedAsync(content, paper, visibleCase, reader) };
@@ -99,7 +99,7 @@ public sealed partial class FrozenPapers(
                     await FreezeAsync(paper, fullCase, cancel);
         }
 #pragma warning disable CA1031 // one paper that cannot be printed must not hold up all others
-        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
+        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsUnavailable(e))
 #pragma warning restore CA1031
         {
             log.LogError(e, "A paper could not be frozen; that is tried again when it is read.");
@@ -154,20 +154,20 @@ public sealed partial class FrozenPapers(
     }
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found) =>
-        CasePapers.Of(found.Entries, found.Drawing, views.Context(views.ProvinceReader(), Language.Vietnamese));
+        CasePapers.Of(found.Entries, found.Definition, views.Context(views.ProvinceReader(), Language.Vietnamese));
 
     /// <summary>A list without a number is a working sheet and is not final. It grows with every case that reaches its step.</summary>
-    private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Drawn.List;
+    private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Definition.List;
 
     private static CaseId OwningCaseOf(CasePaper paper, FoundCase found) =>
-        paper.Drawn.List && found.State is { Parent: { } campaign } state && !state.Class.IsNeedToKnow()
+        paper.Definition.List && found.State is { Parent: { } campaign } state && !state.Class.IsNeedToKnow()
             ? campaign.Case
             : found.State.Id;
 
     private static string KeyOf(CasePaper paper) =>
-        paper.Drawn.List
-            ? $"{paper.Drawn.Code} {paper.Drawn.Template} {paper.Issuer} {paper.Number} {Written.Iso(paper.Date)}"
-            : FormattableString.Invariant($"{paper.Drawn.Code} {paper.Id} {paper.Entry}");
+        paper.Definition.List
+            ? $"{paper.Definition.Code} {paper.Definition.Template} {paper.Issuer} {paper.Number} {DisplayFormat.Iso(paper.Date)}"
+            : FormattableString.Invariant($"{paper.Definition.Code} {paper.Id} {paper.Entry}");
 
     /// <summary>Tags and white space.</summary>
     [GeneratedRegex(@"<[^>]*>|\s")]

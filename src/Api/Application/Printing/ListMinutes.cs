@@ -20,8 +20,9 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
 
     private readonly MergeFields[] votes = [.. rows.Select(VoteOf)];
 
-    public static bool Are(CasePaper paper, Definition definition) =>
-        paper is { Drawn.List: true, Number: null } && definition.Nodes.GetValueOrDefault(paper.Step) is GradedVote;
+    public static bool IsListMinutes(CasePaper paper, Definition definition) =>
+        paper is { Definition.List: true, Number: null }
+        && definition.Nodes.GetValueOrDefault(paper.Step) is GradedVote;
 
     /// <summary>Returns the merge fields <c>step.*</c> of the whole meeting.</summary>
     public MergeFields Head()

@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Printing;
 
 /// <summary>One row of a paper that lists many cases.</summary>
 /// <param name="Step">the step of that case from which the paper is printed</param>
-public sealed record ListedCase(CaseState State, Definition Drawing, string Step);
+public sealed record ListedCase(CaseState State, Definition Definition, string Step);
 
 /// <summary>
 /// Finds the cases that a paper lists: those below the issuer that have the same paper, and the same campaign or else the same period. A
@@ -33,10 +33,10 @@ public sealed class ListedCases(
     /// Returns the subjects below the issuer that were excluded from the campaign, with the reasons. Empty unless the viewer sees the whole
     /// unit.
     /// </summary>
-    public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(
+    public async Task<IReadOnlyList<(string Name, string Reason)>> ExcludedAsync(
         CasePaper paper,
         CaseState @case,
-        SeenDrawings definitions,
+        VisibleDefinitions definitions,
         Viewer viewer,
         ViewContext context
     )
@@ -61,7 +61,7 @@ public sealed class ListedCases(
     public async Task<ImmutableArray<ListedCase>> OnAsync(
         CasePaper paper,
         CaseState @case,
-        SeenDrawings definitions,
+        VisibleDefinitions definitions,
         Viewer viewer,
         ViewContext context
     )
@@ -81,7 +81,7 @@ public sealed class ListedCases(
     internal async Task<IEnumerable<CaseState>> OthersAsync(
         CasePaper paper,
         CaseState @case,
-        SeenDrawings definitions,
+        VisibleDefinitions definitions,
         Viewer viewer,
         ViewContext context
     )
@@ -94,7 +94,7 @@ public sealed class ListedCases(
     private async Task<List<CaseId>> CandidatesAsync(
         CasePaper paper,
         CaseState @case,
-        SeenDrawings definitions,
+        VisibleDefinitions definitions,
         OrganisationDirectory organisations
     )
     {
@@ -106,8 +106,8 @@ public sealed class ListedCases(
             return [];
 
         var procedures = definitions
-            .Book.Published.Where(definition =>
-                definition.Papers.Any(listPaper => listPaper.List && listPaper.Code == paper.Drawn.Code)
+            .Catalogue.Published.Where(definition =>
+                definition.Papers.Any(listPaper => listPaper.List && listPaper.Code == paper.Definition.Code)
             )
             .Select(definition => definition.Id)
             .Append(@case.Procedure)
@@ -165,7 +165,7 @@ public sealed class ListedCases(
             || rule.Content is not GradesRule { Grades: var grades }
         )
             return [];
-        var counted = rows.Where(row => row.Drawing.Id == definition.Id && row.State.Written.ContainsKey(last.Id))
+        var counted = rows.Where(row => row.Definition.Id == definition.Id && row.State.Written.ContainsKey(last.Id))
             .Select(row => (row.State, last.Id))
             .ToArray();
         OfferedQuota[] found =
@@ -198,7 +198,7 @@ public sealed class ListedCases(
     /// </summary>
     internal static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition definition) =>
         definition
-            .Papers.Where(listPaper => listPaper.List && listPaper.Code == paper.Drawn.Code)
+            .Papers.Where(listPaper => listPaper.List && listPaper.Code == paper.Definition.Code)
             .Where(listPaper =>
                 paper.Number is not null || listPaper.Issuer != Places.Cell || state.Organisation == paper.Issuer
             )

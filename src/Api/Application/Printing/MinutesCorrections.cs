@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Printing;
 internal sealed record MinutesChange(DateOnly On, string? Row, FormChange Change);
 
 /// <summary>Finds what was corrected on <see cref="ListMinutes"/>, in any of their cases that the reader may know.</summary>
-public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, MemberStore members, Views views)
+public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, MemberStore members, ViewContexts views)
 {
     /// <summary>Each row costs the reading of a history. Longer minutes show only the corrections of the case that they are read in.</summary>
     private const int MostRows = 200;
@@ -21,10 +21,10 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
     /// <summary>Oldest first.</summary>
     internal async Task<List<MinutesChange>> OfAsync(CasePaper paper, FoundCase found, Viewer reader)
     {
-        if (paper.LapsedOn is not null || !ListMinutes.Are(paper, found.Drawing))
+        if (paper.LapsedOn is not null || !ListMinutes.IsListMinutes(paper, found.Definition))
             return [];
         var context = views.Context(reader, Language.Vietnamese);
-        var rows = await listed.OnAsync(paper, found.State, found.Drawings, reader, context);
+        var rows = await listed.OnAsync(paper, found.State, found.Definitions, reader, context);
         var changes = new List<MinutesChange>();
         foreach (var row in rows.Where(row => rows.Length <= MostRows || row.State.Id == found.State.Id))
         {
@@ -48,17 +48,17 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
 
     private async Task<List<MinutesChange>> OfRowAsync(ListedCase row, FoundCase found, ViewContext context)
     {
-        var step = row.Drawing.Step(row.Step);
+        var step = row.Definition.Step(row.Step);
         var header = step.Fields.Where(field => step.Together?.Header.Contains(field.Id) == true).ToArray();
         var subject = PersonNames.Written(row.State.Subject.Name);
         var changes = new List<MinutesChange>();
         foreach (var (day, correction) in In(found, row.Step, row.State.Written[row.Step].Number))
         {
-            var names = await members.NamesAsync(FormChanges.Strangers(correction, row.Drawing, context));
+            var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, row.Definition, context));
             foreach (
                 var change in FormChanges.Of(
                     correction,
-                    row.Drawing,
+                    row.Definition,
                     seesPrivate: false,
                     context with
                     {

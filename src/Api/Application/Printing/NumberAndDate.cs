@@ -11,7 +11,9 @@ internal static class NumberAndDate
     /// <summary>The form without its numbers, so that the register gives the next ones.</summary>
     /// <param name="date">null: a typed date stays, and a missing one is today</param>
     public static JsonElement ForNextNumber(HumanStep step, JsonElement form, DateOnly? date, DateOnly today) =>
-        Rewrite(step, form, typed => date is null && !string.IsNullOrEmpty(typed) ? typed : Written.Iso(date ?? today));
+        Rewrite(step, form, typed =>
+            date is null && !string.IsNullOrEmpty(typed) ? typed : DisplayFormat.Iso(date ?? today)
+        );
 
     public static JsonElement LeaveOut(HumanStep step, JsonElement form) => Rewrite(step, form, _ => null);
 
@@ -21,7 +23,8 @@ internal static class NumberAndDate
         if (words.GetValueOrDefault("paper") is Dictionary<string, object?> paper)
         {
             paper.Remove("number");
-            paper["date"] = $"ngày {PaperPress.Blank} tháng {PaperPress.Blank} năm {PaperPress.Blank}";
+            paper["date"] =
+                $"ngày {TemplateCatalogue.Blank} tháng {TemplateCatalogue.Blank} năm {TemplateCatalogue.Blank}";
         }
         if (words.GetValueOrDefault("step") is Dictionary<string, object?> step)
         {

@@ -28,7 +28,7 @@ public sealed class PaperCorrections(
                 corrections.Add(new(later, found, all));
         foreach (var other in await OtherCasesOfListAsync(paper, found, reader, context))
         {
-            var papersThere = CasePapers.Of(other.Entries, other.Drawing, context);
+            var papersThere = CasePapers.Of(other.Entries, other.Definition, context);
             corrections.AddRange(
                 from later in papersThere
                 where later.Correction is { Original: var original } && IsSameList(original, paper)
@@ -84,7 +84,7 @@ public sealed class PaperCorrections(
         Viewer reader
     )
     {
-        if (paper is not { Correction: null, Drawn.List: false })
+        if (paper is not { Correction: null, Definition.List: false })
             return false;
         if (paper.Entry < step.Entry || paper.Entry >= correctedIn)
             return false;
@@ -107,9 +107,9 @@ public sealed class PaperCorrections(
         ViewContext context
     )
     {
-        if (paper is not { Drawn.List: true, Number: { } number })
+        if (paper is not { Definition.List: true, Number: { } number })
             return [];
-        var issuing = await laterPapers.CasesAsync(paper.Issuer, paper.Drawn.Code, number, paper.Date);
+        var issuing = await laterPapers.CasesAsync(paper.Issuer, paper.Definition.Code, number, paper.Date);
         if (issuing.Count == 0 || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
 
@@ -123,7 +123,7 @@ public sealed class PaperCorrections(
     }
 
     internal static bool IsSameList(CasePaper first, CasePaper second) =>
-        first.Drawn.Code == second.Drawn.Code
+        first.Definition.Code == second.Definition.Code
         && first.Issuer == second.Issuer
         && first.Number == second.Number
         && first.Date == second.Date;

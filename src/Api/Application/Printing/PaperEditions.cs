@@ -8,12 +8,12 @@ namespace Procedures.Api.Application.Printing;
 
 /// <summary>An edition, ready to print with.</summary>
 /// <param name="Data">the reference data with the edition's rule values and competence table</param>
-internal sealed record OpenEdition(PaperEdition Edition, PaperPress Press, ReferenceData Data);
+internal sealed record OpenEdition(PaperEdition Edition, TemplateCatalogue Press, ReferenceData Data);
 
 /// <summary>
 /// Gives each paper the templates and rule values of the release that created it. The office's overrides still apply.
 /// </summary>
-public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
+public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue press)
 {
     private readonly ConcurrentDictionary<string, EarlierEdition> earlierEditions = [];
 
@@ -45,7 +45,7 @@ public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
     {
         private readonly ConditionalWeakTable<ReferenceData, ReferenceData> dataCache = [];
 
-        public PaperPress Press { get; } = new(files);
+        public TemplateCatalogue Press { get; } = new(files);
 
         public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Of(files);
 
@@ -54,8 +54,8 @@ public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
         private ReferenceData WithOwnRules(ReferenceData data) =>
             data with
             {
-                Rules = files.Rules.Over(data.Own),
-                Competence = files.Competence.Over(data.Own),
+                Rules = files.Rules.Over(data.Overrides),
+                Competence = files.Competence.Over(data.Overrides),
             };
     }
 }

@@ -33,7 +33,7 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
 
     /// <summary>The text, split at its free passages. Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
-    public ImmutableArray<PaperStretch> Stretches { get; init; } = [];
+    public ImmutableArray<PaperSegment> Stretches { get; init; } = [];
 
     /// <summary>Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
@@ -67,7 +67,7 @@ public sealed record PaperGround(Text Words, string? Rule, bool Cited);
 public sealed class PaperPrinter(
     MemberStore members,
     CaseDryRun dryRuns,
-    Views views,
+    ViewContexts views,
     PaperEditions editions,
     ListedCases listed,
     ReferenceDataCache referenceData
@@ -102,7 +102,7 @@ public sealed class PaperPrinter(
             return;
         var tree = referenceData.Current.Directory;
         var people = papers.SelectMany(printed =>
-            PaperWriter.PeopleIn(printed.Paper, printed.Case.State, printed.Case.Drawing, tree)
+            MergeFieldBuilder.PeopleIn(printed.Paper, printed.Case.State, printed.Case.Definition, tree)
         );
         await Task.WhenAll(
             members.NamesAsync([.. people.Distinct()], madeAt),
@@ -122,11 +122,15 @@ public sealed class PaperPrinter(
     {
         var (writer, words, templates, context, edition, ownWords) = prepared;
         if (paper.Correction is not null)
-            return new(CorrectionSheet.Print(paper, words, templates, found.Drawing, context, writer.Revision), [], [])
+            return new(
+                CorrectionSheet.Print(paper, words, templates, found.Definition, context, writer.Revision),
+                [],
+                []
+            )
             {
                 Edition = edition,
             };
-        var filled = new FilledPaper(templates.PrintMarked(paper.Drawn.Template, words), paper, ownWords);
+        var filled = new FilledPaper(templates.PrintMarked(paper.Definition.Template, words), paper, ownWords);
         return new(
             filled.Html,
             [
@@ -136,7 +140,7 @@ public sealed class PaperPrinter(
             ],
             [
                 .. writer
-                    .Assumed(templates.TextOf(paper.Drawn.Template))
+                    .Assumed(templates.TextOf(paper.Definition.Template))
                     .Select(value => new PaperGround(value.Words, value.Rule, Cited: false)),
             ]
         )
@@ -153,7 +157,7 @@ public sealed class PaperPrinter(
     public int EditionOf(CasePaper paper, FoundCase found) => editions.At(EntryOf(paper, found).At);
 
     /// <summary>Returns the merge fields that a template of today may use.</summary>
-    public async Task<Dictionary<string, object?>> WordsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
+    public async Task<Dictionary<string, object?>> MergeFieldsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
         (await PrepareAsync(paper, found, reader, stored: null, isTrial: true)).Words;
 
     /// <summary>Prints a paper that is not issued yet. Its number and date stay blank.</summary>
@@ -166,24 +170,26 @@ public sealed class PaperPrinter(
     )
     {
         var draft = await PrepareAsync(paper, found, reader, stored: null, draftRows: rows);
-        var printed = draft.Templates.PrintMarked(paper.Drawn.Template, NumberAndDate.LeaveOut(draft.Words));
+        var printed = draft.Templates.PrintMarked(paper.Definition.Template, NumberAndDate.LeaveOut(draft.Words));
         return new FilledPaper(printed, paper, draft.OwnWords).Html;
     }
 
     /// <summary>Counts the cases that a paper lists for a reader; 0 if the paper is not a list.</summary>
     public async Task<int> CountListedAsync(CasePaper paper, FoundCase found, Viewer reader)
     {
-        if (!paper.Drawn.List)
+        if (!paper.Definition.List)
             return 0;
         var context = views.Context(reader, Language.Vietnamese);
-        return (await listed.OnAsync(paper, AsOf(found.Entries, paper.Entry), found.Drawings, reader, context)).Length;
+        return (
+            await listed.OnAsync(paper, AsOf(found.Entries, paper.Entry), found.Definitions, reader, context)
+        ).Length;
     }
 
     /// <param name="Words">the merge fields</param>
     private sealed record PrintInputs(
-        PaperWriter Writer,
+        MergeFieldBuilder Writer,
         Dictionary<string, object?> Words,
-        PaperType Templates,
+        TemplateSet Templates,
         ViewContext Context,
         int Edition,
         IReadOnlyDictionary<string, string> OwnWords
@@ -200,14 +206,14 @@ public sealed class PaperPrinter(
     )
     {
         var state = AsOf(found.Entries, paper.Entry);
-        var definition = found.Drawing;
+        var definition = found.Definition;
         var paperEntry = EntryOf(paper, found);
         var dataAtEntry = referenceData.Current.AsEnteredUntil(paperEntry.At);
         var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(paperEntry.At);
         var (edition, press, editionData) = await editions.OpenAsync(number, dataAtEntry);
-        var templates = press.On(editionData.Own, paper.Date).For(WithOriginalWording(paper, found), definition);
+        var templates = press.On(editionData.Overrides, paper.Date).For(WithOriginalWording(paper, found), definition);
         var people = await members.NamesAsync(
-            PaperWriter.PeopleIn(paper, state, definition, editionData.Directory),
+            MergeFieldBuilder.PeopleIn(paper, state, definition, editionData.Directory),
             paperEntry.At
         );
         var context = views.Context(reader, Language.Vietnamese) with
@@ -219,58 +225,60 @@ public sealed class PaperPrinter(
             Members = people,
         };
 
-        var areMinutes = ListMinutes.Are(paper, definition);
+        var areMinutes = ListMinutes.IsListMinutes(paper, definition);
         // the other rows of such minutes have their corrections, so the own row gets them too
         if (areMinutes)
             state = MinutesCorrections
                 .In(found, paper.Step, paper.Entry)
                 .Aggregate(state, (corrected, later) => later.Correction.ApplyTo(corrected));
-        var rows = paper.Drawn.List
-            ? draftRows ?? await listed.OnAsync(paper, state, found.Drawings, reader, context)
+        var rows = paper.Definition.List
+            ? draftRows ?? await listed.OnAsync(paper, state, found.Definitions, reader, context)
             : [];
         if (areMinutes)
         {
             var named = rows.SelectMany(row =>
-                PaperWriter.PeopleIn(paper, row.State, row.Drawing, editionData.Directory)
+                MergeFieldBuilder.PeopleIn(paper, row.State, row.Definition, editionData.Directory)
             );
             people = await members.NamesAsync([.. named.Union(people.Keys)], paperEntry.At);
             context = context with { Members = people };
         }
-        var printsQuotas = paper.Drawn.List && templates.Contains(paper.Drawn.Template, "{{#each quotas}}");
+        var printsQuotas = paper.Definition.List && templates.Contains(paper.Definition.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
         var forEngine = dataAtEntry with { Competence = editionData.Competence };
-        var writer = new PaperWriter(paper, state, paperEntry, definition, context, people, press.Citations)
+        var writer = new MergeFieldBuilder(paper, state, paperEntry, definition, context, people, press.Citations)
         {
-            Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
-            Askings = WrittenAsking.In(found.Entries, paper.Entry),
+            Comments = MergeFieldBuilder.CommentsIn(found.Entries, paper.Entry),
+            WrittenVotes = WrittenVoteRequest.In(found.Entries, paper.Entry),
             Revision = await editions.RevisionOfAsync(number),
-            Amended = paper.Drawn.List
+            Amended = paper.Definition.List
                 ? VoidRows.AmendedBy(paper, CasePapers.Of(found.Entries, definition, context), rows)
                 : null,
             Competence = await dryRuns.CompetenceOfPaperAsync(state, paper.Date, forEngine),
             List = [.. rows.Select(RowOf)],
-            Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, found.Drawings, reader, context) : [],
+            Missing = paper.Definition.List
+                ? await listed.ExcludedAsync(paper, state, found.Definitions, reader, context)
+                : [],
             Quotas = printsQuotas ? await listed.QuotasAsync(paper, state, definition, rows, reader, context) : [],
         };
-        var earlier = EarlierMergeFields.AreOf(edition.Name)
+        var earlier = EarlierMergeFields.AppliesTo(edition.Name)
             ? new EarlierMergeFields(edition.Name, paper, state, context)
             : null;
         if ((stored?.Signature ?? await SignatureAsync(earlier, paperEntry.At)) is { } signature)
             writer.Signature = signature;
         if (stored?.Head is { } head)
             writer.Head = head;
-        var words = writer.Write();
+        var words = writer.Build();
         earlier?.Restore(words, writer, definition, rows);
-        return new(writer, words, templates, context, edition.Number, OwnWords.For(paper, found.Entries, state));
+        return new(writer, words, templates, context, edition.Number, TypedTexts.For(paper, found.Entries, state));
 
         Dictionary<string, object?> RowOf(ListedCase row, int index)
         {
             var ofRow = paper with { Step = row.Step };
-            var rowWriter = new PaperWriter(
+            var rowWriter = new MergeFieldBuilder(
                 ofRow,
                 row.State,
                 paperEntry,
-                row.Drawing,
+                row.Definition,
                 context,
                 people,
                 press.Citations
@@ -288,10 +296,10 @@ public sealed class PaperPrinter(
             .Select(VersionAfter)
             .LastOrDefault(id => id is not null);
         var definition = version is null ? null : referenceData.Current.Definitions.Find(version);
-        var earlierPaper = definition is null ? null : paper.Drawn.In(definition);
+        var earlierPaper = definition is null ? null : paper.Definition.In(definition);
         return earlierPaper is null
-            ? paper.Drawn
-            : paper.Drawn with
+            ? paper.Definition
+            : paper.Definition with
             {
                 Html = earlierPaper.Html,
                 Wording = earlierPaper.Wording,

@@ -58,9 +58,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         {
             if (IsOfCell)
                 return null;
-            if (PaperSeries.IsOfBoard(paper.Drawn.Series))
+            if (PaperSeries.IsOfBoard(paper.Definition.Series))
                 return Board;
-            return PaperSeries.IsOfCommission(paper.Drawn.Series) || IsByCommission ? Commission : null;
+            return PaperSeries.IsOfCommission(paper.Definition.Series) || IsByCommission ? Commission : null;
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         {
             if (IsOfFirstRevision)
                 return FirstRevisionSeries;
-            var series = paper.Drawn.Series;
+            var series = paper.Definition.Series;
             if (paper.Number is not null || series.Length == 0)
                 return series;
             var whole = HasSymbol || IsNumberedByRegister ? series : $"{series}/{PaperSeries.Committee}";
@@ -113,11 +113,11 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     }
 
     /// <summary>A congress issues its papers in its own name, not in that of the committee.</summary>
-    public bool IsOfCongress => PaperSeries.SymbolOf(paper.Drawn.Series) == PaperSeries.Congress;
+    public bool IsOfCongress => PaperSeries.SymbolOf(paper.Definition.Series) == PaperSeries.Congress;
 
-    private bool HasSymbol => PaperSeries.SymbolOf(paper.Drawn.Series) is not null;
+    private bool HasSymbol => PaperSeries.SymbolOf(paper.Definition.Series) is not null;
 
-    private bool IsNumberedByRegister => paper.Drawn.Outcomes.Contains(DocumentStep.Issued);
+    private bool IsNumberedByRegister => paper.Definition.Outcomes.Contains(DocumentStep.Issued);
 
     /// <summary>Whether the commission acts for the committee. The engine has decided that already if a committee's book gave the number.</summary>
     private bool IsByCommission
@@ -127,9 +127,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             if (IsOfFirstRevision || IsOfCongress)
                 return false;
             if (paper.Number is not null)
-                return !PaperSeries.FollowsIssuer(paper.Drawn.Series)
+                return !PaperSeries.FollowsIssuer(paper.Definition.Series)
                     && state.LastBodyOf(paper.Issuer) == Bodies.InspectionCommission;
-            var isOfDecider = paper.Drawn.Issuer == Places.Decider && Competence?.Decider == paper.Issuer;
+            var isOfDecider = paper.Definition.Issuer == Places.Decider && Competence?.Decider == paper.Issuer;
             var body = state.LastBodyOf(paper.Issuer) ?? (isOfDecider ? Competence?.DeciderBody : null);
             return body == Bodies.InspectionCommission;
         }
@@ -137,11 +137,11 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
 
     /// <summary>The body by whose order another post than the secretary signs; null if the secretary signs.</summary>
     private string? OrderingBody =>
-        paper.Drawn.Signs is null or Roles.CommitteeSecretary
+        paper.Definition.Signs is null or Roles.CommitteeSecretary
             ? null
             : organisations.ActingBody(paper.Issuer, Bodies.StandingCommittee, paper.Date);
 
-    private string Role => paper.Drawn.Signs is { } role && !IsMissingInCell(role) ? role : HeadRole;
+    private string Role => paper.Definition.Signs is { } role && !IsMissingInCell(role) ? role : HeadRole;
 
     /// <summary>A cell has no organs. Its secretary signs what their heads would.</summary>
     private bool IsMissingInCell(string role) =>
@@ -177,9 +177,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     {
         get
         {
-            if (!PaperSeries.IsOfOrganisation(paper.Drawn.Series))
-                return paper.Drawn.Series;
-            var kind = paper.Drawn.Series.Split('/')[0];
+            if (!PaperSeries.IsOfOrganisation(paper.Definition.Series))
+                return paper.Definition.Series;
+            var kind = paper.Definition.Series.Split('/')[0];
             if (IsOfCell)
                 return $"{kind}/CB";
             return IsOfProvince ? $"{kind}/TU" : $"{kind}/ĐU";

@@ -44,7 +44,7 @@ internal sealed partial class TemplateEngine
     }
 
     /// <summary>Adds the compile check for code that saves or tries a template. It compiles the template as for printing.</summary>
-    public static OwnLook Compiling(OwnLook context) =>
+    public static OwnLook WithCompileCheck(OwnLook context) =>
         context with
         {
             CompileTemplate = (texts, name) => new TemplateEngine(texts).Compile(name).Fault,
@@ -136,6 +136,6 @@ internal sealed partial class TemplateEngine
             return type == typeof(UndefinedBindingResult);
         }
 
-        public void Format<T>(T value, in EncodedTextWriter writer) => writer.Write(PaperPress.Blank);
+        public void Format<T>(T value, in EncodedTextWriter writer) => writer.Write(TemplateCatalogue.Blank);
     }
 }

@@ -10,18 +10,18 @@ namespace Procedures.Api.Application.Printing;
 internal sealed record VoidRow(string Name, DateOnly Since, CasePaper? ReplacedBy);
 
 /// <summary>Finds the rows of a list whose cases were reopened or discarded since it was made.</summary>
-public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
+public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts views)
 {
     /// <summary>Returns only rows that the reader may know. Empty if no row is left, because the paper is then void as a whole.</summary>
     internal async Task<List<VoidRow>> OfAsync(PaperInCase wanted, ViewContext context)
     {
         var (paper, found, _) = wanted;
         // a list without a number is printed anew, so it has no void row of another case
-        if (!paper.Drawn.List || paper is { Number: null, LapsedOn: null })
+        if (!paper.Definition.List || paper is { Number: null, LapsedOn: null })
             return [];
 
         var stateAtIssue = PaperPrinter.AsOf(found.Entries, paper.Entry);
-        var others = await listed.OthersAsync(paper, stateAtIssue, found.Drawings, views.ProvinceReader(), context);
+        var others = await listed.OthersAsync(paper, stateAtIssue, found.Definitions, views.ProvinceReader(), context);
         var byIsListed = others.ToLookup(IsOnList);
         if (paper.LapsedOn is not null && !byIsListed[true].Any())
             return [];
@@ -31,14 +31,14 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
         {
             if (await cases.FindAsync(context.Viewer.ForReads(), state.Id) is not { } other)
                 continue;
-            var papers = CasePapers.Of(other.Entries, other.Drawing, context);
+            var papers = CasePapers.Of(other.Entries, other.Definition, context);
             if (papers.FindLast(copy => PaperCorrections.IsSameList(copy, paper)) is { } itsCopy)
                 rows.Add(RowOf(new(itsCopy, other, papers)));
         }
         return [.. rows.OfType<VoidRow>().OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)];
 
         bool IsOnList(CaseState state) =>
-            found.Drawings.Find(state.DefinitionVersion) is { } definition
+            found.Definitions.Find(state.DefinitionVersion) is { } definition
             && ListedCases.StepsOn(paper, state, definition).Any();
 
         bool HasIssued(CaseState state) =>
@@ -53,13 +53,13 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
     ) =>
         all.LastOrDefault(earlier =>
             earlier is { Number: not null, LapsedOn: not null, Correction: null }
-            && earlier.Drawn.Code == paper.Drawn.Code
+            && earlier.Definition.Code == paper.Definition.Code
             && earlier.Issuer == paper.Issuer
             && earlier.Entry < paper.Entry
             && earlier.Number != paper.Number
             && rows.All(row =>
                 row.State.Papers.Any(issued =>
-                    issued.Lapsed && issued.Code == earlier.Drawn.Code && issued.Number == earlier.Number
+                    issued.Lapsed && issued.Code == earlier.Definition.Code && issued.Number == earlier.Number
                 )
             )
         );
@@ -70,7 +70,8 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
         if (paper.LapsedOn is not { } since)
             return null;
         var replacement = all.LastOrDefault(later =>
-            later is { Number: not null, LapsedOn: null, Correction: null } && later.Drawn.Code == paper.Drawn.Code
+            later is { Number: not null, LapsedOn: null, Correction: null }
+            && later.Definition.Code == paper.Definition.Code
         );
         return new(PersonNames.Written(found.State.Subject.Name), since, replacement);
     }

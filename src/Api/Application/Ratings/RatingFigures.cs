@@ -25,7 +25,7 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
 }
 
 /// <summary>Counts the register's ratings that the viewer may see: by unit, or by the kind, area or level of the organisations.</summary>
-public sealed class RatingFigures(RatingStore store, Views views)
+public sealed class RatingFigures(RatingStore store, ViewContexts views)
 {
     public const string ByUnit = "unit",
         ByKind = "kind",
@@ -55,8 +55,8 @@ public sealed class RatingFigures(RatingStore store, Views views)
         var context = views.Context(viewer, language);
         if (TopOf(viewer, query, context) is not { } top)
             return null;
-        var counts = await OwnAsync(viewer, query, query.Year, top, context, cancel);
-        var before = await OwnAsync(viewer, query, query.Year - 1, top, context, cancel);
+        var counts = await VisibleCountsAsync(viewer, query, query.Year, top, context, cancel);
+        var before = await VisibleCountsAsync(viewer, query, query.Year - 1, top, context, cancel);
         var grades = GradesOf(query.Year, counts, context);
         OrganisationId UnitOf(OrganisationId place) =>
             context
@@ -103,12 +103,12 @@ public sealed class RatingFigures(RatingStore store, Views views)
         var context = views.Context(viewer, Language.Vietnamese);
         if (TopOf(viewer, query, context) is not { } top)
             return 0;
-        var places = await OwnAsync(viewer, query, query.Year, top, context, cancel);
+        var places = await VisibleCountsAsync(viewer, query, query.Year, top, context, cancel);
         return places.Sum(place => place.Count.UnderReview);
     }
 
     /// <summary>Counts of one kind of rating in the places that the viewer sees, as the tree stands today.</summary>
-    internal async Task<(string Path, RatingCount Count)[]> OwnAsync(
+    internal async Task<(string Path, RatingCount Count)[]> VisibleCountsAsync(
         Viewer viewer,
         RatingQuery query,
         int year,

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Ratings;
 /// Lists the people and organisations behind the figures, in the order of the tree. Also lists who is due for an award for consecutive
 /// years.
 /// </summary>
-public sealed class RatingLists(RatingStore store, RatingFigures figures, Views views)
+public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewContexts views)
 {
     private const int PageSize = 50;
 
@@ -48,7 +48,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, Views 
                         entry.Rating.Person?.Value,
                         entry.Rating.Name,
                         context.Organisation(entry.Rating.Place),
-                        context.OrganisationWords(entry.Rating.Place),
+                        context.OrganisationWithParents(entry.Rating.Place),
                         entry.Rating.Grade,
                         grades.GetValueOrDefault(entry.Rating.Grade, entry.Rating.Grade),
                         entry.Rating.Points,
@@ -94,7 +94,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, Views 
                     person.Value,
                     rating.Name,
                     context.Organisation(rating.Place),
-                    context.OrganisationWords(rating.Place),
+                    context.OrganisationWithParents(rating.Place),
                     streak.Standing.ToString().ToLowerInvariant(),
                     WordsOf(streak, context),
                     streak.Years,
@@ -133,7 +133,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, Views 
     {
         if (RatingFigures.TopOf(viewer, query, context) is not { } top)
             return null;
-        var all = await figures.OwnAsync(viewer, query, query.Year, top, context, cancel);
+        var all = await figures.VisibleCountsAsync(viewer, query, query.Year, top, context, cancel);
         return (
             [
                 .. all.Where(entry =>

@@ -22,7 +22,7 @@ public sealed class RecordQueries(
     private const int PageSize = 50;
 
     /// <summary>The kinds that a unit uses. Null for a unit that the viewer does not see, and for an unknown period.</summary>
-    public async Task<IReadOnlyList<RecordBookView>?> BooksAsync(
+    public async Task<IReadOnlyList<RecordBookView>?> ReportsAsync(
         Viewer viewer,
         int unit,
         string? period,
@@ -32,7 +32,7 @@ public sealed class RecordQueries(
     {
         if (ScopeOf(viewer, new(unit), period, language) is not { } scope)
             return null;
-        var kinds = scope.Register.Rules.OfficeKinds(viewer.Today);
+        var kinds = scope.ReferenceData.Rules.OfficeKinds(viewer.Today);
         var reports = await Task.WhenAll(kinds.Select(kind => OpenAsync(viewer, scope, kind.Id, kind.Rule, cancel)));
         return [.. reports.Where(report => report is { IsInUse: true }).Select(report => report!.View())];
     }
@@ -47,7 +47,7 @@ public sealed class RecordQueries(
     {
         if (
             ScopeOf(viewer, new(query.Unit), query.Period, language) is not { } scope
-            || scope.Register.Rules.OfficeKind(query.Kind, viewer.Today) is not { } kind
+            || scope.ReferenceData.Rules.OfficeKind(query.Kind, viewer.Today) is not { } kind
             || await OpenAsync(viewer, scope, query.Kind, kind, cancel) is not { } report
         )
             return null;
@@ -60,7 +60,7 @@ public sealed class RecordQueries(
         var next = skipped + PageSize < longest ? $"{skipped + PageSize}" : null;
         var names = await people.NamesAsync([.. page.SelectMany(report.PeopleIn).Distinct()], cancel);
 
-        var directory = scope.Register.Directory;
+        var directory = scope.ReferenceData.Directory;
         var view = report.View();
         return new(
             view,
@@ -91,7 +91,7 @@ public sealed class RecordQueries(
             : null;
     }
 
-    private async Task<RecordBook?> OpenAsync(
+    private async Task<RecordReport?> OpenAsync(
         Viewer viewer,
         RecordScope scope,
         string id,
@@ -102,10 +102,10 @@ public sealed class RecordQueries(
         var day = scope.Counted.Last;
         if (!kind.IsRestricted)
         {
-            var path = scope.Register.Directory.ReachAt(scope.Unit, viewer.Today);
+            var path = scope.ReferenceData.Directory.ReachAt(scope.Unit, viewer.Today);
             var since = kind.ListsEvents ? scope.Period.First : default;
             return await sums.OfUnitAsync(scope.Unit, (id, scope.Period, scope.Language), async () =>
-                new RecordBook(
+                new RecordReport(
                     scope,
                     id,
                     kind,
@@ -113,7 +113,7 @@ public sealed class RecordQueries(
                 )
             );
         }
-        if (viewer.IsOpenOnly || !kind.Readers.Any(post => viewer.Holds(post, scope.Unit)))
+        if (viewer.HidesRestricted || !kind.Readers.Any(post => viewer.Holds(post, scope.Unit)))
             return null;
         return new(scope, id, kind, await store.KeptAsync(new(id, scope.Unit, kind.EndedBy), day, clock.Now, cancel));
     }

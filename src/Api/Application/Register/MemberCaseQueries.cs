@@ -12,11 +12,11 @@ namespace Procedures.Api.Application.Register;
 
 /// <summary>A case on a member's page.</summary>
 /// <param name="Id">null when the viewer may read only this row</param>
-/// <param name="Standing">its result, or its current step, with the assignee and the date</param>
-public sealed record MemberCase(CaseId? Id, string Number, string Procedure, DateOnly OpenedOn, string Standing);
+/// <param name="Status">its result, or its current step, with the assignee and the date</param>
+public sealed record MemberCase(CaseId? Id, string Number, string Procedure, DateOnly OpenedOn, string Status);
 
 /// <summary>The cases about a member, and those of the member's organisations that list them, such as the report of a lost card.</summary>
-public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore definitions, Views views)
+public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore definitions, ViewContexts views)
 {
     public async Task<IReadOnlyList<MemberCase>> OfAsync(Viewer viewer, MemberView member, Language language)
     {
@@ -31,7 +31,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             // A member sees the status of their own ordinary cases, but cannot open them: their pages contain what others wrote.
             var ordinary = new ReadScope(viewer.Person, [OrganisationDirectory.Everywhere], Administrator: false)
             {
-                IsOpenOnly = true,
+                HidesRestricted = true,
             };
             var reports = withLists.Where(definition => definition.Situations.Any(situation => situation.NamesMember));
             var own = await FindAsync(ordinary, member, reports, context);
@@ -101,10 +101,10 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             state.Status != CaseStatus.Running
             || state.WorkItems.Values.FirstOrDefault() is not { Assignees: [var first, ..] } item
         )
-            return Words.State(state.Status, context);
+            return CaseLabels.State(state.Status, context);
         var holder = item.Assignees.FirstOrDefault(assignee => assignee.Person == item.ClaimedBy, first);
         var step = context.Say(definition[item.Step].Label);
-        var who = $"{context.RoleWithin(holder.Role)} {holder.Name}";
+        var who = $"{context.RoleInSentence(holder.Role)} {holder.Name}";
         var since = item.OpenedOn.Print();
         return context.Say($"{step}: chờ {who} từ {since}", $"{step}: with {who} since {since}");
     }

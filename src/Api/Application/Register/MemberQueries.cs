@@ -22,7 +22,7 @@ public sealed class MemberQueries(
     CaseQueries cases,
     UserStore users,
     MemberReads reads,
-    Views views
+    ViewContexts views
 )
 {
     public async Task<Page<MemberView>> SearchAsync(Viewer viewer, MemberQuery query, Language language)
@@ -38,7 +38,7 @@ public sealed class MemberQueries(
         );
         var context = views.Context(viewer, language);
         MemberView[] found = [.. page.Items.Select(row => Row(row, context))];
-        await reads.NoteAsync(viewer, found.Select(member => member.Id));
+        await reads.RecordAsync(viewer, found.Select(member => member.Id));
         return new Page<MemberView>(found, page.Next);
     }
 
@@ -51,7 +51,7 @@ public sealed class MemberQueries(
             : null;
 
     /// <summary>Returns the day of each of a person's events that can be corrected.</summary>
-    public async Task<IReadOnlyDictionary<MemberEvent, DateOnly>> AmendableAsync(Viewer viewer, PersonId id)
+    public async Task<IReadOnlyDictionary<MemberEvent, DateOnly>> AmendableDatesAsync(Viewer viewer, PersonId id)
     {
         var days = new Dictionary<MemberEvent, DateOnly>();
         if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found)
@@ -64,7 +64,7 @@ public sealed class MemberQueries(
     }
 
     /// <summary>The record as it stands today; null for whoever may not see it.</summary>
-    public async Task<MemberRecord?> SeenAsync(Viewer viewer, PersonId id) =>
+    public async Task<MemberRecord?> VisibleRecordAsync(Viewer viewer, PersonId id) =>
         (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;
 
     public bool MayEdit(Viewer viewer, OrganisationId cell) =>
@@ -84,7 +84,7 @@ public sealed class MemberQueries(
         if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        await reads.NoteAsync(viewer, id.Value);
+        await reads.RecordAsync(viewer, id.Value);
         var memberCases = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
         var visibility = VisibilityOfSanctions(found.Record.Cell, context);
         var restricted =

@@ -24,9 +24,9 @@ public sealed record SanctionView(
 /// <summary>
 /// Adds a person's sanctions to the page for viewers who may see them. For everybody else the page looks as if there were none.
 /// </summary>
-public sealed class MemberSanctions(SanctionStore store, Views views)
+public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
 {
-    public async Task<MemberPageView> WithAsync(
+    public async Task<MemberPageView> AddToPageAsync(
         Viewer viewer,
         MemberPageView page,
         Language language,

@@ -32,8 +32,8 @@ public sealed class MovePreview(
         if (members + cases.Count == 0)
             return [];
         var summary = new Text(
-            $"{Written.Number(members)} đảng viên, {Written.Number(cases.Count)} hồ sơ đang mở chuyển theo",
-            $"{Written.Number(members)} members and {Written.Number(cases.Count)} open cases go along"
+            $"{DisplayFormat.Number(members)} đảng viên, {DisplayFormat.Number(cases.Count)} hồ sơ đang mở chuyển theo",
+            $"{DisplayFormat.Number(members)} members and {DisplayFormat.Number(cases.Count)} open cases go along"
         );
         if (cases.Count > MaxSimulatedCases)
             return
@@ -75,8 +75,8 @@ public sealed class MovePreview(
             rerouted == 0
                 ? new(summary.Vi + ".", summary.En + ".")
                 : new(
-                    $"{summary.Vi}; {Written.Number(rerouted)} việc đổi người nhận.",
-                    $"{summary.En}; {Written.Number(rerouted)} work items go to other people."
+                    $"{summary.Vi}; {DisplayFormat.Number(rerouted)} việc đổi người nhận.",
+                    $"{summary.En}; {DisplayFormat.Number(rerouted)} work items go to other people."
                 ),
         ];
     }

@@ -20,7 +20,7 @@ public sealed class MyCellQueries(
     MemberStore members,
     MemberReads reads,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     private const int MeetingsShown = 5;
@@ -56,11 +56,11 @@ public sealed class MyCellQueries(
             .ToLookup(state => state.Subject.Person, state => views.Definition(state).Name);
 
         var roll = await members.RollAsync(cell, viewer.Today);
-        await reads.NoteAsync(viewer, roll.Select(member => member.Person.Value));
+        await reads.RecordAsync(viewer, roll.Select(member => member.Person.Value));
         var rows = roll.Select(member => Row(member, held, open[member.Person], context))
             .OrderByDescending(member => member.Missed)
             .ThenBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal);
-        return new MyCellView(context.OrganisationWords(cell), coming, held, [.. rows])
+        return new MyCellView(context.OrganisationWithParents(cell), coming, held, [.. rows])
         {
             ExpectsMeeting = coming is not null || context.InUse.Feeds(FigureFeed.RegularMeetings, cell, context.Today),
         };
@@ -75,7 +75,7 @@ public sealed class MyCellQueries(
         cases.AtAsync(
             context.Viewer.ForReads() with
             {
-                IsOpenOnly = true,
+                HidesRestricted = true,
             },
             [context.Organisations.PathAt(cell, context.Today)],
             [.. procedures],

@@ -15,13 +15,13 @@ public sealed class OrganisationQueries(
     ReferenceDataCache referenceData,
     MemberStore members,
     UserStore users,
-    Views views
+    ViewContexts views
 )
 {
     private const int PageSize = 100;
 
     /// <summary>An organisation within the viewer's reach; null otherwise.</summary>
-    public OrganisationView? One(Viewer viewer, OrganisationId id, Language language)
+    public OrganisationView? Find(Viewer viewer, OrganisationId id, Language language)
     {
         var directory = referenceData.Current.Directory;
         return directory.Find(id) is not null && viewer.Sees(directory.PathAt(id, viewer.Today))
@@ -83,10 +83,10 @@ public sealed class OrganisationQueries(
         [.. referenceData.Current.Directory.Body(id, Bodies.CellCommittee, today)];
 
     /// <summary>Returns the day since which the elected committee has been leading without ratification; null if none is pending.</summary>
-    public Task<DateOnly?> UnratifiedAsync(OrganisationId id) => members.UnratifiedAsync(id);
+    public Task<DateOnly?> UnratifiedSinceAsync(OrganisationId id) => members.UnratifiedAsync(id);
 
     /// <summary>How many seats of a cell's committee are empty today. The organisation's pages never show why somebody left a seat.</summary>
-    public async Task<int> VacantAsync(OrganisationId id, int filledSeats) =>
+    public async Task<int> VacantSeatsAsync(OrganisationId id, int filledSeats) =>
         await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - filledSeats) : 0;
 
     /// <summary>The manual changes to the organisation, the latest first.</summary>
@@ -105,9 +105,9 @@ public sealed class OrganisationQueries(
         ];
     }
 
-    /// <summary>As <see cref="One"/>, with the members counted in it and below.</summary>
-    public async Task<OrganisationView?> CountedAsync(Viewer viewer, OrganisationId id, Language language) =>
-        One(viewer, id, language) is { } view ? view with { Members = await members.CountAsync(id) } : null;
+    /// <summary>As <see cref="Find"/>, with the members counted in it and below.</summary>
+    public async Task<OrganisationView?> FindWithCountAsync(Viewer viewer, OrganisationId id, Language language) =>
+        Find(viewer, id, language) is { } view ? view with { Members = await members.CountAsync(id) } : null;
 
     /// <summary>The children of <paramref name="parent"/>, or those whose name holds <paramref name="query"/>, or else the viewer's own and all below, in the order of the tree.</summary>
     public Page<OrganisationView> List(Viewer viewer, int? parent, string? query, string? cursor, Language language)
@@ -144,7 +144,7 @@ public sealed class OrganisationQueries(
                         other.Organisation != id && directory.IsWithin(id, other.Organisation, viewer.Today)
                     )
                 )
-                .Order(TreePlace.OrderIn(directory, viewer.Today))
+                .Order(TreePosition.OrderIn(directory, viewer.Today))
                 .SelectMany(id => directory.WithinAt(id, viewer.Today));
         if (words.Length == 0)
             return ids;
@@ -167,11 +167,11 @@ public sealed class OrganisationQueries(
         DateOnly today
     )
     {
-        if (TreePlace.Read(cursor) is { } last)
-            ids = ids.SkipWhile(id => !TreePlace.Of(id, directory, today).IsAfter(last));
+        if (TreePosition.Read(cursor) is { } last)
+            ids = ids.SkipWhile(id => !TreePosition.Of(id, directory, today).IsAfter(last));
         OrganisationId[] page = [.. ids.Take(size + 1)];
         return page.Length > size
-            ? (page[..size], TreePlace.Write(TreePlace.Of(page[size - 1], directory, today)))
+            ? (page[..size], TreePosition.Write(TreePosition.Of(page[size - 1], directory, today)))
             : (page, null);
     }
 
@@ -215,7 +215,7 @@ public sealed class OrganisationQueries(
             null,
             directory.ChildrenAt(id, context.Today).Count(),
             [.. directory.AncestorsAt(id, context.Today).Select(context.Organisation)],
-            context.OrganisationWords(id),
+            context.OrganisationWithParents(id),
             Posts(id, context),
             organisation.Kind,
             organisation.Kind is { } kind ? OrganisationKinds.LabelOf(kind).In(context.Language) : null,

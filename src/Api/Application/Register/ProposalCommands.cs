@@ -31,16 +31,21 @@ public sealed record ProposalView(
 /// “Đề nghị sửa”: a member or the cell's secretary proposes the right value. The secretary can also report a death. The organisation
 /// officers above accept or decline. Accepting corrects the register in the officer's name, in one commit with the answer.
 /// </summary>
-public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands register, CaseClock clock, Views views)
+public sealed class ProposalCommands(
+    ProposalStore proposals,
+    RegisterCommands register,
+    CaseClock clock,
+    ViewContexts views
+)
 {
-    internal static readonly Refusal Answered = new(
+    internal static readonly Refusal AlreadyAnswered = new(
         "already-done",
         "Đề nghị này đã được trả lời.",
         "This proposal has been answered."
     );
 
     /// <summary>Whether the viewer may only propose corrections of that cell's members, and not make them.</summary>
-    public bool May(Viewer viewer, OrganisationId cell) =>
+    public bool MayOnlyPropose(Viewer viewer, OrganisationId cell) =>
         views.Context(viewer, Language.Vietnamese).Organisations is var directory
         && RegisterRights.MayPropose(cell, viewer.Person, directory, viewer.Today)
         && !RegisterRights.MayEditMembersOf(cell, viewer.Person, directory, viewer.Today);
@@ -72,7 +77,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands r
     public async Task<RegisterActResult> AcceptAsync(Viewer by, long proposal, Idempotency? idempotency = null) =>
         await FindAsync(by, proposal) is { } act
             ? await register.DoAsync(by, act, idempotency, proposal)
-            : RegisterActResult.No(Refusals.NotFound);
+            : RegisterActResult.Refused(Refusals.NotFound);
 
     public async Task<Refusal?> DeclineAsync(Viewer by, long proposal, string? reason = null)
     {
@@ -81,7 +86,9 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands r
         if (Remarks.TooLong(reason) is { } tooLong)
             return tooLong;
         var trimmedReason = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim();
-        return await proposals.DeclineAsync(proposal, trimmedReason, by.Person, by.Name, clock.Now) ? null : Answered;
+        return await proposals.DeclineAsync(proposal, trimmedReason, by.Person, by.Name, clock.Now)
+            ? null
+            : AlreadyAnswered;
     }
 
     /// <summary>Returns the proposed act; null if the viewer may not perform it.</summary>

@@ -38,7 +38,7 @@ internal static class RegisterAccess
                     $"{address.Name}: new e-mail address {address.Email}"
                 )),
             ],
-            moves.Length > 0 ? before.Root : guard.Above(places),
+            moves.Length > 0 ? before.Root : guard.CommonAncestor(places),
             [.. posts.Select(post => post.Person).Union(addresses.Select(address => address.Person))]
         );
     }

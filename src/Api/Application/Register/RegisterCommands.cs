@@ -36,7 +36,8 @@ public sealed record RegisterActResult(
     /// <summary>The tree and its posts after the act; null if they do not change.</summary>
     internal OrganisationDirectory? DirectoryAfter { get; init; }
 
-    internal static RegisterActResult No(Refusal refusal, PersonId? person = null) => new(refusal, new(""), [], person);
+    internal static RegisterActResult Refused(Refusal refusal, PersonId? person = null) =>
+        new(refusal, new(""), [], person);
 }
 
 /// <summary>
@@ -49,7 +50,7 @@ public sealed class RegisterCommands(
     ReferenceDataCache referenceData,
     CaseClock clock,
     Rerouting rerouting,
-    CampaignFollowing subCases,
+    SubCaseUpdates subCases,
     CaseRunner runner,
     TwoPersonRule rule
 )
@@ -85,7 +86,7 @@ public sealed class RegisterCommands(
         {
             if (result.DirectoryAfter is not null)
                 await referenceData.RefreshAsync();
-            await rerouting.SoonAsync();
+            await rerouting.RerouteSoonAsync();
         }
         if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
             await subCases.NotifyAsync(by, before, now);
@@ -116,17 +117,17 @@ public sealed class RegisterCommands(
         List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
         if (request.Idempotency is { } idempotency)
             queries.Add(
-                AuditLog.Answered(idempotency, (hash, person, organisation) =>
+                AuditLog.ReadingEarlierRequest(idempotency, (hash, person, organisation) =>
                     answered =
                         hash == idempotency.BodyHash
                             ? new(null, new(""), [], person, organisation, Repeated: true)
-                            : RegisterActResult.No(Idempotency.KeyReused)
+                            : RegisterActResult.Refused(Idempotency.KeyReused)
                 )
             );
         if (request.Proposal is { } proposalId)
             queries.Add(
                 ProposalStore.ReadingAnswer(proposalId, () =>
-                    answered = RegisterActResult.No(ProposalCommands.Answered)
+                    answered = RegisterActResult.Refused(ProposalCommands.AlreadyAnswered)
                 )
             );
         await transaction.ReadAsync([.. queries]);
@@ -165,7 +166,7 @@ public sealed class RegisterCommands(
             {
                 var history = await HistoryAsync(context.Transaction, duplicate.Id, now);
                 var refusal = MemberActs.There(history[^1].Record, new(context.Directory, now.Day, now, [], null, ""));
-                return RegisterActResult.No(refusal, duplicate.Id);
+                return RegisterActResult.Refused(refusal, duplicate.Id);
             }
             if (matches.Count > 0)
                 record = record with { Id = matches[0].Id };
@@ -184,15 +185,15 @@ public sealed class RegisterCommands(
         var facts = new MemberFacts(directory, now.Day, now, history, open, cause) { SameAs = sameAs };
         var record = (act as AddMember)?.Record ?? facts.Record;
         if (record is null)
-            return RegisterActResult.No(Refusals.NotFound);
+            return RegisterActResult.Refused(Refusals.NotFound);
         if (CheckPermission(act, record, sameAs, context) is { } denied)
-            return RegisterActResult.No(denied);
+            return RegisterActResult.Refused(denied);
 
         var decision = MemberActs.Decide(act, facts);
         if (decision.Refusal is { } refusal)
-            return RegisterActResult.No(refusal);
+            return RegisterActResult.Refused(refusal);
         if (MovesOrEndsMembership(act) && await RegisterEditStore.IsUnderReviewAsync(transaction, act.Person))
-            return RegisterActResult.No(Refusal.SpeakFirst);
+            return RegisterActResult.Refused(Refusal.SpeakFirst);
         var loader = new FactLoader(transaction.ReadAsync, now);
         var changed = MemberHistory.AsOf([.. history, .. decision.Added], now.Day, now) ?? record;
         if (
@@ -200,9 +201,9 @@ public sealed class RegisterCommands(
             && changed.Cell != record.Cell
             && !RegisterRights.MayEditMembersOf(changed.Cell, request.By.Person, directory, now.Day)
         )
-            return RegisterActResult.No(OutOfReach(directory.Get(changed.Cell)));
+            return RegisterActResult.Refused(OutOfReach(directory.Get(changed.Cell)));
         if (act is RemoveMember { SameAs: null } && await RecordRows.AnyAsync(loader, act.Person))
-            return RegisterActResult.No(HasRecords);
+            return RegisterActResult.Refused(HasRecords);
         Text[] consequences =
         [
             .. decision.Warnings,
@@ -261,7 +262,7 @@ public sealed class RegisterCommands(
         var changesDirectory = isRenamed || !decision.Posts.IsEmpty || !decision.Seats.IsEmpty;
         var after = changesDirectory ? directory.With(new TreeChange([], decision.Posts, decision.Seats)) : null;
         if (CheckSecondPerson(guard, act, directory, after) is { } guardRefusal)
-            return RegisterActResult.No(guardRefusal);
+            return RegisterActResult.Refused(guardRefusal);
         var cell = added.IsEmpty ? record.Cell : added[^1].Cell;
         await transaction.CommitAsync([
             .. RegisterRows.Of(facts.History, added, directory, now),
@@ -358,7 +359,7 @@ public sealed class RegisterCommands(
         var today = now.Day;
         var isUnknown = directory.Find(act.Organisation) is null && act is not FoundOrganisation;
         if (!MayPerform(act, request.By, directory, today))
-            return RegisterActResult.No(isUnknown ? Refusals.NotFound : Refusal.NotAllowed);
+            return RegisterActResult.Refused(isUnknown ? Refusals.NotFound : Refusal.NotAllowed);
         var from = act.Since is { } since && since > today ? since : today;
         var (members, others, openCases, visibleCases) = await RegisterEditStore.ContentsAsync(
             transaction,
@@ -376,10 +377,10 @@ public sealed class RegisterCommands(
             };
         var decision = OrganisationActs.Decide(act, facts);
         if (decision.Refusal is { } refusal)
-            return RegisterActResult.No(refusal);
+            return RegisterActResult.Refused(refusal);
         // There are open cases that the user cannot see. Nobody would be responsible for them any more.
         if (act is EndOrganisation { Into: null } && openCases > visibleCases)
-            return RegisterActResult.No(Refusal.SpeakFirst);
+            return RegisterActResult.Refused(Refusal.SpeakFirst);
         var after = directory.Replacing(decision.Organisations, decision.Posts);
         var organisation = decision.Organisations[0];
         var result = new RegisterActResult(null, decision.Detail, [], Organisation: organisation.Id)
@@ -390,7 +391,7 @@ public sealed class RegisterCommands(
             return result;
 
         if (CheckSecondPerson(guard, act, directory, after) is { } guardRefusal)
-            return RegisterActResult.No(guardRefusal);
+            return RegisterActResult.Refused(guardRefusal);
         var calls = new List<Call>();
         foreach (var changed in decision.Organisations)
         {

@@ -26,7 +26,7 @@ public sealed class Rerouting(
 ) : IWorkRouter, IDisposable
 {
     internal const string Schedule = "rerouting";
-    internal const int Block = 500;
+    internal const int BatchSize = 500;
     private const int MaxParallelism = 4;
 
     // Keeps the reason short. The audit log has all the changes.
@@ -80,7 +80,7 @@ public sealed class Rerouting(
     }
 
     /// <summary>Starts re-routing after a change and waits a few seconds for it. The rest continues in the background.</summary>
-    public async Task SoonAsync()
+    public async Task RerouteSoonAsync()
     {
         var rerouting = Task.Run(async () =>
         {
@@ -106,7 +106,7 @@ public sealed class Rerouting(
         try
         {
             var rerouted = 0;
-            while (await pending.PendingAsync(Block, cancel) is { IsEmpty: false } changes)
+            while (await pending.PendingAsync(BatchSize, cancel) is { IsEmpty: false } changes)
             {
                 var directory = (await referenceData.RefreshAsync(cancel)).Directory;
                 var reasons = new Dictionary<CaseId, List<string>>();
@@ -135,7 +135,7 @@ public sealed class Rerouting(
                                 }
                         )
                     )
-                    .Chunk(Block);
+                    .Chunk(BatchSize);
                 await Parallel.ForEachAsync(
                     blocks,
                     new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
@@ -176,11 +176,11 @@ public sealed class Rerouting(
         foreach (var id in await pending.CasesAsync(change, directory, clock.Today, cancel))
             try
             {
-                written += CountWritten([(id, command)], [await runner.HandleAsync(id, command, cancel: cancel)]);
+                written += CountWritten([(id, command)], [await runner.RunAsync(id, command, cancel: cancel)]);
             }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
             catch (Exception exception)
-                when (exception is not OperationCanceledException && !DatabaseFaults.IsAway(exception))
+                when (exception is not OperationCanceledException && !DatabaseFaults.IsUnavailable(exception))
 #pragma warning restore CA1031
             {
                 log.LogError(exception, "Case {Case} could not follow the register.", id);
@@ -192,7 +192,7 @@ public sealed class Rerouting(
     {
         try
         {
-            return CountWritten(block, await runner.HandleManyAsync(block, cancel));
+            return CountWritten(block, await runner.RunUnrelatedSkippingRefusedAsync(block, cancel));
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
         catch (Exception exception) when (exception is not OperationCanceledException && block.Length > 1)
@@ -204,7 +204,7 @@ public sealed class Rerouting(
             return written;
         }
         catch (Exception exception)
-            when (exception is not OperationCanceledException && !DatabaseFaults.IsAway(exception))
+            when (exception is not OperationCanceledException && !DatabaseFaults.IsUnavailable(exception))
 #pragma warning restore CA1031
         {
             log.LogError(exception, "The work of case {Case} could not be routed again.", block[0].Case);

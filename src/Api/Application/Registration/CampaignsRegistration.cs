@@ -11,21 +11,21 @@ internal static class CampaignsRegistration
     {
         services.AddSingleton<ScopeFinder>();
         services.AddSingleton<MilestoneMoves>();
-        services.AddSingleton<Launching>();
-        services.AddSingleton<CampaignKeeper>();
+        services.AddSingleton<CampaignLauncher>();
+        services.AddSingleton<CampaignMonitor>();
         services.AddSingleton<CampaignAccess>();
         services.AddSingleton<CampaignQueries>().AddSingleton<UnitTableQueries>().AddSingleton<PlanQueries>();
         services
-            .AddSingleton<CampaignCaseList>()
-            .AddSingleton<ITakenList>(provider => provider.GetRequiredService<CampaignCaseList>())
-            .AddSingleton<ITakenList, BoardList>();
+            .AddSingleton<CampaignCaseExport>()
+            .AddSingleton<IListExport>(provider => provider.GetRequiredService<CampaignCaseExport>())
+            .AddSingleton<IListExport, BoardExport>();
         services.AddSingleton<ScopeProposals>();
         services.AddSingleton<CampaignPreview>();
         services.AddSingleton<CampaignCommands>();
-        services.AddSingleton<CampaignWeeks>();
-        services.AddSingleton<CampaignPost>();
+        services.AddSingleton<CampaignWeeklyEmails>();
+        services.AddSingleton<CampaignMailer>();
         services.AddSingleton<CampaignReminders>();
-        services.AddSingleton<IPassingDays, CampaignDays>();
+        services.AddSingleton<IScheduledWork, CampaignDailyRun>();
         return services;
     }
 

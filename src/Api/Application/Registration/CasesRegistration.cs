@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
-using Procedures.Api.Application.Cases.Talks;
+using Procedures.Api.Application.Cases.Questions;
 using Procedures.Api.Application.Corrections;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Flowcharts;
@@ -13,9 +13,9 @@ internal static class CasesRegistration
     /// <summary>Registers the queries and commands that pages and the API share.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services) =>
         services
-            .AddSingleton<Views>()
-            .AddSingleton<People>()
-            .AddSingleton<OfferedActs>()
+            .AddSingleton<ViewContexts>()
+            .AddSingleton<PersonLookup>()
+            .AddSingleton<AvailableActions>()
             .AddSingleton<CaseQueries>()
             .AddSingleton<FlowchartQueries>()
             .AddSingleton<ContentQueries>()
@@ -24,19 +24,19 @@ internal static class CasesRegistration
             .AddSingleton<UndoCommands>()
             .AddSingleton<CorrectionQueries>()
             .AddSingleton<CorrectionCommands>()
-            .AddSingleton<StatingPapers>()
+            .AddSingleton<AffectedPapers>()
             .AddSingleton<PaperFollowUps>()
             .AddSingleton<PaperRequests>()
-            .AddSingleton<FixHelpers>()
+            .AddSingleton<FixContacts>()
             .AddSingleton<MeetingCorrections>()
             .AddSingleton<FixPlanner>()
             .AddSingleton<FixCommands>()
-            .AddSingleton<TalkQueries>()
-            .AddSingleton<TalkCommands>()
+            .AddSingleton<QuestionQueries>()
+            .AddSingleton<QuestionCommands>()
             .AddSingleton<CircleQueries>()
             .AddSingleton<JointRepairs>()
             .AddSingleton<StrandedWork>()
             .AddSingleton<AnchorQueries>()
-            .AddSingleton<ITakenList, CaseList>()
-            .AddSingleton<ITakenList, DeadlineList>();
+            .AddSingleton<IListExport, CaseExport>()
+            .AddSingleton<IListExport, DeadlineExport>();
 }

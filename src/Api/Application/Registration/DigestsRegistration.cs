@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Notifications;
 
 namespace Procedures.Api.Application.Registration;
 

@@ -21,9 +21,9 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();
         services.AddSingleton<RecordQueries>();
-        services.AddSingleton<FigureChoices>().AddSingleton<FigureUrging>();
-        services.AddSingleton<ITakenList, TakenFigures>();
-        services.AddSingleton<ITakenList, TakenFigureList>();
+        services.AddSingleton<FigureChoices>().AddSingleton<FigureFollowUps>();
+        services.AddSingleton<IListExport, FigureBoardExport>();
+        services.AddSingleton<IListExport, FigureListExport>();
         services
             .AddSingleton<FormReports>()
             .AddSingleton<FormQueries>()
@@ -34,7 +34,7 @@ internal static class FiguresRegistration
             .AddSingleton<StepStatistics>()
             .AddSingleton<StepTotals>()
             .AddSingleton<DisciplineFigures>()
-            .AddSingleton<ITakenList, StepTimeList>();
+            .AddSingleton<IListExport, StepTimeExport>();
         return services;
     }
 }

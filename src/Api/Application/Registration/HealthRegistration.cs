@@ -6,14 +6,14 @@ internal static class HealthRegistration
 {
     public static IServiceCollection AddHealth(this IServiceCollection services) =>
         services
-            .AddSingleton<IChecks, BackupChecks>()
-            .AddSingleton<IChecks, ServerChecks>()
-            .AddSingleton<IChecks, ReplicationChecks>()
-            .AddSingleton<IChecks, SendingChecks>()
-            .AddSingleton<IChecks, OfficeChecks>()
-            .AddSingleton<IChecks, GapChecks>()
-            .AddSingleton<IChecks, RevocationChecks>()
-            .AddSingleton<IChecks, RuntimeChecks>()
+            .AddSingleton<IHealthChecks, BackupChecks>()
+            .AddSingleton<IHealthChecks, ServerChecks>()
+            .AddSingleton<IHealthChecks, ReplicationChecks>()
+            .AddSingleton<IHealthChecks, SendingChecks>()
+            .AddSingleton<IHealthChecks, OfficeChecks>()
+            .AddSingleton<IHealthChecks, GapChecks>()
+            .AddSingleton<IHealthChecks, RevocationChecks>()
+            .AddSingleton<IHealthChecks, RuntimeChecks>()
             .AddSingleton<Doctor>()
             .AddSingleton<HealthWatch>();
 }

@@ -21,8 +21,8 @@ internal static class ImportsRegistration
         services.AddSingleton<ImportCommands>();
         services.AddSingleton<ImportQueries>();
         services.AddSingleton<DamagedNames>();
-        services.AddSingleton<MemberList>();
-        services.AddSingleton<ITakenList>(provider => provider.GetRequiredService<MemberList>());
+        services.AddSingleton<MemberExport>();
+        services.AddSingleton<IListExport>(provider => provider.GetRequiredService<MemberExport>());
         return services;
     }
 }

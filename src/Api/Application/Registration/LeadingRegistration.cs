@@ -11,12 +11,12 @@ internal static class LeadingRegistration
         services
             .AddSingleton<LateQueries>()
             .AddSingleton<LateGroups>()
-            .AddSingleton<UrgingQueries>()
-            .AddSingleton<UrgingCommands>()
+            .AddSingleton<FollowUpQueries>()
+            .AddSingleton<FollowUpCommands>()
             .AddSingleton<LateHandOver>()
-            .AddSingleton<UnitBooks>()
+            .AddSingleton<UnitMetricsReader>()
             .AddSingleton<UnitQueries>()
-            .AddSingleton<DutyBooks>()
+            .AddSingleton<DutyStatusReader>()
             .AddSingleton<SituationQueries>()
             .AddSingleton<Briefs>();
 }

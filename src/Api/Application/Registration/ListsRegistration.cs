@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Registration;
 
 internal static class ListsRegistration
 {
-    /// <summary>Registers the services that export every registered <see cref="ITakenList"/> as a workbook.</summary>
+    /// <summary>Registers the services that export every registered <see cref="IListExport"/> as a workbook.</summary>
     public static IServiceCollection AddLists(this IServiceCollection services) =>
-        services.AddSingleton<TakenLists>().AddSingleton<TakenPeople>().AddSingleton<RowExport>();
+        services.AddSingleton<ListExporter>().AddSingleton<ExportMonitor>().AddSingleton<RowExport>();
 }

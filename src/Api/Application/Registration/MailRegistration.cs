@@ -3,7 +3,7 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Mail.Smtp;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 
 namespace Procedures.Api.Application.Registration;
 
@@ -25,7 +25,7 @@ public static class MailRegistration
         services.AddSingleton<MailWriter>();
         services.AddSingleton<OutboxQueries>();
         services.AddSingleton<OutboxCommands>();
-        services.AddSingleton<ITakenList, OutboxList>();
+        services.AddSingleton<IListExport, OutboxExport>();
         services.AddSingleton<OutboxMessages>();
         services.AddSingleton<OutboxBatches>();
         services.AddSingleton<OutboxSender>();

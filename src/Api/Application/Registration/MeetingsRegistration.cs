@@ -7,5 +7,5 @@ public static class MeetingsRegistration
 {
     /// <summary>Registers the figures and the export of cell meetings.</summary>
     public static IServiceCollection AddMeetings(this IServiceCollection services) =>
-        services.AddSingleton<MeetingFigures>().AddSingleton<ITakenList, MeetingList>();
+        services.AddSingleton<MeetingFigures>().AddSingleton<IListExport, MeetingExport>();
 }

@@ -12,9 +12,9 @@ internal static class OrganisationsRegistration
     {
         services.AddSingleton<OrganisationQueries>();
         services.AddSingleton<MemberQueries>().AddSingleton<MemberReads>();
-        services.AddSingleton<ITakenList, OrganisationList>();
+        services.AddSingleton<IListExport, OrganisationExport>();
         services.AddSingleton<MemberSanctions>();
-        services.AddSingleton<CampaignFollowing>();
+        services.AddSingleton<SubCaseUpdates>();
         services.AddSingleton<MovePreview>();
         services.AddSingleton<RegisterCommands>();
         services.AddSingleton<ProposalCommands>();

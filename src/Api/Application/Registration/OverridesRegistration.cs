@@ -14,7 +14,7 @@ internal static class OverridesRegistration
         services.AddSingleton<OverridePreviews>();
         services.AddSingleton<OverrideExchange>();
         services.AddSingleton<RuleReviews>();
-        services.AddSingleton<ITakenList, RuleList>();
+        services.AddSingleton<IListExport, RuleExport>();
         return services;
     }
 }

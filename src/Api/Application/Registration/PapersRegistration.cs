@@ -13,9 +13,9 @@ public static class PapersRegistration
     /// <summary>Papers of cases, their files and scans, and the books of their numbers.</summary>
     public static IServiceCollection AddPapers(this IServiceCollection services) =>
         services
-            .AddSingleton(provider => new PaperPress(provider.GetRequiredService<ShippedFiles>().Shipped))
+            .AddSingleton(provider => new TemplateCatalogue(provider.GetRequiredService<ShippedFiles>().Shipped))
             .AddSingleton<ListedCases>()
-            .AddSingleton<PaperCodes>()
+            .AddSingleton<PaperQrCodes>()
             .AddSingleton<FileCommands>()
             .AddSingleton<ScanCommands>()
             .AddSingleton<PaperEditions>()
@@ -24,7 +24,7 @@ public static class PapersRegistration
             .AddSingleton<PaperCorrections>()
             .AddSingleton<MinutesCorrections>()
             .AddSingleton<VoidRows>()
-            .AddSingleton<PaperFates>()
+            .AddSingleton<PaperUpdateQueries>()
             .AddSingleton<PaperQueries>()
             .AddSingleton<UnfinishedForms>()
             .AddSingleton<StepPreviews>()
@@ -32,10 +32,10 @@ public static class PapersRegistration
             .AddSingleton<BlankQueries>()
             .AddSingleton<PaperPdfs>()
             .AddSingleton<SimulatedPapers>()
-            .AddSingleton<TemplateTrials>()
+            .AddSingleton<TemplatePreviews>()
             .AddSingleton<PaperSummaries>()
             .AddSingleton<PaperBookCommands>()
             .AddSingleton<PaperRegisterQueries>()
             .AddSingleton<PaperCommands>()
-            .AddSingleton<ITakenList, PaperList>();
+            .AddSingleton<IListExport, PaperExport>();
 }

@@ -10,8 +10,8 @@ public static class RatingsRegistration
         services
             .AddSingleton<RatingFigures>()
             .AddSingleton<RatingLists>()
-            .AddSingleton<RatingStories>()
-            .AddSingleton<ITakenList, RatingTableList>()
-            .AddSingleton<ITakenList, RatedList>()
-            .AddSingleton<ITakenList, DueAwardList>();
+            .AddSingleton<RatingHistory>()
+            .AddSingleton<IListExport, RatingTableExport>()
+            .AddSingleton<IListExport, RatingListExport>()
+            .AddSingleton<IListExport, DueAwardExport>();
 }

@@ -17,5 +17,5 @@ public static class SetupRegistration
             .AddSingleton<RolloutPreviews>()
             .AddSingleton<RolloutCommands>()
             .AddSingleton<GapQueries>()
-            .AddSingleton<MailTrial>();
+            .AddSingleton<TestEmail>();
 }

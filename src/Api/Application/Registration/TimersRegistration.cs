@@ -15,7 +15,7 @@ public static class TimersRegistration
     {
         services.AddProceduresMail(configuration).AddSystems(configuration).AddDigests().AddWorkingDays();
         services.AddSingleton<PeriodOpenings>();
-        services.AddSingleton<Suggesting>();
+        services.AddSingleton<SuggestionFinder>();
         services.AddSingleton<DailyOpenings>();
         services.AddSingleton<Rerouting>();
         services.AddSingleton<DailyAnchor>();

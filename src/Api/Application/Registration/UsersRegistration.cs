@@ -21,13 +21,13 @@ internal static class UsersRegistration
         services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services
             .AddSingleton<UserQueries>()
-            .AddSingleton<ITakenList, AccountList>()
-            .AddSingleton<ITakenList, AuditLogList>()
-            .AddSingleton<ITakenList, PostList>();
+            .AddSingleton<IListExport, AccountExport>()
+            .AddSingleton<IListExport, AuditLogExport>()
+            .AddSingleton<IListExport, PostExport>();
         services.AddSingleton<UserCommands>();
-        services.AddSingleton<AccessMails>().AddSingleton<Confirmations>();
+        services.AddSingleton<AccessMails>().AddSingleton<AccountConfirmations>();
         services.AddSingleton<CodeSender>().AddHostedService(provider => provider.GetRequiredService<CodeSender>());
-        services.AddSingleton(provider => new AccountsInBulk(
+        services.AddSingleton(provider => new AccountHandOuts(
             provider.GetRequiredService<UserTransactions>(),
             provider.GetRequiredService<ReferenceDataCache>(),
             provider.GetRequiredService<CaseClock>(),

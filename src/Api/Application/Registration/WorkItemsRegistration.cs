@@ -20,12 +20,12 @@ internal static class WorkItemsRegistration
             .AddSingleton<SheetCommands>()
             .AddSingleton<AgendaCommands>()
             .AddSingleton<OpenVotes>()
-            .AddSingleton<ItemCalls>()
+            .AddSingleton<AgendaItemCommands>()
             .AddSingleton<SittingQueries>()
             .AddSingleton<SittingForms>()
             .AddSingleton<SittingPacks>()
             .AddSingleton<SittingCommands>()
-            .AddSingleton<WrittenRounds>()
+            .AddSingleton<WrittenVoteCommands>()
             .AddSingleton<WorkGuards>()
             .AddSingleton<QuotaGuard>()
             .AddSingleton<QuotaLists>()
@@ -33,5 +33,5 @@ internal static class WorkItemsRegistration
             .AddSingleton<SheetDrafts>()
             .AddSingleton<SheetTypists>()
             .AddSingleton<ImpactPreview>()
-            .AddSingleton<ITakenList, InboxExport>();
+            .AddSingleton<IListExport, InboxExport>();
 }

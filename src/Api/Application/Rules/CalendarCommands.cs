@@ -20,12 +20,12 @@ public sealed class CalendarCommands(
 {
     private const int MaxMovesShown = 200;
 
-    public static readonly Refusal NothingThere = new(
+    public static readonly Refusal NoSuchEntry = new(
         "not-found",
         "Không có dòng nào của ngày này để bỏ.",
         "There is no row of this day to take away."
     );
-    public static readonly Refusal NotYours = new(
+    public static readonly Refusal OutsideOwnOrganisation = new(
         "not-allowed",
         "Đồng chí chỉ đổi được lịch của đơn vị mình và cấp dưới.",
         "You change the calendar of your own organisation and below only."
@@ -44,14 +44,9 @@ public sealed class CalendarCommands(
         var unit = UnitOf(organisation);
         if (unit is { } id && current.Directory.Find(id) is null)
             return null;
-        var calendar = unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
-        var chain = unit is { } own
-            ? current
-                .Directory.AncestorsAt(own, clock.Today)
-                .Prepend(own)
-                .Cast<OrganisationId?>()
-                .Append(null)
-                .ToArray()
+        var calendar = CalendarOf(unit, current);
+        OrganisationId?[] chain = unit is { } own
+            ? [own, .. current.Directory.AncestorsAt(own, clock.Today), null]
             : [null];
         var rows = calendar
             .Rows.Where(row => row.Day.Year == year)
@@ -102,11 +97,10 @@ public sealed class CalendarCommands(
         await store.EntryAsync(UnitOf(organisation), day, cancel);
 
     public CalendarRow? RowOf(int? organisation, DateOnly day) =>
-        (
-            UnitOf(organisation) is { } place
-                ? referenceData.Current.CalendarOf(place, clock.Today)
-                : referenceData.Current.Calendars.Province
-        ).RowOf(day);
+        CalendarOf(UnitOf(organisation), referenceData.Current).RowOf(day);
+
+    private WorkingCalendar CalendarOf(OrganisationId? unit, ReferenceData current) =>
+        unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
 
     /// <summary>Previews which deadlines the entry would move. Nothing is written.</summary>
     public async Task<(CalendarPreview? Preview, Refusal? Refusal)> PreviewAsync(
@@ -120,18 +114,7 @@ public sealed class CalendarCommands(
         var (entry, refusal) = Read(request, viewer, current);
         if (entry is null)
             return (null, refusal);
-        var calendars = current.Calendars.With(entry.Edit);
-        var description = Describe(entry, current);
-        var preview = await PreviewAsync(
-            entry.Organisation,
-            entry.Day,
-            calendars,
-            description,
-            current,
-            language,
-            cancel
-        );
-        return (preview, null);
+        return (await PreviewAsync(PlanOf(entry, current), current, language, cancel), null);
     }
 
     /// <summary>Previews which deadlines removing the day would move.</summary>
@@ -144,10 +127,8 @@ public sealed class CalendarCommands(
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var (calendars, description, _, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
-        if (calendars is null)
-            return (null, refusal);
-        return (await PreviewAsync(UnitOf(organisation), day, calendars, description, current, language, cancel), null);
+        var (plan, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
+        return plan is null ? (null, refusal) : (await PreviewAsync(plan, current, language, cancel), null);
     }
 
     /// <summary>Enters a day and starts the recount.</summary>
@@ -162,20 +143,10 @@ public sealed class CalendarCommands(
         var (entry, refusal) = Read(request, viewer, current);
         if (entry is null)
             return (null, refusal);
-        var change = await ChangeAsync(
-            viewer,
-            entry.Organisation,
-            entry.Day,
-            current.Calendars.With(entry.Edit),
-            Describe(entry, current),
-            entry.Reason,
-            entry,
-            removes: false,
-            current,
-            language,
-            cancel
+        return (
+            ChangeView(await SaveAsync(viewer, PlanOf(entry, current), entry.Reason, current, cancel), language),
+            null
         );
-        return (change, null);
     }
 
     /// <summary>Withdraws the entry of a day, or removes a day that is inherited from above. Starts the recount.</summary>
@@ -193,23 +164,10 @@ public sealed class CalendarCommands(
         if (string.IsNullOrWhiteSpace(reason))
             return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
         var current = await referenceData.RefreshAsync(cancel);
-        var (calendars, description, removes, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
-        if (calendars is null)
+        var (plan, refusal) = PlanRemoval(viewer, UnitOf(organisation), day, current);
+        if (plan is null)
             return (null, refusal);
-        var change = await ChangeAsync(
-            viewer,
-            UnitOf(organisation),
-            day,
-            calendars,
-            description,
-            reason.Trim(),
-            null,
-            removes,
-            current,
-            language,
-            cancel
-        );
-        return (change, null);
+        return (ChangeView(await SaveAsync(viewer, plan, reason.Trim(), current, cancel), language), null);
     }
 
     public async Task<CalendarChangeView?> ChangeAsync(
@@ -218,25 +176,20 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     ) => await store.FindAsync(id, cancel) is { } change ? ChangeView(change, language) : null;
 
-    private async Task<CalendarChangeView> ChangeAsync(
+    private async Task<CalendarChange> SaveAsync(
         Viewer viewer,
-        OrganisationId? organisation,
-        DateOnly day,
-        Calendars calendars,
-        Text description,
+        Plan plan,
         string reason,
-        CalendarEntry? entry,
-        bool removes,
         ReferenceData current,
-        Language language,
         CancellationToken cancel
     )
     {
+        var (organisation, day, calendars, description) = plan;
         var moves = await deadlineMoves.FindAsync(current with { Calendars = calendars }, organisation, day, cancel);
         var change = new CalendarChange(
             Guid.CreateVersion7().ToString("N"),
             organisation,
-            day,
+            day!.Value,
             description,
             reason,
             viewer.Name,
@@ -245,22 +198,20 @@ public sealed class CalendarCommands(
             0,
             false
         );
-        await store.ChangeAsync(change, viewer.Person, entry, removes, cancel);
+        await store.ChangeAsync(change, viewer.Person, plan.Entry, plan.RemovesInherited, cancel);
         await referenceData.RefreshAsync(cancel);
         recounts.Wake();
-        return ChangeView(change, language);
+        return change;
     }
 
     internal async Task<CalendarPreview> PreviewAsync(
-        OrganisationId? organisation,
-        DateOnly? day,
-        Calendars calendars,
-        Text description,
+        Plan plan,
         ReferenceData current,
         Language language,
         CancellationToken cancel
     )
     {
+        var (organisation, day, calendars, description) = plan;
         var today = clock.Today;
         var moves = (await deadlineMoves.FindAsync(current with { Calendars = calendars }, organisation, day, cancel))
             .Where(move => !move.IsHidden)
@@ -303,7 +254,13 @@ public sealed class CalendarCommands(
             ?? new Text(move.Of);
     }
 
-    private (Calendars? Calendars, Text Words, bool Removes, Refusal? Refusal) PlanRemoval(
+    private static Plan PlanOf(CalendarEntry entry, ReferenceData current) =>
+        new(entry.Organisation, entry.Day, current.Calendars.With(entry.Edit), Describe(entry, current))
+        {
+            Entry = entry,
+        };
+
+    private (Plan? Plan, Refusal? Refusal) PlanRemoval(
         Viewer viewer,
         OrganisationId? organisation,
         DateOnly day,
@@ -315,15 +272,13 @@ public sealed class CalendarCommands(
             $"Working calendar: the row of {day.Print()} is taken away{OrganisationSuffix(organisation, current).En}"
         );
         if (!MayChange(viewer, organisation, current))
-            return (null, description, false, NotYours);
+            return (null, OutsideOwnOrganisation);
         if (current.Calendars.EditOf(organisation, day) is not null)
-            return (current.Calendars.Without(organisation, day), description, false, null);
-        var row = (
-            organisation is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province
-        ).RowOf(day);
-        return row is null
-            ? (null, description, false, NothingThere)
-            : (current.Calendars.With(new CalendarEdit(organisation, day, null)), description, true, null);
+            return (new(organisation, day, current.Calendars.Without(organisation, day), description), null);
+        if (CalendarOf(organisation, current).RowOf(day) is null)
+            return (null, NoSuchEntry);
+        var calendars = current.Calendars.With(new CalendarEdit(organisation, day, null));
+        return (new(organisation, day, calendars, description) { RemovesInherited = true }, null);
     }
 
     private (CalendarEntry? Entry, Refusal? Refusal) Read(CalendarRequest request, Viewer viewer, ReferenceData current)
@@ -333,10 +288,10 @@ public sealed class CalendarCommands(
         if (unit is { } id && current.Directory.Find(id) is null)
             AddError("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         else if (!MayChange(viewer, unit, current))
-            return (null, NotYours);
+            return (null, OutsideOwnOrganisation);
         if (RuleInput.ParseDate(request.Day) is not { } day)
             AddError("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Give the day, e.g. 02/01/2026.");
-        else if (!TakesDaysOf(day.Year))
+        else if (!IsEditableYear(day.Year))
             AddError(
                 "day",
                 "Chỉ nhập được từ năm trước đến năm năm sau.",
@@ -446,7 +401,7 @@ public sealed class CalendarCommands(
     private static Text LabelOf(OrganisationId? organisation, ReferenceData current) =>
         organisation is { } id ? current.Directory.LabelOf(id) : new("Toàn tỉnh", "The whole province");
 
-    internal bool TakesDaysOf(int year) => year >= clock.Today.Year - 1 && year <= clock.Today.Year + 5;
+    internal bool IsEditableYear(int year) => year >= clock.Today.Year - 1 && year <= clock.Today.Year + 5;
 
     internal bool MayChange(Viewer viewer, OrganisationId? organisation, ReferenceData current) =>
         viewer.Administrator
@@ -473,4 +428,11 @@ public sealed class CalendarCommands(
         organisation is { } id and > 0 ? new OrganisationId(id) : null;
 
     private static bool IsBlank(string? text) => string.IsNullOrWhiteSpace(text);
+
+    /// <summary>A change of one date, or of a whole year if the date is null, with the calendars after it.</summary>
+    internal sealed record Plan(OrganisationId? Organisation, DateOnly? Date, Calendars After, Text Description)
+    {
+        public CalendarEntry? Entry { get; init; }
+        public bool RemovesInherited { get; init; }
+    }
 }

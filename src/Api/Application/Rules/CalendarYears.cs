@@ -25,7 +25,7 @@ public sealed class CalendarYears(
 )
 {
     public bool MayConfirm(Viewer viewer, int year) =>
-        commands.TakesDaysOf(year) && commands.MayChange(viewer, organisation: null, referenceData.Current);
+        commands.IsEditableYear(year) && commands.MayChange(viewer, organisation: null, referenceData.Current);
 
     public async Task<CalendarYearForm> FormAsync(int year)
     {
@@ -94,7 +94,7 @@ public sealed class CalendarYears(
     }
 
     private Refusal? RefusalOf(Viewer viewer, CalendarYearForm form) =>
-        MayConfirm(viewer, form.Year) ? form.Check(clock.Today) : CalendarCommands.NotYours;
+        MayConfirm(viewer, form.Year) ? form.Check(clock.Today) : CalendarCommands.OutsideOwnOrganisation;
 
     /// <summary>A day that was entered from another document, such as a day off for a storm, keeps that document.</summary>
     private async Task<CalendarEntry?> WithOwnDocumentAsync(CalendarEntry entry)
@@ -109,16 +109,7 @@ public sealed class CalendarYears(
         Calendars confirmed,
         ReferenceData current,
         Language language
-    ) =>
-        commands.PreviewAsync(
-            organisation: null,
-            day: null,
-            confirmed,
-            WordsOf(form),
-            current,
-            language,
-            CancellationToken.None
-        );
+    ) => commands.PreviewAsync(new(null, Date: null, confirmed, WordsOf(form)), current, language, default);
 
     private static Calendars WithConfirmedYear(Calendars calendars, CalendarYearForm form) =>
         new(

@@ -14,7 +14,7 @@ internal static class OverrideAccess
     {
         var before = referenceData.ContextOn(today);
         var after = referenceData
-            .With(entries.Select((entry, index) => entry with { Number = referenceData.Own.Last + 1 + index }))
+            .With(entries.Select((entry, index) => entry with { Number = referenceData.Overrides.Last + 1 + index }))
             .ContextOn(today);
         var overrides = new GuardedOverrides(before, after, [.. referenceData.Definitions.All]);
         var lines = entries.Where(overrides.CanWiden).SelectMany(entry => Lines(entry, before, after)).ToArray();

@@ -117,7 +117,7 @@ public sealed class OverrideCommands(
         OverrideRequest request
     )
     {
-        if (!viewer.KeepsRules())
+        if (!viewer.MayEditRules())
             return (null, Refusal.NotAllowed);
         var context = referenceData.Current.ContextOn(clock.Today);
         var item = key is null ? null : context.Find(kind, key);
@@ -153,7 +153,12 @@ public sealed class OverrideCommands(
                 AddError($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
             if (form.IsValid)
             {
-                var parsed = kind.Read(key ?? variant, form.Data, currentContent, TemplateEngine.Compiling(context));
+                var parsed = kind.Read(
+                    key ?? variant,
+                    form.Data,
+                    currentContent,
+                    TemplateEngine.WithCompileCheck(context)
+                );
                 foreach (var error in parsed.Errors)
                     AddError($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
                 content = parsed.Content;
@@ -239,7 +244,7 @@ public sealed class OverrideCommands(
         CancellationToken cancel = default
     )
     {
-        if (!viewer.KeepsRules())
+        if (!viewer.MayEditRules())
             return Refusal.NotAllowed;
         await referenceData.RefreshAsync(cancel);
         var context = referenceData.Current.ContextOn(clock.Today);
@@ -266,7 +271,7 @@ public sealed class OverrideCommands(
         CancellationToken cancel
     )
     {
-        if (!viewer.KeepsRules())
+        if (!viewer.MayEditRules())
             return Refusal.NotAllowed;
         // Leave out the time, so that a repeated request is recognised and stored once.
         var act = new GuardedOverride([.. entries.Select(entry => entry with { At = default })], seen);
@@ -313,7 +318,7 @@ public sealed class OverrideCommands(
     {
         // Takes the lock. Other writers wait here and then see these entries.
         await AuditLog.LockAsync(transaction);
-        var layer = referenceData.Current.Own;
+        var layer = referenceData.Current.Overrides;
         var later = new List<OwnEntry>();
         await transaction.ReadAsync(OverrideStore.After(layer.Last, later.Add));
         layer = layer.With(later);

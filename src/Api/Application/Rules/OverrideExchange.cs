@@ -47,12 +47,12 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     );
 
     /// <summary>Everything that the office wrote, as one file.</summary>
-    public (byte[] Content, string Name) AsFile()
+    public (byte[] Content, string Name) Export()
     {
         var current = referenceData.Current;
         return (
             Encoding.UTF8.GetBytes(
-                OwnFile.Write(current.Own, current.Directory.NameOf(current.Directory.Root), clock.Today)
+                OwnFile.Write(current.Overrides, current.Directory.NameOf(current.Directory.Root), clock.Today)
             ),
             $"quy-dinh-{clock.Today:yyyy-MM-dd}.json"
         );
@@ -67,7 +67,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         CancellationToken cancel = default
     )
     {
-        if (!viewer.KeepsRules())
+        if (!viewer.MayEditRules())
             return (null, Refusal.NotAllowed);
         var current = await referenceData.RefreshAsync(cancel);
         var context = current.ContextOn(clock.Today);
@@ -79,7 +79,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     /// <summary>Enters the chosen lines, all of them or none. Returns how many.</summary>
     /// <param name="chosen">their positions in the file; null: all lines that are new and valid</param>
     /// <param name="reason">the reason; required if a line has none of its own</param>
-    public async Task<(int Taken, Refusal? Refusal)> TakeAsync(
+    public async Task<(int Taken, Refusal? Refusal)> ImportAsync(
         Viewer viewer,
         string name,
         string text,
@@ -88,7 +88,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         CancellationToken cancel = default
     )
     {
-        if (!viewer.KeepsRules())
+        if (!viewer.MayEditRules())
             return (0, Refusal.NotAllowed);
         var current = await referenceData.RefreshAsync(cancel);
         var proposals = OverrideFileReader.Read(name, text, current, clock.Today, (_, index) =>

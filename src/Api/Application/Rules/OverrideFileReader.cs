@@ -39,7 +39,7 @@ internal static class OverrideFileReader
                 if (accepted.Count == before)
                     break;
                 together = ValidateAgainst(
-                    referenceData.With(EntriesOf(accepted.Select(index => alone[index]), referenceData.Own))
+                    referenceData.With(EntriesOf(accepted.Select(index => alone[index]), referenceData.Overrides))
                 );
             }
             return [.. alone.Zip(together, (line, validated) => line with { Fault = validated.Fault })];
@@ -63,7 +63,7 @@ internal static class OverrideFileReader
                 {
                     Drawn = [.. context.Drawn.Where(definition => definition.Id != draft.Id), draft],
                 };
-            return OwnFile.Read(name, text, TemplateEngine.Compiling(context));
+            return OwnFile.Read(name, text, TemplateEngine.WithCompileCheck(context));
         }
     }
 

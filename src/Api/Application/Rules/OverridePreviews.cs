@@ -89,7 +89,7 @@ public sealed class OverridePreviews(
         string? Describe(Stretch? period) =>
             period is null ? null : itemKind.Words(entry.Key, period.Content, context).In(language);
 
-        OverrideCaseView CaseViewOf(ReachedCase affected)
+        OverrideCaseView CaseViewOf(AffectedCase affected)
         {
             var definition = procedures.First(use => use.Definition.Id == affected.Procedure).Definition;
             return new(

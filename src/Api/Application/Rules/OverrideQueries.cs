@@ -24,7 +24,7 @@ public sealed record OverrideFilter(
     public const string Own = "own",
         Changed = "changed";
 
-    public bool Filters => Query is not null || State is not null || Only is not null || Procedure is not null;
+    public bool IsActive => Query is not null || State is not null || Only is not null || Procedure is not null;
 }
 
 /// <summary>
@@ -42,7 +42,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             .. OwnKinds.All.Select(kind => new OverrideKindView(
                 kind.Id,
                 kind.Name.In(language),
-                OwnThing.All(kind, current.Shipped, current.Own).Count(),
+                OwnThing.All(kind, current.Shipped, current.Overrides).Count(),
                 kind.New?.In(language),
                 [.. kind.Variants.Select(option => new OptionView(option.Id, option.Label.In(language)))]
             )),
@@ -127,7 +127,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                     .Reverse()
                     .Select(entry => EntryView(item, entry, context, language)),
             ],
-            viewer.KeepsRules(),
+            viewer.MayEditRules(),
             !item.Shipped.IsEmpty,
             OverrideTables.Of(itemKind, key, item.Shown(viewer.Today).Content, context, language)
         );

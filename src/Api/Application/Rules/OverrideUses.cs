@@ -51,8 +51,9 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
     private async Task<Cache> CurrentCacheAsync(CancellationToken cancel)
     {
         var current = referenceData.Current;
-        Definition[] definitions = [.. current.Definitions.Drawn];
-        var version = $"{current.Own.Last} {string.Join(' ', definitions.Select(definition => definition.VersionId))}";
+        Definition[] definitions = [.. current.Definitions.PublishedOrSwitchedOff];
+        var version =
+            $"{current.Overrides.Last} {string.Join(' ', definitions.Select(definition => definition.VersionId))}";
         if (cache is { } cached && cached.Version == version)
             return cached;
         var texts = await versions.JsonAsync(definitions.Select(definition => definition.VersionId), cancel);

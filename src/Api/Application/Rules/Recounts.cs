@@ -98,7 +98,7 @@ public sealed class Recounts(
         var lastRecounted = int.TryParse(stored, CultureInfo.InvariantCulture, out var number) ? number : 0;
         var reached = lastRecounted;
         var allSucceeded = true;
-        foreach (var entry in current.Own.Entries.Where(entry => entry.Number > lastRecounted))
+        foreach (var entry in current.Overrides.Entries.Where(entry => entry.Number > lastRecounted))
         {
             if (OwnKinds.Find(entry.Kind) is { } kind && kind.CountsBy(entry.Key) is { } rule)
             {
@@ -156,7 +156,7 @@ public sealed class Recounts(
     {
         try
         {
-            await runner.HandleAsync(@case, new RecountDeadlines(reason) { By = Actor.Clock }, cancel: round.Cancel);
+            await runner.RunAsync(@case, new RecountDeadlines(reason) { By = Actor.Clock }, cancel: round.Cancel);
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up all others
         catch (Exception fault) when (!round.Cancel.IsCancellationRequested)

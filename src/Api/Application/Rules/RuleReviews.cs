@@ -79,7 +79,7 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
         CancellationToken cancel = default
     )
     {
-        if (!viewer.KeepsRules())
+        if (!viewer.MayEditRules())
             return (null, Refusal.NotAllowed);
         ReviewedValue[] chosen = [.. (request.Values ?? []).OfType<ReviewedValue>()];
         if (chosen.Length == 0)

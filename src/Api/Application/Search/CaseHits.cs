@@ -13,7 +13,10 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
     /// <summary>Without a prefix, the number is tried with all prefixes.</summary>
     internal string[] NumbersOf(TypedCaseNumber typed)
     {
-        string[] prefixes = [.. referenceData.Current.Definitions.Drawn.Select(procedure => procedure.Prefix)];
+        string[] prefixes =
+        [
+            .. referenceData.Current.Definitions.PublishedOrSwitchedOff.Select(procedure => procedure.Prefix),
+        ];
         var matching =
             typed.Prefix.Length == 0
                 ? prefixes
@@ -26,7 +29,10 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
     {
         if (when is null)
             return filters;
-        string[] procedures = [.. referenceData.Current.Definitions.Drawn.Select(procedure => procedure.Id)];
+        string[] procedures =
+        [
+            .. referenceData.Current.Definitions.PublishedOrSwitchedOff.Select(procedure => procedure.Id),
+        ];
         var ofPeriod = filters.Select(filter =>
             filter with
             {
@@ -68,7 +74,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         if (row.ClosedAt is { } closed)
             state += $", {closed.Day.Print()}";
         else if (assignee is not null)
-            state += $", {context.Say("chờ", "with")} {context.RoleWithin(assignee.Role)} {assignee.Name}";
+            state += $", {context.Say("chờ", "with")} {context.RoleInSentence(assignee.Role)} {assignee.Name}";
         var place = view.Subject.Name.StartsWith(view.Organisation.Label, StringComparison.Ordinal)
             ? null
             : view.Organisation.Label;

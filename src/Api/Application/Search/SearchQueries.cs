@@ -16,7 +16,7 @@ public sealed class SearchQueries(
     PaperHits papers,
     TextHits texts,
     DefinitionStore definitions,
-    Views views
+    ViewContexts views
 )
 {
     private const int ShownPerGroup = 3;
@@ -172,7 +172,7 @@ public sealed class SearchQueries(
     private async Task<HitGroup> MemberHitsAsync(NamedMember[] members, ParsedSearch search)
     {
         var context = search.Context;
-        await reads.NoteAsync(
+        await reads.RecordAsync(
             context.Viewer,
             members.Take(search.ShownOf(HitKind.Member)).Select(member => member.Id.Value)
         );
@@ -186,7 +186,7 @@ public sealed class SearchQueries(
             return new(
                 member.Name,
                 $"/members/{member.Id}",
-                context.OrganisationWords(member.Cell),
+                context.OrganisationWithParents(member.Cell),
                 string.Join(" · ", notes)
             );
         }

@@ -44,7 +44,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         CaseId[] candidates = [.. (await texts.FindAsync(query, MaxCandidates)).Except(listed)];
         if (candidates.Length == 0)
             return [];
-        var seen = await cases.SeenAsync(context.Viewer.ForReads() with { IsOpenOnly = true }, candidates);
+        var seen = await cases.VisibilityAsync(context.Viewer.ForReads() with { HidesRestricted = true }, candidates);
         var words = SearchWords.Split(query.Words);
         var hits = new List<Hit>();
         var blocks = candidates.Intersect(seen.Visible).Chunk(HitGroup.Most + 1);

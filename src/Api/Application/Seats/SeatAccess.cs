@@ -27,7 +27,7 @@ internal static class SeatAccess
                 people == 1 ? "Give a seat to one person" : $"Give seats to {people} people"
             ),
             [.. reason is null ? lines : lines.Append(RequestLines.Because(reason))],
-            guard.Above(gained.Select(seat => seat.Organisation)),
+            guard.CommonAncestor(gained.Select(seat => seat.Organisation)),
             [.. concerned.Select(seat => seat.Person)]
         )
         {

@@ -32,7 +32,7 @@ public sealed class SeatCommands(
         if (refusal is not null)
             return refusal;
         await referenceData.RefreshAsync();
-        await rerouting.SoonAsync();
+        await rerouting.RerouteSoonAsync();
         return null;
     }
 
@@ -48,7 +48,7 @@ public sealed class SeatCommands(
         if (count > MaxSeats)
             return new(
                 "too-many",
-                $"Mỗi lần ghi được tối đa {Written.Number(MaxSeats)} ủy viên. Đề nghị làm theo từng đảng bộ.",
+                $"Mỗi lần ghi được tối đa {DisplayFormat.Number(MaxSeats)} ủy viên. Đề nghị làm theo từng đảng bộ.",
                 $"At most {MaxSeats} seats can be saved at once. Take one committee at a time."
             );
         if (change.Reason?.Length > LongestReason)
@@ -74,7 +74,7 @@ public sealed class SeatCommands(
         var places = change.Given.Concat(change.Replaced).Select(seat => seat.Organisation).Distinct();
         if (!places.All(place => SeatRules.MayEdit(by, place, directory)))
             return Refusal.NotAllowed;
-        if (await changes.RepeatsAsync(idempotency) is { } isSame)
+        if (await changes.IsRepeatedAsync(idempotency) is { } isSame)
             return isSame ? null : Idempotency.KeyReused;
 
         var people = await changes.SummariesAsync(change.Given.Select(seat => seat.Person));

@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Seats;
 public sealed record SuggestedBodyView(string Name, OrganisationReference Unit, bool IsEmpty, SeatView[] Seats);
 
 /// <summary>Suggests seats from the titles in imported lists. An import itself gives no seat.</summary>
-public sealed class SeatSuggestions(ListedTitleStore lists, Views views)
+public sealed class SeatSuggestions(ListedTitleStore lists, ViewContexts views)
 {
     /// <summary>Lists seldom say that a secretary also sits on the committee.</summary>
     private static readonly Dictionary<string, string[]> PostsWithSeat = new()
@@ -96,7 +96,7 @@ public sealed class SeatSuggestions(ListedTitleStore lists, Views views)
             .ExceptBy(stored.Select(seat => seat.Person), person => person.Id)
             .Select(person => new SeatView(place.Value, body.Body, person.Id.Value, person.Name, from, To: null));
         return new(
-            $"{directory.Bodies.LabelOf(body.Body).In(context.Language)}, {context.OrganisationWords(place)}",
+            $"{directory.Bodies.LabelOf(body.Body).In(context.Language)}, {context.OrganisationWithParents(place)}",
             context.Organisation(Switchboard.UnitOf(place, directory, context.Today)),
             isEmpty,
             [.. seats]

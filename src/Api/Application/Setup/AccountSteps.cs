@@ -19,7 +19,7 @@ public sealed class AccountSteps(
     /// <summary>They come before all other accounts, because each later account needs one of them.</summary>
     internal async Task<SetupStepView> ApproversAsync(ViewContext context)
     {
-        var approvers = await rule.OfProvinceAsync();
+        var approvers = await rule.ProvinceApproversAsync();
         string[] activeNames = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
         var isDone = activeNames.Length >= TwoPersonRule.ApproversNeeded;
         return new(
@@ -41,8 +41,8 @@ public sealed class AccountSteps(
     internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)
     {
         var page = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
-        var ready = Written.Number(page.All - page.Open);
-        var all = Written.Number(page.All);
+        var ready = DisplayFormat.Number(page.All - page.Open);
+        var all = DisplayFormat.Number(page.All);
         return new(
             "posts",
             context.Say("Chức danh, tài khoản", "Posts and accounts"),

@@ -168,13 +168,13 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
     }
 
     /// <summary>An entry without a day says that the group was switched off.</summary>
-    private static AuditLogEntry EntryOf(GroupMove move, OrganisationDirectory directory, DateOnly today)
+    private static AuditLogEntry EntryOf(GroupChange move, OrganisationDirectory directory, DateOnly today)
     {
         DateOnly? firstDay = move.To.IsOn ? move.To.From ?? today : null;
         return new(First: firstDay, Other: move.Group.Name.Vi, Detail: UnitsInWords(move, directory, today));
     }
 
-    private static string UnitsInWords(GroupMove move, OrganisationDirectory directory, DateOnly today)
+    private static string UnitsInWords(GroupChange move, OrganisationDirectory directory, DateOnly today)
     {
         OrganisationId[] others = [.. Switchboard.UnitsOn(today, directory).Except(move.Units)];
         if (others.Length == 0)

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>What a change does to one group.</summary>
-internal sealed record GroupMove(Topic Group, OrganisationId[] Units, bool LaterUnits, UnitSwitch To);
+internal sealed record GroupChange(Topic Group, OrganisationId[] Units, bool LaterUnits, UnitSwitch To);
 
 /// <summary>Works out the switchboard and the first days after a change. The preview and the act use the same plan.</summary>
 internal sealed class RolloutPlan
@@ -13,7 +13,7 @@ internal sealed class RolloutPlan
     private readonly DateOnly today;
     private readonly bool fromNextPeriod;
     private readonly OrganisationId[] allUnits;
-    private readonly List<GroupMove> moves = [];
+    private readonly List<GroupChange> moves = [];
     private readonly Dictionary<string, FirstDay?> changedFirstDays = [];
     private readonly Dictionary<string, FirstDay> joining = [];
     private Switchboard board;
@@ -33,7 +33,7 @@ internal sealed class RolloutPlan
     }
 
     /// <summary>The moves that change something.</summary>
-    public IReadOnlyList<GroupMove> Moves => moves;
+    public IReadOnlyList<GroupChange> Moves => moves;
 
     /// <summary>The first days that change, by procedure. Null: it opens nothing automatically any more.</summary>
     public IReadOnlyDictionary<string, FirstDay?> ChangedFirstDays => changedFirstDays;
@@ -44,10 +44,10 @@ internal sealed class RolloutPlan
     public ProcedureUse After => new(board, firstDays, before.Definitions, before.Directory);
 
     /// <summary>The groups that have a procedure, in the order in which lists show them.</summary>
-    public static IEnumerable<Topic> GroupsOf(DefinitionBook definitions) =>
-        Topic.All.Intersect(definitions.Drawn.Select(definition => definition.Topic));
+    public static IEnumerable<Topic> GroupsOf(DefinitionCatalogue definitions) =>
+        Topic.All.Intersect(definitions.PublishedOrSwitchedOff.Select(definition => definition.Topic));
 
-    private IEnumerable<GroupMove> MovesOf(RolloutChange change)
+    private IEnumerable<GroupChange> MovesOf(RolloutChange change)
     {
         var cellsByGroup = change.Cells!.ToLookup(cell => cell.Group);
         var filledGroups = GroupsOf(before.Definitions).ToHashSet();
@@ -66,7 +66,7 @@ internal sealed class RolloutPlan
         }
     }
 
-    private void Apply(GroupMove move)
+    private void Apply(GroupChange move)
     {
         var switches = board.Of(move.Group);
         var changesDefault = move.LaterUnits && switches.Usual.AsOf(today) != move.To;
@@ -83,7 +83,7 @@ internal sealed class RolloutPlan
     }
 
     /// <returns>whether the procedure's first days have changed</returns>
-    private bool MoveFirstDay(Definition definition, GroupMove move)
+    private bool MoveFirstDay(Definition definition, GroupChange move)
     {
         var old = firstDays.GetValueOrDefault(definition.Id);
         OrganisationId[] units = [.. move.Units.Where(unit => !IsAlreadyOpening(unit))];
@@ -109,7 +109,7 @@ internal sealed class RolloutPlan
             && old?.Opens(unit, period: null, before.Directory, today) == true;
     }
 
-    private FirstDay FirstDayOf(OrganisationId[] units, GroupMove move)
+    private FirstDay FirstDayOf(OrganisationId[] units, GroupChange move)
     {
         var firstDay = new FirstDay(move.To.From ?? today) { FromNextPeriod = fromNextPeriod };
         // Pilots cannot name later units, and the province as a pilot would mean all units.

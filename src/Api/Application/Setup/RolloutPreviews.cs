@@ -36,7 +36,7 @@ public sealed class RolloutPreviews(
         Language language
     )
     {
-        GroupMove[] moves = [.. plan.Moves.Where(move => move.To.IsOn)];
+        GroupChange[] moves = [.. plan.Moves.Where(move => move.To.IsOn)];
         if (moves.Length == 0)
             return null;
         var directory = current.Directory;
@@ -45,7 +45,7 @@ public sealed class RolloutPreviews(
         var morning = firstDay ?? today.AddDays(1);
         OrganisationId[] units = [.. moves.SelectMany(move => move.Units).Distinct()];
         var byAwaitsOrder = current
-            .Definitions.Drawn.Where(definition => moves.Any(move => move.Group == definition.Topic))
+            .Definitions.PublishedOrSwitchedOff.Where(definition => moves.Any(move => move.Group == definition.Topic))
             .ToLookup(definition => current.Definitions.IsOff(definition.Id));
         var beginning = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));

@@ -25,7 +25,9 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
     public IReadOnlyList<RolloutUnit> Units(Language language)
     {
         var directory = referenceData.Current.Directory;
-        var below = directory.ChildrenAt(directory.Root, clock.Today).Order(TreePlace.OrderIn(directory, clock.Today));
+        var below = directory
+            .ChildrenAt(directory.Root, clock.Today)
+            .Order(TreePosition.OrderIn(directory, clock.Today));
         return
         [
             .. below
@@ -39,10 +41,10 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
             ? new Text("Cấp tỉnh", "The province's offices").In(language)
             : directory.LabelOf(unit).In(language);
 
-    private static RolloutGroupView GroupOf(Topic group, DefinitionBook definitions, Language language)
+    private static RolloutGroupView GroupOf(Topic group, DefinitionCatalogue definitions, Language language)
     {
         var procedures =
-            from definition in definitions.Drawn
+            from definition in definitions.PublishedOrSwitchedOff
             where definition.Topic == @group
             select new RolloutProcedureView(
                 definition.Id,

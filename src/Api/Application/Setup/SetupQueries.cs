@@ -34,18 +34,18 @@ public sealed class SetupQueries(
     AccountSteps accountSteps,
     PaperBookStore books,
     CaseStore cases,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>
     /// Whether the administrator's inbox leads to the setup page. It does after <c>create-administrator</c>, until the setup is finished or
     /// postponed.
     /// </summary>
-    public async Task<bool> LeadsAsync() => await settings.GetAsync(SetupState.Setting) == SetupState.Open;
+    public async Task<bool> IsInProgressAsync() => await settings.GetAsync(SetupState.Setting) == SetupState.Open;
 
-    public Task GoOnLaterAsync() => settings.SetAsync(SetupState.Setting, SetupState.Later);
+    public Task PostponeAsync() => settings.SetAsync(SetupState.Setting, SetupState.Later);
 
-    public async Task<IReadOnlyList<SetupStepView>> LinesAsync(Viewer viewer, Language language)
+    public async Task<IReadOnlyList<SetupStepView>> StepsAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         var directory = referenceData.Current.Directory;
@@ -100,8 +100,8 @@ public sealed class SetupQueries(
                 below.Length == 0
                     ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
                     : context.Say(
-                        $"{Written.Number(directlyBelow)} đảng bộ trực thuộc, {Written.Number(grassroots)} tổ chức cơ sở đảng",
-                        $"{Written.Number(directlyBelow)} directly below, {Written.Number(grassroots)} grassroots organisations"
+                        $"{DisplayFormat.Number(directlyBelow)} đảng bộ trực thuộc, {DisplayFormat.Number(grassroots)} tổ chức cơ sở đảng",
+                        $"{DisplayFormat.Number(directlyBelow)} directly below, {DisplayFormat.Number(grassroots)} grassroots organisations"
                     ),
                 below.Length > 0,
                 Pages.Organisations,
@@ -113,7 +113,10 @@ public sealed class SetupQueries(
                 context.Say("Đảng viên", "Members"),
                 memberCount == 0
                     ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From the export of the member database")
-                    : context.Say($"{Written.Number(memberCount)} đảng viên", $"{Written.Number(memberCount)} members"),
+                    : context.Say(
+                        $"{DisplayFormat.Number(memberCount)} đảng viên",
+                        $"{DisplayFormat.Number(memberCount)} members"
+                    ),
                 memberCount > 0,
                 Pages.Members,
                 context.Say("Nhập đảng viên", "Take in the members"),
@@ -134,7 +137,7 @@ public sealed class SetupQueries(
             await accountSteps.GapsAsync(context, hasMembers: memberCount > 0),
             .. await accountSteps.FollowUpsAsync(context),
         ];
-        if (steps.All(step => step.Done) && await LeadsAsync())
+        if (steps.All(step => step.Done) && await IsInProgressAsync())
             await settings.SetAsync(SetupState.Setting, SetupState.Finished);
         return steps;
     }

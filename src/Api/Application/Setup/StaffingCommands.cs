@@ -12,14 +12,14 @@ namespace Procedures.Api.Application.Setup;
 public sealed record StaffingEntry(string Key, PostHolder Post, string? Name);
 
 /// <summary>Finds the people whose names were typed, and gives them posts, accounts and addresses in one act.</summary>
-public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountsInBulk bulk)
+public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountHandOuts bulk)
 {
     private static readonly Text TwoAddresses = new(
         "Đồng chí này đã được ghi một địa chỉ thư khác ở trên. Mỗi người chỉ có một địa chỉ.",
         "Another address was entered for this person above. Each person has one address."
     );
 
-    public IReadOnlyList<string> Ways => bulk.WaysHere;
+    public IReadOnlyList<string> Ways => bulk.AvailableMethods;
 
     public async Task<HandingOutResult> StaffAsync(
         Viewer viewer,
@@ -42,7 +42,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
             rows.Add(post with { From = from });
         }
         return faults.ToRefusal() is { } refusal
-            ? HandingOutResult.No(refusal)
+            ? HandingOutResult.Refused(refusal)
             : await bulk.HandOutAsync(ActingUser.Of(viewer), way, rows, keepsAnApprover: true);
     }
 

@@ -37,7 +37,7 @@ public sealed record StaffingGroup(
 public sealed record StaffedUnit(int Id, string Name, int Open);
 
 /// <summary>Lists the posts of a commune and of all organisations below it, for administrators.</summary>
-public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, ChoiceQueries search, Views views)
+public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, ChoiceQueries search, ViewContexts views)
 {
     /// <summary>The province's own offices, and each organisation directly below it.</summary>
     public async Task<IReadOnlyList<StaffedUnit>> UnitsAsync(Viewer viewer, Language language)
@@ -49,7 +49,7 @@ public sealed class StaffingQueries(PostQueries posts, ContactStore contacts, Ch
             .. units.Select(unit => new StaffedUnit(
                 unit.Key,
                 unit.First().Committee.Name,
-                unit.Count(PostQueries.IsOpen)
+                unit.Count(PostQueries.LacksHolderOrAccount)
             )),
         ];
     }

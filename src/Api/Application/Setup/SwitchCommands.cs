@@ -49,7 +49,7 @@ public sealed class SwitchCommands(
         var definitions = referenceData.Current.Definitions;
         return
         [
-            .. from definition in definitions.Drawn
+            .. from definition in definitions.PublishedOrSwitchedOff
             where definitions.Switches.ContainsKey(definition.Id)
             let order = definitions.Switches[definition.Id]
             select new SwitchView(
@@ -126,7 +126,7 @@ public sealed class SwitchCommands(
         {
             if (
                 !switches.TryGetValue(procedure, out var existing)
-                || referenceData.Current.Definitions.LatestDrawn(procedure) is not { } definition
+                || referenceData.Current.Definitions.LatestEvenIfOff(procedure) is not { } definition
             )
                 return Refusals.NotFound;
             // A backup that contains restricted cases must be encrypted. Without a key, no backup would be made.

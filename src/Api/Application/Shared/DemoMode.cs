@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Shared;
 public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
 {
     /// <summary>The default start time of a demo.</summary>
-    public const string Begins = "2026-01-05T08:00";
+    public const string DefaultStart = "2026-01-05T08:00";
 
     /// <summary>The password of every demo account.</summary>
     public const string Password = "demo";

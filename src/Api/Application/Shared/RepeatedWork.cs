@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Shared;
 /// </summary>
 /// <param name="name">begins a sentence of the log: "Recounting deadlines"</param>
 /// <param name="pause">between two rounds; <see cref="Timeout.InfiniteTimeSpan"/> if only <see cref="Wake"/> begins one</param>
-public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : WorkBeside
+public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : BackgroundWork
 {
     private const int FirstRetrySeconds = 2;
     private const int LastRetrySeconds = 30;

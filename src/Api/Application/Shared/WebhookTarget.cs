@@ -45,7 +45,7 @@ public abstract class WebhookTarget
     }
 
     /// <summary>Reads Retry-After, which is a number of seconds or a date. Zero if there is none that can be read.</summary>
-    internal static TimeSpan PauseAskedBy(HttpResponseMessage response, DateTimeOffset now)
+    internal static TimeSpan RetryAfter(HttpResponseMessage response, DateTimeOffset now)
     {
         var retryAfter = response.Headers.RetryAfter;
         return retryAfter?.Delta ?? (retryAfter?.Date - now) ?? TimeSpan.Zero;

@@ -52,7 +52,7 @@ public sealed class ApprovalCommands(
     public Task<Refusal?> ApproveAsync(Viewer viewer, IReadOnlyList<string?> ids, string? reason = null) =>
         AnswerAsync(viewer, ids, SigningStates.Approved, reason?.Trim());
 
-    internal static Refusal? WrongAcceptance(string? reason) =>
+    internal static Refusal? ValidateAcceptance(string? reason) =>
         reason is { Length: > 0 and <= LongestReason } ? null : NeedsReasonToAccept;
 
     public async Task<Refusal?> ReturnAsync(Viewer viewer, IReadOnlyList<string?> ids, string? reason) =>
@@ -76,7 +76,7 @@ public sealed class ApprovalCommands(
         if (
             state == SigningStates.Approved
             && requests[0].Draft.File is not null
-            && WrongAcceptance(reason) is { } invalidReason
+            && ValidateAcceptance(reason) is { } invalidReason
         )
             return invalidReason;
 
@@ -95,7 +95,7 @@ public sealed class ApprovalCommands(
         );
         var batch = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.Answering));
         var stillWait = false;
-        var refusal = await runner.HandleAllAsync(async transaction =>
+        var refusal = await runner.RunUnlessAnyRefusedAsync(async transaction =>
         {
             stillWait = await SigningStore.AreWaitingAsync(transaction, requests);
             return stillWait ? batch : new([], []);

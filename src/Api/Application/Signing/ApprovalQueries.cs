@@ -83,7 +83,10 @@ public sealed class ApprovalQueries(
         var requests = await signing.WaitingAsync(viewer.Person);
         if (requests.Count == 0)
             return requests;
-        var (visible, _) = await cases.SeenAsync(viewer.ForReads(), [.. requests.Select(request => request.Work.Case)]);
+        var (visible, _) = await cases.VisibilityAsync(
+            viewer.ForReads(),
+            [.. requests.Select(request => request.Work.Case)]
+        );
         return requests.FindAll(request => visible.Contains(request.Work.Case));
     }
 

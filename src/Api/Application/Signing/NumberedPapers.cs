@@ -19,7 +19,7 @@ internal sealed record NumberedPaper(CaseState Case, CasePaper Paper, PrintedPap
     public string? FilesKey { get; init; }
 
     /// <summary>Why it is not in force. Null: it is.</summary>
-    public Text? Ended { get; init; }
+    public Text? WhyNotInForce { get; init; }
 
     /// <summary>It is in force, its issuer has switched signing on, and there are roots to check against.</summary>
     public bool TakesSignatures { get; init; }
@@ -36,7 +36,7 @@ public sealed class NumberedPapers(
     SigningRoots roots,
     TextDigests digests,
     IDatabase database,
-    Views views
+    ViewContexts views
 )
 {
     internal async Task<NumberedPaper?> FindAsync(Viewer viewer, CaseId id, string paperId)
@@ -44,7 +44,7 @@ public sealed class NumberedPapers(
         if (
             await cases.FindAsync(viewer.ForReads(), id) is not { } visibleCase
             || NumberedIn(visibleCase, paperId, viewer) is not { } paper
-            || await papers.OneAsync(viewer, id, paperId, Language.Vietnamese) is not { } printed
+            || await papers.FindAsync(viewer, id, paperId, Language.Vietnamese) is not { } printed
         )
             return null;
 
@@ -52,7 +52,7 @@ public sealed class NumberedPapers(
         var readsAll = printed.Html == (await frozen.ReadAsync(paper, wholeCase, views.ProvinceReader())).Html;
         var ended = await WhyNotInForceAsync(paper, printed.PartlyVoid);
         // a file from the national system is the original, and gets no further signature
-        var nationalKey = NationalFiles.KeyOf(digests, paper.Issuer, paper.Drawn.Code, paper.Number!, paper.Date);
+        var nationalKey = NationalFiles.KeyOf(digests, paper.Issuer, paper.Definition.Code, paper.Number!, paper.Date);
         var isNational = await SignedFileStore.AnyAsync(database, nationalKey);
         var filesKey = isNational ? nationalKey : digests.Of(paper.Issuer.ToString(), paper.Number!, printed.Html);
         var takesSignatures =
@@ -66,7 +66,7 @@ public sealed class NumberedPapers(
         return new(visibleCase.State, paper, printed)
         {
             FilesKey = readsAll ? filesKey : null,
-            Ended = ended,
+            WhyNotInForce = ended,
             TakesSignatures = takesSignatures,
             MayUpload =
                 takesSignatures
@@ -76,8 +76,8 @@ public sealed class NumberedPapers(
 
     private CasePaper? NumberedIn(FoundCase visibleCase, string paperId, Viewer viewer) =>
         CasePapers
-            .Of(visibleCase.Entries, visibleCase.Drawing, views.Context(viewer, Language.Vietnamese))
-            .Find(paper => paper.Number is not null && (paper.Id == paperId || paper.Earlier == paperId));
+            .Of(visibleCase.Entries, visibleCase.Definition, views.Context(viewer, Language.Vietnamese))
+            .Find(paper => paper.Number is not null && (paper.Id == paperId || paper.LegacyId == paperId));
 
     private async Task<Text?> WhyNotInForceAsync(CasePaper paper, PaperNotice? partlyVoid)
     {
@@ -91,7 +91,7 @@ public sealed class NumberedPapers(
             await PaperLedgerStore.RevokedByAsync(
                 database,
                 paper.Issuer,
-                paper.Drawn.Code,
+                paper.Definition.Code,
                 paper.Number!,
                 paper.Date
             ) is

@@ -31,7 +31,7 @@ public sealed class PaperDrafts(
     CaseStore cases,
     AccountStore accounts,
     TextDigests digests,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>Returns the draft that needs approval; null if the viewer may issue the paper without approval.</summary>
@@ -66,14 +66,16 @@ public sealed class PaperDrafts(
     }
 
     /// <summary>Whether the paper is signed and numbered in the national system.</summary>
-    internal Task<bool> GoesOutAsync(ReadyDocument ready) => GoesOutAsync(ready.Case, ready.Step, ready.Paper.Issuer);
+    internal Task<bool> IsIssuedNationallyAsync(ReadyDocument ready) =>
+        IsIssuedNationallyAsync(ready.Case, ready.Step, ready.Paper.Issuer);
 
-    internal async Task<bool> GoesOutAsync(FoundCase found, HumanStep step, OrganisationId issuer) =>
-        MayGoOut(found, step) && await signing.IssuesNationallyAsync(issuer);
+    internal async Task<bool> IsIssuedNationallyAsync(FoundCase found, HumanStep step, OrganisationId issuer) =>
+        CanBeIssuedNationally(found, step) && await signing.IssuesNationallyAsync(issuer);
 
     /// <summary>Restricted papers stay here. So do those of a step that issues one paper for each of its rows.</summary>
-    internal static bool MayGoOut(FoundCase found, HumanStep step) =>
-        step.Issues is { Rows: null } && !Projection.ClassOf(step.Id, found.State.Class, found.Drawing).IsNeedToKnow();
+    internal static bool CanBeIssuedNationally(FoundCase found, HumanStep step) =>
+        step.Issues is { Rows: null }
+        && !Projection.ClassOf(step.Id, found.State.Class, found.Definition).IsNeedToKnow();
 
     /// <summary>Prints the one paper of a step without its number and date.</summary>
     /// <param name="ofCases">one, or all cases of a list</param>
@@ -134,11 +136,11 @@ public sealed class PaperDrafts(
         var state = ready.Case.State;
         var isOneOfMany = ready.Step.Issues!.List && (state.Parent is not null || state.Occasion?.Period is not null);
         var isOwnCase = state.Subject.Person == signer && !isOneOfMany;
-        var isRestricted = Projection.ClassOf(ready.Step.Id, state.Class, ready.Case.Drawing).IsNeedToKnow();
+        var isRestricted = Projection.ClassOf(ready.Step.Id, state.Class, ready.Case.Definition).IsNeedToKnow();
         if (isOwnCase || isRestricted || (await accounts.UserNamesAsync([signer])).Count == 0)
             return false;
         var scope = ReadScope.Of(signer, context.Organisations, context.Today);
-        return scope.Covers(ready.Case.UnitPath) || (await cases.SeenAsync(scope, [state.Id])).Visible.Count > 0;
+        return scope.Covers(ready.Case.UnitPath) || (await cases.VisibilityAsync(scope, [state.Id])).Visible.Count > 0;
     }
 
     private static (FoundCase After, ImmutableList<CasePaper> Papers) AsIssued(ReadyDocument ready, ViewContext context)
@@ -156,5 +158,5 @@ public sealed class PaperDrafts(
     }
 
     private static ListedCase RowOf(FoundCase after, CasePaper paper) =>
-        new(PaperPrinter.AsOf(after.Entries, paper.Entry), after.Drawing, paper.Step);
+        new(PaperPrinter.AsOf(after.Entries, paper.Entry), after.Definition, paper.Step);
 }

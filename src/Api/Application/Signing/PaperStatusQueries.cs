@@ -24,7 +24,7 @@ public sealed class PaperStatusQueries(
     SigningStore signing,
     SignedFileStore files,
     SigningRoots roots,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Text InForce = new("Văn bản còn hiệu lực.", "The paper is in force.");
@@ -45,7 +45,13 @@ public sealed class PaperStatusQueries(
                 Comparison = report.Comparison,
             };
         var paper = CaseViews.Paper(found.Paper, views.Context(viewer, language));
-        return new(id.ToString(), found.Case.Number, paper, found.Ended is null, (found.Ended ?? InForce).In(language))
+        return new(
+            id.ToString(),
+            found.Case.Number,
+            paper,
+            found.WhyNotInForce is null,
+            (found.WhyNotInForce ?? InForce).In(language)
+        )
         {
             Corrections = [.. found.Printed.Corrections.Select(correction => correction.Paper)],
             Notices = [.. found.Printed.Notices.Select(notice => notice.In(language))],

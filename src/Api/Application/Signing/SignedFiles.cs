@@ -97,6 +97,6 @@ public sealed class SignedFiles(
             [.. remarks.At(found.Case, found.Paper.Step, viewer, remark)],
             [files.Adding(found.FilesKey!, id, found.Case.Id, report, content)]
         );
-        return await runner.HandleAllAsync(_ => Task.FromResult(batch));
+        return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }
 }

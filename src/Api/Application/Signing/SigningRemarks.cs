@@ -6,7 +6,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Signing;
 
 /// <summary>Writes the acts of signing into the history of their cases.</summary>
-public sealed class SigningRemarks(Views views)
+public sealed class SigningRemarks(ViewContexts views)
 {
     /// <summary>A restricted step of an ordinary case gets no remark, because everybody who sees the case reads its remarks.</summary>
     public IEnumerable<(CaseId, Command)> At(CaseState @case, string step, Viewer by, string text)

@@ -28,7 +28,7 @@ public sealed class SigningSwitch(
     SigningRoots roots,
     IDatabase database,
     CaseClock clock,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly AuditAct SwitchedOn = new("signing-switched-on", (row, _) =>

@@ -23,7 +23,7 @@ internal sealed record OpenVote(CaseState Case, WorkItem Item, Definition Defini
 /// Reads the votes of a sitting. Ordinary votes are read without access to restricted data, so that none can get into
 /// the sitting's case.
 /// </summary>
-public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRun dryRun, Views views)
+public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRun dryRun, ViewContexts views)
 {
     /// <summary>The ordinary votes that wait for a body of a committee, by procedure and number.</summary>
     internal async Task<IReadOnlyList<(OpenVote Vote, Seat Seat)>> WaitingAsync(OrganisationId committee)

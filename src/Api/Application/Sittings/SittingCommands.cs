@@ -20,11 +20,11 @@ public sealed record AddItemsRequest(IReadOnlyList<WorkItemKey>? Items, string? 
 public sealed class SittingCommands(
     SittingQueries sittings,
     OpenVotes votes,
-    ItemCalls calls,
+    AgendaItemCommands calls,
     CaseRunner runner,
     CaseDryRun dryRun,
-    Turns locks,
-    Views views
+    NamedLocks locks,
+    ViewContexts views
 )
 {
     private static readonly Refusal NotWaiting = Refusal.At(
@@ -48,10 +48,10 @@ public sealed class SittingCommands(
     /// <summary>What completing a task does to the agenda.</summary>
     /// <param name="Calls">null: the agenda stays as it is</param>
     /// <param name="Writes">no confirmation is outstanding, so the items are written into their cases</param>
-    private sealed record Plan(ItemCall[]? Calls = null, bool Writes = false, Refusal? Refusal = null);
+    private sealed record Plan(AgendaItemCommand[]? Calls = null, bool Writes = false, Refusal? Refusal = null);
 
     /// <summary>Completes work in a sitting's case, and with it its agenda or its items.</summary>
-    internal async Task<ActResult> CompleteAsync(
+    internal async Task<CommandResult> CompleteAsync(
         Sitting sitting,
         WorkItem work,
         CompleteWorkItem command,
@@ -65,19 +65,24 @@ public sealed class SittingCommands(
         var agenda = plan is { Calls: { } tried, Writes: false } ? await calls.TryAsync(tried, context) : [];
         var toWrite = plan is { Calls: { } planned, Writes: true } ? planned : [];
         var result = await calls.GuardAsync(toWrite, context, guarded =>
-            runner.HandleAfterAsync(give => ChangeAgendaAsync(guarded, give), sitting.Case.Id, command, idempotency)
+            runner.RunUnlessLastRefusedAsync(
+                give => ChangeAgendaAsync(guarded, give),
+                sitting.Case.Id,
+                command,
+                idempotency
+            )
         );
         var faulty = agenda.Where(item =>
             result is RunResult.Done && item.Result is { Fate: ItemResult.Open, Note: not null }
         );
         return CaseCommands.Result(result) with { Unrecorded = [.. faulty.Select(UnrecordedLineOf)] };
 
-        async Task<Refusal?> ChangeAgendaAsync(ItemCall[] guarded, GiveCommand give)
+        async Task<Refusal?> ChangeAgendaAsync(AgendaItemCommand[] guarded, RunCommand give)
         {
             if (plan.Calls is null)
                 return plan.Refusal;
             if (plan.Writes)
-                agenda = await ItemCalls.WriteAsync(guarded, command.By, give);
+                agenda = await AgendaItemCommands.WriteAsync(guarded, command.By, give);
             return CaseCommands
                 .Result(await give(sitting.Case.Id, new ChangeAgenda(sitting.Case.Version, agenda) { By = command.By }))
                 .Refusal;
@@ -117,7 +122,7 @@ public sealed class SittingCommands(
 
     /// <summary>Adds ordinary items at the end of an agenda, and gives restricted ones a place in their own cases.</summary>
     public Task<Refusal?> AddAsync(Viewer viewer, CaseId id, AddItemsRequest request) =>
-        locks.TakeAsync($"agenda {id}", () => AddUnderLockAsync(viewer, id, request));
+        locks.WithLockAsync($"agenda {id}", () => AddUnderLockAsync(viewer, id, request));
 
     private async Task<Refusal?> AddUnderLockAsync(Viewer viewer, CaseId id, AddItemsRequest request)
     {
@@ -162,7 +167,7 @@ public sealed class SittingCommands(
                     }
                 )
             );
-        return await runner.HandleAllAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
+        return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
     }
 
     private static UnrecordedLine UnrecordedLineOf(AgendaItem item) =>
@@ -179,7 +184,9 @@ public sealed class SittingCommands(
         if (work.Step == sitting.Step.AgendaStep)
         {
             var chosen = await ChooseAsync(after.SeatOn(context.Today, context.Organisations), [.. rows.Keys]);
-            return chosen is null ? new(Refusal: NotWaiting) : new([.. chosen.Select(item => new ItemCall(item))]);
+            return chosen is null
+                ? new(Refusal: NotWaiting)
+                : new([.. chosen.Select(item => new AgendaItemCommand(item))]);
         }
         var isWritten = accepted.Events.Any(@event => @event is SittingRecorded);
         if (work != sitting.Holding || !(isWritten || after.HasResults))

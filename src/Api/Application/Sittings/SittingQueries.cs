@@ -16,7 +16,7 @@ public sealed class SittingQueries(
     OpenVotes votes,
     CaseDryRun dryRun,
     MemberStore members,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>Finds a sitting. Null if the viewer sees no such case, or if the case is not a sitting.</summary>

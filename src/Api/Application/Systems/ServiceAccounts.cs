@@ -19,7 +19,7 @@ public sealed record ServiceAccountRequest(
     DateOnly? LastDay
 );
 
-public sealed record ServiceAccountView(ServiceAccount Account, string Unit, bool Works);
+public sealed record ServiceAccountView(ServiceAccount Account, string Unit, bool IsActive);
 
 /// <summary>Administrators give other systems access and take it away. Only the hash of a token is stored.</summary>
 public sealed class ServiceAccounts(
@@ -129,7 +129,7 @@ public sealed class ServiceAccounts(
             );
         if (others.Any(other => other.Name == name && IsActive(other)))
             return Invalid("name", "Đã có tài khoản đang dùng tên này.", "An account in use has this name.");
-        if (request.Rights.Count == 0 || request.Rights.Except(ServiceRight.All.Select(right => right.Id)).Any())
+        if (request.Rights.Count == 0 || request.Rights.Except(ServicePermission.All.Select(right => right.Id)).Any())
             return Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one right.");
         var latest = clock.Today.AddMonths(MostMonths);
         if (request.LastDay is not { } day || day < clock.Today || day > latest)
@@ -149,7 +149,7 @@ public sealed class ServiceAccounts(
             Organisation: account.Organisation,
             Last: account.LastDay,
             Other: account.Name,
-            Detail: ServiceRight.Names(account.Rights, Language.Vietnamese)
+            Detail: ServicePermission.Names(account.Rights, Language.Vietnamese)
         );
         return AuditLog.WriteAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
     }

@@ -29,7 +29,7 @@ public sealed record ServiceCaseView(
 );
 
 /// <summary>The operations of service accounts. They have the same read access as an official of their unit who can open no restricted case.</summary>
-public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections connections, Views views)
+public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections connections, ViewContexts views)
 {
     private static readonly Refusal WrongSignature = new(
         "wrong-signature",
@@ -39,7 +39,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
 
     public async Task<(ServiceCaseView? View, Refusal? Refusal)> ReadAsync(ServiceAccount account, CaseId id)
     {
-        if (!account.Rights.Contains(ServiceRight.ReadCases.Id))
+        if (!account.Rights.Contains(ServicePermission.ReadCases.Id))
             return (null, Refusal.NotAllowed);
         if (await FindAsync(account, id) is not { State: var @case })
             return (null, Refusal.NoSuchCase);
@@ -54,7 +54,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
         Func<string, bool> isSignedWith
     )
     {
-        if (!account.Rights.Contains(ServiceRight.Answer.Id))
+        if (!account.Rights.Contains(ServicePermission.Answer.Id))
             return (null, Refusal.NotAllowed);
         var fields = request.Fields ?? CaseJson.Empty;
         if (WebhookId.Parse(request.Message) is not { } id || fields.ValueKind != JsonValueKind.Object)
@@ -74,7 +74,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
             $"{id}",
             Encoding.UTF8.GetBytes(fields.GetRawText())
         );
-        return await runner.HandleAsync(id.Case, answer, idempotency) switch
+        return await runner.RunAsync(id.Case, answer, idempotency) switch
         {
             RunResult.Done done => (new(done.Repeated), null),
             RunResult.Refused { Refusal: var refusal } when !IsTooLate(refusal) => (null, refusal),

@@ -36,7 +36,7 @@ public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries
         Func<WebhookId, Call> change
     )
     {
-        var chosen = (await queries.InTroubleAsync(viewer, Language.Vietnamese))
+        var chosen = (await queries.FailingAsync(viewer, Language.Vietnamese))
             .Where(view => ids.Contains($"{view.Message.Id}"))
             .ToArray();
         return chosen.Length == 0 ? 0 : await database.RunAsync(WriteAsync, alone: true);

@@ -18,7 +18,7 @@ public sealed record WebhookView(Webhook Message, string Receiver, string CaseNu
             _ => new("Đang chờ gửi", "Waiting to be sent"),
         };
 
-    public Text? Trouble =>
+    public Text? FailureReason =>
         Message.LastAnswer switch
         {
             _ when !Message.IsInTrouble => null,
@@ -46,13 +46,13 @@ public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections
 {
     public const int MostShown = 100;
 
-    public async Task<bool> HasTroubleAsync(Viewer viewer) =>
-        viewer.Administrator && (await outbox.InTroubleAsync(most: 1)).Count > 0;
+    public async Task<bool> HasFailuresAsync(Viewer viewer) =>
+        viewer.Administrator && (await outbox.FailingAsync(most: 1)).Count > 0;
 
-    public async Task<IReadOnlyList<WebhookView>> InTroubleAsync(Viewer viewer, Language language)
+    public async Task<IReadOnlyList<WebhookView>> FailingAsync(Viewer viewer, Language language)
     {
         var views = new List<WebhookView>();
-        foreach (var message in viewer.Administrator ? await outbox.InTroubleAsync(MostShown) : [])
+        foreach (var message in viewer.Administrator ? await outbox.FailingAsync(MostShown) : [])
             if (await cases.FindAsync(viewer.ForReads(), message.Id.Case) is { } found)
                 views.Add(ViewOf(message, found, language));
         return views;
@@ -68,7 +68,7 @@ public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections
 
     private WebhookView ViewOf(Webhook message, FoundCase found, Language language)
     {
-        var step = found.Message(message.Id) is { } sent ? found.Drawing.Nodes.GetValueOrDefault(sent.Step) : null;
+        var step = found.Message(message.Id) is { } sent ? found.Definition.Nodes.GetValueOrDefault(sent.Step) : null;
         return new(message, connections.NameOf(message.Connection), found.State.Number, step?.Label.In(language) ?? "");
     }
 }

@@ -47,7 +47,7 @@ public sealed class WebhookSender(
             if (await SendAsync(message) is not { } fault)
                 continue;
             log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);
-            await outbox.NotTakenAsync(message.Id, fault.Answer, PauseAfter(fault, message.Attempts));
+            await outbox.RecordFailureAsync(message.Id, fault.Answer, PauseAfter(fault, message.Attempts));
             // A system that is unavailable gets only one attempt in each round.
             if (fault.IsTransient)
                 return;
@@ -138,7 +138,7 @@ public sealed class WebhookSender(
     private Fault FaultOf(HttpResponseMessage response)
     {
         var status = (int)response.StatusCode;
-        var retryAfter = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
+        var retryAfter = WebhookTarget.RetryAfter(response, time.GetUtcNow());
         return status switch
         {
             410 => new(Webhook.Gone, IsTransient: false),

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -14,7 +14,7 @@ internal sealed class ClockAdvance(
     SettingStore settings,
     ClockStops stops,
     DueWork work,
-    IEnumerable<IPassingDays> jobs,
+    IEnumerable<IScheduledWork> jobs,
     OutboxSender outbox
 ) : IClockAdvance, IDisposable
 {
@@ -34,7 +34,7 @@ internal sealed class ClockAdvance(
         {
             var run = DueRun.Nothing;
             var sent = OutboxRun.Nothing;
-            database.Hurry(true);
+            database.SkipDiskFlush(true);
             try
             {
                 // work that began before the move belongs to the day that the clock is leaving
@@ -50,7 +50,7 @@ internal sealed class ClockAdvance(
             }
             finally
             {
-                database.Hurry(false);
+                database.SkipDiskFlush(false);
             }
             await MoveAsync(to, cancel);
             sent += await outbox.SendDueAsync(cancel);

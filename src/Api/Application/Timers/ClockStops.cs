@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
@@ -14,7 +14,7 @@ internal sealed class ClockStops(
     Rerouting rerouting,
     DailyOpenings openings,
     MorningMails mornings,
-    IEnumerable<IPassingDays> jobs
+    IEnumerable<IScheduledWork> jobs
 )
 {
     /// <summary>Null: nothing is due until <paramref name="to"/>.</summary>

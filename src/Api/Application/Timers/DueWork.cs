@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Cases;
@@ -65,7 +65,7 @@ public sealed class DueWork(
         new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await RunDeadlinesAndDigestsAsync(now, cancel);
 
     /// <summary>Acts on the deadlines that are due, and on nothing else.</summary>
-    public async Task<DueRun> PassDeadlinesAsync(Instant now, CancellationToken cancel)
+    public async Task<DueRun> HandleDeadlinesAsync(Instant now, CancellationToken cancel)
     {
         var run = DueRun.Nothing;
         while (
@@ -78,7 +78,7 @@ public sealed class DueWork(
 
     private async Task<DueRun> RunDeadlinesAndDigestsAsync(Instant now, CancellationToken cancel)
     {
-        var run = await PassDeadlinesAsync(now, cancel);
+        var run = await HandleDeadlinesAsync(now, cancel);
         // the emails come last, so that they include this morning's deadlines and do not repeat what a reminder has said
         await digests.RunDueAsync(now, cancel);
         return run;
@@ -105,7 +105,7 @@ public sealed class DueWork(
                         handled.Add(deadline);
             }
         );
-        Measures.DeadlinesPassed(handled.Count);
+        StorageMetrics.DeadlinesPassed(handled.Count);
         var reminders = handled.Count(IsReminder);
         return new(handled.Count - reminders, reminders, 0, 0);
     }
@@ -121,7 +121,7 @@ public sealed class DueWork(
         cancel.ThrowIfCancellationRequested();
         try
         {
-            var results = await runner.HandleInOrderAsync(
+            var results = await runner.RunInOrderSkippingRefusedAsync(
                 [.. block.Select(due => (due.Case, (Command)CommandFor(due)))],
                 cancel
             );
@@ -144,7 +144,7 @@ public sealed class DueWork(
     {
         try
         {
-            var result = await runner.HandleAsync(due.Case, CommandFor(due), cancel: cancel);
+            var result = await runner.RunAsync(due.Case, CommandFor(due), cancel: cancel);
             if (result is RunResult.Refused refused)
                 log.LogError(
                     "Deadline {Deadline} of case {Case} was refused as {Code}; it is tried again.",

@@ -28,7 +28,7 @@ public sealed class NightlyCount(
     private static readonly TimeSpan RunTime = TimeSpan.FromHours(2);
 
     /// <summary>Returns what the last nightly run found, at most a hundred people.</summary>
-    public async Task<ImmutableArray<Uncounted>> FoundAsync(CancellationToken cancel = default) =>
+    public async Task<ImmutableArray<Uncounted>> LastResultAsync(CancellationToken cancel = default) =>
         await settings.GetAsync(ResultSetting, cancel) is { } json
             ? JsonSerializer.Deserialize<ImmutableArray<Uncounted>>(json, CaseJson.Options)
             : [];

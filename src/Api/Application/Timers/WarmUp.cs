@@ -15,9 +15,9 @@ public sealed class WarmUp(
     HomeQueries home,
     StartQueries starts,
     DefinitionStore definitions,
-    Views views,
+    ViewContexts views,
     ILogger<WarmUp> log
-) : WorkBeside
+) : BackgroundWork
 {
     /// <summary>Shorter than the time in which <see cref="ProvinceSums"/> renews a sum.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
@@ -28,19 +28,19 @@ public sealed class WarmUp(
 
     /// <summary>Runs before the host listens.</summary>
     public Task PrepareAsync() =>
-        sums.AreKept ? Task.WhenAll(TryAsync(CountAsync), TryAsync(BuildStartPagesAsync)) : Task.CompletedTask;
+        sums.AreCached ? Task.WhenAll(TryAsync(CountAsync), TryAsync(BuildStartPagesAsync)) : Task.CompletedTask;
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(Pause);
         while (await timer.WaitForNextTickAsync(stopping))
-            if (sums.AreKept && home.LastOpened + AfterLastLeader > Province.Now)
+            if (sums.AreCached && home.LastOpened + AfterLastLeader > Province.Now)
                 await TryAsync(CountAsync).WaitAsync(stopping);
     }
 
     private async Task CountAsync()
     {
-        var situation = await situations.ShownAsync(Province.Organisations.Root, Province);
+        var situation = await situations.CachedAsync(Province.Organisations.Root, Province);
         // the figures of the units are counted when they are first shown
         _ = situation.View(reader: default);
     }
@@ -59,7 +59,7 @@ public sealed class WarmUp(
                 .Select(post =>
                     Viewer.Of("", post.Person, "", post.Name, tree, province.Today) with
                     {
-                        IsRehearsal = true,
+                        IsWarmUp = true,
                     }
                 ),
         ];

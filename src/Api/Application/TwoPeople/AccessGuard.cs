@@ -29,7 +29,7 @@ internal sealed class AccessGuard(
     public IEnumerable<Position> OwnPosts => by.Person is { } person ? Directory.PostsOf(person, today) : [];
 
     /// <summary>The act that must wait for approval. It becomes a request after its transaction has ended.</summary>
-    public (GuardedAct Act, AccessChange Change)? Held { get; private set; }
+    public (GuardedAct Act, AccessChange Change)? PendingRequest { get; private set; }
 
     /// <summary>Every guarded transaction begins with this.</summary>
     public Task BeginAsync(ITransaction session) => by.Approval?.RecordAsync(session) ?? Task.CompletedTask;
@@ -44,10 +44,10 @@ internal sealed class AccessGuard(
             return null;
         if (by.IsUnconfirmed)
             return Refusals.Unconfirmed;
-        Held = (act, change);
+        PendingRequest = (act, change);
         var approvers = new Approvers(Directory, today);
         var nearest = approvers.Nearest(approvers.Of(by.Person!.Value, change), activeApprovers);
-        return nearest.Length > 0 ? TwoPersonRule.Waits : TwoPersonRule.WaitsForNobody;
+        return nearest.Length > 0 ? TwoPersonRule.AwaitsApproval : TwoPersonRule.AwaitsOperator;
     }
 
     /// <summary>Refuses a request for several people that nobody could answer, because its approvers are among them.</summary>
@@ -73,7 +73,7 @@ internal sealed class AccessGuard(
     /// Gives an account a one-time password. Once the rule is in force, a password for somebody else locks restricted content.
     /// </summary>
     /// <param name="isShown">false if the password goes by email</param>
-    public Account WithOneTime(Account account, string? hash, Instant until, bool isShown = true)
+    public Account WithOneTimePassword(Account account, string? hash, Instant until, bool isShown = true)
     {
         var reader = by.Approval is { } approval ? approval.By : by.Person;
         var locks = isInForce && reader != account.Person;
@@ -97,7 +97,7 @@ internal sealed class AccessGuard(
     public bool IsOwnGrant(PersonId person, string role) => person == by.Person && Posts.Oversees(role);
 
     /// <summary>The lowest organisation that has all these places at or below it.</summary>
-    public OrganisationId Above(IEnumerable<OrganisationId> places)
+    public OrganisationId CommonAncestor(IEnumerable<OrganisationId> places)
     {
         OrganisationId[] known = [.. places.Distinct().Where(place => Directory.Find(place) is not null)];
         if (known.Length == 0)

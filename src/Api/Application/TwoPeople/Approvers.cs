@@ -27,10 +27,10 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
     }
 
     /// <summary>Whether the post confirms any accounts.</summary>
-    public static bool Confirms(string role) => GuardedPosts.Approves(role) || IsAssistant(role);
+    public static bool CanConfirm(string role) => GuardedPosts.Approves(role) || IsAssistant(role);
 
     /// <summary>The posts whose holders may confirm an account, the nearest first. Whoever saw its password may not.</summary>
-    public IEnumerable<Position> Confirming(Account account, OrganisationId cell)
+    public IEnumerable<Position> ConfirmersOf(Account account, OrganisationId cell)
     {
         Position[] held = [.. directory.PostsOf(account.Person, today)];
         OrganisationId[] places = [.. held.Select(post => post.Organisation).DefaultIfEmpty(cell)];

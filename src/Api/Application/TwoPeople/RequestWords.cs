@@ -25,7 +25,7 @@ internal static class RequestWords
             _ => new("Chờ duyệt", "Awaits approval"),
         };
 
-    public static Text News(AccessRequest request)
+    public static Text Headline(AccessRequest request)
     {
         var state = State(request.State);
         return new(

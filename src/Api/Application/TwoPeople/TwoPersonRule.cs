@@ -27,14 +27,14 @@ public sealed class TwoPersonRule(
     /// <summary>With one approver at the province, nobody could answer a request about that approver.</summary>
     public const int ApproversNeeded = 2;
 
-    public static readonly Refusal Waits = new(
+    public static readonly Refusal AwaitsApproval = new(
         "awaits-approval",
         "Việc này chưa có hiệu lực: đã gửi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt. Đồng chí theo dõi ở mục Duyệt quyền.",
         "This is not in force yet: the secretary or the inspection head was asked to approve it. Follow it under Approvals."
     );
 
-    public static readonly Refusal WaitsForNobody = new(
-        Waits.Code,
+    public static readonly Refusal AwaitsOperator = new(
+        AwaitsApproval.Code,
         "Việc này chưa có hiệu lực, và hiện không ai duyệt được. Đề nghị báo người vận hành máy chủ duyệt thay; số đề nghị có ở mục Duyệt quyền.",
         "This is not in force yet, and nobody can approve it now. Ask the server's operator; the request's number is under Approvals."
     );
@@ -63,7 +63,7 @@ public sealed class TwoPersonRule(
         var active = isInForce ? await ActiveApproversAsync() : [];
         var guard = new AccessGuard(by, isInForce, active, referenceData.Current, clock.Today);
         var result = await act(guard);
-        if (guard.Held is var (pendingAct, change))
+        if (guard.PendingRequest is var (pendingAct, change))
         {
             var request = new AccessRequest(0, clock.Now, by.Person!.Value, by.Name, change);
             await RequestApprovalAsync(request, pendingAct.ToJson(), Approvers.Nearest(ApproversOf(request), active));
@@ -75,14 +75,15 @@ public sealed class TwoPersonRule(
     internal IEnumerable<Position> ApproversOf(AccessRequest request) => Approvers.Of(request.By, request.Change);
 
     /// <summary>The approvers who are asked.</summary>
-    internal Task<Position[]> AskedAsync(AccessRequest request) => NearestActiveAsync([.. ApproversOf(request)]);
+    internal Task<Position[]> NearestApproversAsync(AccessRequest request) =>
+        NearestActiveAsync([.. ApproversOf(request)]);
 
     /// <summary>The people whom the owner of an unconfirmed account should call.</summary>
     internal Task<Position[]> ConfirmersAsync(Account account, OrganisationId cell) =>
-        NearestActiveAsync([.. Approvers.Confirming(account, cell)]);
+        NearestActiveAsync([.. Approvers.ConfirmersOf(account, cell)]);
 
     /// <summary>The province's secretary and inspection head, each with whether they can approve.</summary>
-    public async Task<IReadOnlyList<(Position Post, bool IsAble)>> OfProvinceAsync()
+    public async Task<IReadOnlyList<(Position Post, bool IsAble)>> ProvinceApproversAsync()
     {
         Position[] posts = [.. Approvers.At(referenceData.Current.Directory.Root)];
         var active = await ActiveAmongAsync(posts);
@@ -90,7 +91,7 @@ public sealed class TwoPersonRule(
     }
 
     /// <summary>Who gets an email about a request: these people, and those whom it concerns.</summary>
-    internal async Task<List<Account>> ReceiversAsync(AccessRequest request, IEnumerable<PersonId> people)
+    internal async Task<List<Account>> RecipientsAsync(AccessRequest request, IEnumerable<PersonId> people)
     {
         PersonId[] recipients = [.. people.Union(request.Change.Concerned)];
         var found = await accounts.OfAsync(recipients);
@@ -99,7 +100,7 @@ public sealed class TwoPersonRule(
 
     internal IEnumerable<Call> Mails(AccessRequest request, List<Account> recipients)
     {
-        var content = new AccessRequestMail(request.Number, RequestWords.News(request), request.Change.Title);
+        var content = new AccessRequestMail(request.Number, RequestWords.Headline(request), request.Change.Title);
         var key = $"{MailKinds.AccessRequest}/{request.Number}/{request.State}";
         return recipients.Select(to =>
             outbox.Queuing($"{key}/{to.Person}", MailKinds.AccessRequest, to.Person, to.Name, content, clock.Now)
@@ -124,7 +125,7 @@ public sealed class TwoPersonRule(
 
     private async Task RequestApprovalAsync(AccessRequest request, string act, Position[] approvers)
     {
-        var recipients = await ReceiversAsync(request, approvers.Select(post => post.Person));
+        var recipients = await RecipientsAsync(request, approvers.Select(post => post.Person));
         await database.RunAsync(
             async transaction =>
             {

@@ -28,7 +28,7 @@ public sealed record ViewContext(
 
     /// <summary>Where each procedure is in use. In a simulation, all are in use everywhere.</summary>
     public ProcedureUse InUse { get; init; } =
-        new(Switchboard.Untouched, firstDays: [], DefinitionBook.Empty, Organisations);
+        new(Switchboard.Untouched, firstDays: [], DefinitionCatalogue.Empty, Organisations);
 
     /// <summary>The province whose own rule values apply.</summary>
     public string? Province { get; init; }
@@ -58,14 +58,14 @@ public sealed record ViewContext(
     public bool UsesFeed(string feed) => Viewer.Posts.Any(post => InUse.Feeds(feed, post.Organisation, Today));
 
     /// <summary>Returns the field as this viewer may read it, because its label could reveal a sanction.</summary>
-    public Field Worded(Field field, CaseState @case, Definition definition) =>
+    public Field WithSafeLabels(Field field, CaseState @case, Definition definition) =>
         field.ShownWhen is null
         || !Viewer.IsUnconfirmed && SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
             ? field
             : SanctionWords.Neutral(field, definition);
 
-    public ImmutableArray<Field> Worded(ImmutableArray<Field> fields, CaseState @case, Definition definition) =>
-        [.. fields.Select(field => Worded(field, @case, definition))];
+    public ImmutableArray<Field> WithSafeLabels(ImmutableArray<Field> fields, CaseState @case, Definition definition) =>
+        [.. fields.Select(field => WithSafeLabels(field, @case, definition))];
 
     public OrganisationReference Organisation(OrganisationId id) =>
         Organisations.Find(id) is null
@@ -83,7 +83,7 @@ public sealed record ViewContext(
         || (Viewer.Posts.Length > 1 && Viewer.Posts.DistinctBy(post => CommuneOf(post.Organisation)).Count() > 1);
 
     /// <summary>"Chi bộ thôn 3, Đảng bộ xã A": the organisation and the next one above it, the province left out.</summary>
-    public string OrganisationWords(OrganisationId id)
+    public string OrganisationWithParents(OrganisationId id)
     {
         if (Organisations.Find(id) is null)
             return OrganisationName(id);
@@ -117,7 +117,7 @@ public sealed record ViewContext(
     public string Role(string role) => Organisations.Roles.LabelOfHolder(role).In(Language);
 
     /// <summary>The role inside a sentence: "bí thư chi bộ".</summary>
-    public string RoleWithin(string role) => Role(role).LowerFirst();
+    public string RoleInSentence(string role) => Role(role).LowerFirst();
 
     public AssigneeView Assignee(Assignee assignee) =>
         new(

@@ -30,7 +30,7 @@ public sealed record Viewer(
 )
 {
     /// <summary>The viewer signed in with a one-time password and can only choose a new password.</summary>
-    public bool OneTime { get; init; }
+    public bool HasOneTimePassword { get; init; }
 
     /// <summary>The viewer's post requires a second factor that is not set up. The viewer can only set it up.</summary>
     public bool LacksSecondFactor { get; init; }
@@ -39,20 +39,20 @@ public sealed record Viewer(
     public Session? Session { get; init; }
 
     /// <summary>The posts that the viewer no longer holds.</summary>
-    public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];
+    public ImmutableArray<(string Role, OrganisationId Organisation)> FormerPosts { get; init; } = [];
 
     /// <summary>The case clock's time of the request. If it is not set, the end of the day is used.</summary>
     public Instant Now { get; init; }
 
     /// <summary>Hides all restricted data, even if the viewer has access. Used for exported lists.</summary>
-    public bool IsOpenOnly
+    public bool HidesRestricted
     {
-        get => field || IsUnconfirmed || ReadsCopy;
+        get => field || IsUnconfirmed || IsOfflineCopy;
         init;
     }
 
     /// <summary>The page will be stored on the viewer's device, so it shows nothing restricted or private.</summary>
-    public bool ReadsCopy { get; init; }
+    public bool IsOfflineCopy { get; init; }
 
     /// <summary>Somebody else may know the password. The viewer reads nothing restricted, and takes no part in the two-person rule.</summary>
     public bool IsUnconfirmed { get; init; }
@@ -65,7 +65,7 @@ public sealed record Viewer(
     internal Approval? Approval { get; init; }
 
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
-    public bool Approves => Posts.Any(post => GuardedPosts.Approves(post.Role));
+    public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>The viewer with the posts that the directory knows on a day.</summary>
     public static Viewer Of(
@@ -94,12 +94,12 @@ public sealed record Viewer(
             today
         )
         {
-            Lost = directory.LostPostsOf(person, today),
+            FormerPosts = directory.LostPostsOf(person, today),
         };
     }
 
     /// <summary>The host builds a page for this person and shows it to nobody. It opens nothing restricted, and no read is logged.</summary>
-    internal bool IsRehearsal { get; init; }
+    internal bool IsWarmUp { get; init; }
 
     /// <summary>The paths of the organisations whose work the viewer sees, without those that are inside another.</summary>
     public ImmutableArray<string> Paths
@@ -142,15 +142,15 @@ public static class ViewerForReads
     public static ReadScope ForReads(this Viewer viewer) =>
         new(viewer.Person, viewer.Paths, viewer.Administrator)
         {
-            IsOpenOnly = viewer.IsOpenOnly || viewer.IsRehearsal,
+            HidesRestricted = viewer.HidesRestricted || viewer.IsWarmUp,
             IsUnconfirmed = viewer.IsUnconfirmed,
-            Lost = viewer.Lost,
-            Keeps =
+            LostPosts = viewer.FormerPosts,
+            BoardUnits =
             [
                 .. viewer.Posts.Where(post => Roles.IsOfBoard(post.Role)).Select(post => post.Organisation).Distinct(),
             ],
             Now = viewer.Now == default ? ReadScope.EndOf(viewer.Today) : viewer.Now,
-            Inspects =
+            InspectionUnits =
             [
                 .. viewer
                     .Posts.Where(post => post.May.Contains(PostRight.Inspect))

@@ -12,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>The result of completing a task, with the lines of its agenda that could not be recorded.</summary>
-public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> Unrecorded);
+public sealed record CompletionResult(CommandResult Result, IReadOnlyList<UnrecordedLine> Unrecorded);
 
 /// <summary>
 /// Completes work. For a meeting, the work ticked on its agenda is completed in the same commit, each as an ordinary completion in its own
@@ -25,7 +25,7 @@ public sealed class AgendaCommands(
     RowPreviews rowPreviews
 )
 {
-    public async Task<Completion> CompleteAsync(
+    public async Task<CompletionResult> CompleteAsync(
         Viewer viewer,
         WorkItemKey key,
         CompleteRequest request,
@@ -70,7 +70,7 @@ public sealed class AgendaCommands(
     }
 
     /// <summary>Completes the work with the draft's content, because a confirmation page posts only the draft's version.</summary>
-    public async Task<Completion> CompleteDraftAsync(
+    public async Task<CompletionResult> CompleteDraftAsync(
         Viewer viewer,
         WorkItemKey key,
         int draftVersion,
@@ -78,10 +78,10 @@ public sealed class AgendaCommands(
     ) =>
         await commands.DraftedAsync(viewer, key, draftVersion) is { } request
             ? await CompleteAsync(viewer, key, request, language)
-            : new(ActResult.No(Refusal.StaleVersion), []);
+            : new(CommandResult.Refused(Refusal.StaleVersion), []);
 
     /// <summary>Returns why ticked lines cannot be recorded, with the path of each row.</summary>
-    public async Task<IReadOnlyList<(string Path, Text Sentence)>> WrongAsync(
+    public async Task<IReadOnlyList<(string Path, Text Sentence)>> ValidateLinesAsync(
         Viewer viewer,
         WorkItemView meeting,
         JsonElement data,
@@ -185,7 +185,7 @@ public sealed class AgendaCommands(
         {
             if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open)
             {
-                var words = RowWords.OfAgendaLine(KeyOf(line), request.Passages);
+                var words = RowTexts.OfAgendaLine(KeyOf(line), request.Passages);
                 lines.Add((line, AgendaLines.Completion(open, data, note) with { Passages = words }));
             }
             else

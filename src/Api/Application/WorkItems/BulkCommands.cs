@@ -95,7 +95,7 @@ public sealed class BulkCommands(WorkItemCommands commands)
     public static CompleteRequest Of(CompleteManyRequest many, BulkCompletionItem item) =>
         new(
             item.Outcome ?? many.Outcome,
-            Over(many.Data, item.Data),
+            Merge(many.Data, item.Data),
             item.Dossier,
             item.Comment ?? many.Comment,
             null,
@@ -106,7 +106,7 @@ public sealed class BulkCommands(WorkItemCommands commands)
         };
 
     /// <summary>Merges an item's own fields over the shared fields.</summary>
-    public static JsonElement? Over(JsonElement? shared, JsonElement? own)
+    public static JsonElement? Merge(JsonElement? shared, JsonElement? own)
     {
         if (own is not { ValueKind: JsonValueKind.Object } ownFields)
             return shared;
@@ -122,7 +122,7 @@ public sealed class BulkCommands(WorkItemCommands commands)
         IReadOnlyList<string> items,
         Idempotency? idempotency,
         Language language,
-        Func<WorkItemKey, int, Idempotency?, Task<ActResult>> act
+        Func<WorkItemKey, int, Idempotency?, Task<CommandResult>> act
     )
     {
         var rows = new List<BulkRowView>(items.Count);
@@ -130,7 +130,7 @@ public sealed class BulkCommands(WorkItemCommands commands)
         {
             var result = WorkItemKey.TryParse(items[at], out var key)
                 ? await act(key, at, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" })
-                : ActResult.No(Refusals.NotFound);
+                : CommandResult.Refused(Refusals.NotFound);
             rows.Add(
                 new(
                     items[at],

@@ -123,7 +123,7 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     public IReadOnlyList<OutcomeView> Outcomes { get; init; } = [];
 
     /// <summary>The default outcome when the line chooses none: the first outcome, unless the work is a decision.</summary>
-    public OutcomeView? Straight =>
+    public OutcomeView? DefaultOutcome =>
         Item is { FindsOutcome: false, Decides: false } && Outcomes is [var first, ..] ? first : null;
 
     /// <summary>The work needs more input than fits on a sheet, so it is done on its own page.</summary>
@@ -145,7 +145,7 @@ public sealed class BulkCompletionQueries(
     SheetStore sheets,
     QuotaLists lists,
     DefinitionStore definitions,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>More columns than this do not fit side by side. Each case is then done on its own page.</summary>
@@ -163,7 +163,7 @@ public sealed class BulkCompletionQueries(
                 is [{ } only]
             && SheetKey.Read(only) is { } sheet
         )
-            return ([], DrawnSheet.Of(sheet, rows, language));
+            return ([], SharedSheetLayout.Of(sheet, rows, language));
         var steps = rows.Where(row => row.Item is not null)
             .GroupBy(row => (row.Item!.Case.Procedure, row.Item.Step.Id))
             .Select(group => new BulkStepView(group.First().Item!.Step.Name, [.. group.Select(row => row.Key)]))
@@ -193,7 +193,7 @@ public sealed class BulkCompletionQueries(
                     .. open.OrderBy(pair => NameOrder.Of(pair.Value.Case.Subject.Name), StringComparer.Ordinal)
                         .Select(pair => new BulkCompletionRowView(pair.Key, pair.Value, null)),
                 ];
-        return DrawnSheet.Of(sheet, rows, language) with
+        return SharedSheetLayout.Of(sheet, rows, language) with
         {
             Parts = await readingParts,
             Campaign = rows.Length > 0 ? (await readingCampaign).Values.FirstOrDefault() : null,
@@ -293,7 +293,7 @@ public sealed class BulkCompletionQueries(
                 :
                 [
                     .. (
-                        await lists.BesideAsync(key, voted, Actors.At(viewer, key.Organisation, context), context)
+                        await lists.OtherRowsAsync(key, voted, Actors.At(viewer, key.Organisation, context), context)
                     ).Values,
                 ];
         return SheetQuota.Of(sheet, isDecided, others, language);
@@ -312,7 +312,7 @@ public sealed class BulkCompletionQueries(
         var context = views.Context(viewer, language);
         var gone = new Dictionary<WorkItemKey, BulkCompletionRowView>(items.Count);
         foreach (
-            var (state, item, isDone, by) in await sheets.GoneAsync(
+            var (state, item, isDone, by) in await sheets.FormerRowsAsync(
                 viewer.ForReads(),
                 [.. items.Select(key => (key.Case, key.Item))]
             )

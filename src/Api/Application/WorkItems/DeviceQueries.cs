@@ -17,7 +17,7 @@ public sealed class DeviceQueries(
     InboxStore inbox,
     CaseStore cases,
     DefinitionStore definitions,
-    Views views,
+    ViewContexts views,
     IConfiguration configuration
 )
 {
@@ -53,8 +53,8 @@ public sealed class DeviceQueries(
 
     /// <summary>For a form about a whole case. Null if the case is restricted, or if the viewer knows a restricted step of it.</summary>
     public async Task<DevicePermit?> OfCaseAsync(Viewer viewer, CaseId id) =>
-        await cases.FindAsync(viewer.ForReads() with { IsOpenOnly = true }, id) is { } found
-        && (await cases.SeenAsync(viewer.ForReads(), [id])).Known.Count == 0
+        await cases.FindAsync(viewer.ForReads() with { HidesRestricted = true }, id) is { } found
+        && (await cases.VisibilityAsync(viewer.ForReads(), [id])).Known.Count == 0
             ? OfProcedure(views.Definition(found.State))
             : null;
 
@@ -74,11 +74,11 @@ public sealed class DeviceQueries(
             : [];
 
     private string NameOf(InboxEntry item, ViewContext context) =>
-        Words.Step(item.Step, DefinitionOf(item), context).Name;
+        CaseLabels.Step(item.Step, DefinitionOf(item), context).Name;
 
     private PageToCopy PageOf(InboxEntry step, IEnumerable<InboxEntry> agenda, ViewContext context)
     {
-        var part = Words.Part(step.Step, step.Part, DefinitionOf(step), context);
+        var part = CaseLabels.Part(step.Step, step.Part, DefinitionOf(step), context);
         var name = part is null ? NameOf(step, context) : $"{NameOf(step, context)}: {part}";
         var title = $"{name} · {context.CaseName(step.SubjectName, step.Organisation)}";
         return new(

@@ -33,7 +33,7 @@ public sealed class HandOver(
     CaseDryRun dryRuns,
     InboxStore inbox,
     AccountStore accounts,
-    Views views,
+    ViewContexts views,
     DefinitionStore definitions
 )
 {
@@ -183,7 +183,7 @@ public sealed class HandOver(
                     new(
                         key.ToString(),
                         CaseViews.Subject(@case, context).Name,
-                        Words.Step(item.Step, definition, context).Name,
+                        CaseLabels.Step(item.Step, definition, context).Name,
                         due,
                         sentence
                     )

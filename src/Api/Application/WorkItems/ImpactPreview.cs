@@ -67,5 +67,5 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         return sentences;
     }
 
-    private static string Number(long number) => Procedures.Api.Application.Shared.Written.Number((int)number);
+    private static string Number(long number) => Procedures.Api.Application.Shared.DisplayFormat.Number((int)number);
 }

@@ -25,7 +25,7 @@ internal sealed record InboxArrangement(
     public static InboxArrangement Of(
         IReadOnlyCollection<InboxEntry> all,
         InboxQuery query,
-        InboxPlace? after,
+        InboxPosition? after,
         Func<InboxEntry, Definition> definitionOf,
         ViewContext context
     )
@@ -63,7 +63,7 @@ internal sealed record InboxArrangement(
             _ => null,
         };
         var ordered = (filter is null ? found : found.Where(filter))
-            .Select(row => (Place: InboxPlace.Of(row, query.Sort), Row: row))
+            .Select(row => (Place: InboxPosition.Of(row, query.Sort), Row: row))
             .OrderBy(entry => entry.Place)
             .ToArray();
         IReadOnlyList<InboxGroupView> groups = query.Group switch
@@ -97,7 +97,7 @@ internal sealed record InboxArrangement(
         bool MatchesSearch(InboxEntry row)
         {
             var text =
-                $"{row.Search} {Folded.Of(OrganisationName(row.Organisation))} {Folded.Of(StepName(row))} {(row.Part is null ? "" : Folded.Of(Words.Part(row.Step, row.Part, definitionOf(row), context)))}";
+                $"{row.Search} {Folded.Of(OrganisationName(row.Organisation))} {Folded.Of(StepName(row))} {(row.Part is null ? "" : Folded.Of(CaseLabels.Part(row.Step, row.Part, definitionOf(row), context)))}";
             return words.All(word => text.Contains(word, StringComparison.Ordinal));
         }
 
@@ -107,16 +107,16 @@ internal sealed record InboxArrangement(
         string StepName(InboxEntry row) =>
             steps.TryGetValue((row.DefinitionVersion, row.Step), out var name)
                 ? name
-                : steps[(row.DefinitionVersion, row.Step)] = Words.Step(row.Step, definitionOf(row), context).Name;
+                : steps[(row.DefinitionVersion, row.Step)] = CaseLabels.Step(row.Step, definitionOf(row), context).Name;
     }
 
     // a sheet with only one row is shown as an ordinary row
     private static InboxEntry[][] GroupBySheet(IEnumerable<InboxEntry> all) =>
         all.Where(row => row.Sheet is not null)
             .GroupBy(row => SittingOf(row.Sheet!.Value))
-            .Select(sheet => sheet.OrderBy(row => InboxPlace.Of(row, null)).ToArray())
+            .Select(sheet => sheet.OrderBy(row => InboxPosition.Of(row, null)).ToArray())
             .Where(rows => rows.Length > 1)
-            .OrderBy(rows => InboxPlace.Of(rows[0], null))
+            .OrderBy(rows => InboxPosition.Of(rows[0], null))
             .ToArray();
 
     // the sheets of one organisation in a campaign are parts of one page

@@ -6,7 +6,7 @@ using Procedures.Api.OfficeFiles.Excel;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Exports a person's work as a workbook: the current tab, in its order. Work on shared sheets is listed row by row.</summary>
-internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
+internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : IListExport
 {
     private const string Late = "late",
         Week = "week",
@@ -14,9 +14,9 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
         Draft = "draft";
 
     public string Id => "work";
-    public Text Lines { get; } = new("việc", "work items");
+    public Text RowNoun { get; } = new("việc", "work items");
 
-    public ValueTask<TakenList?> OpenAsync(
+    public ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
         ListFilter filter,
         Language language,
@@ -26,7 +26,7 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
         var context = views.Context(viewer, language);
         var query = new InboxQuery(
             filter["box"],
-            filter[ListFilter.Words],
+            filter[ListFilter.SearchParameter],
             filter["only"],
             filter["step"],
             filter.Number("organisation"),
@@ -39,7 +39,7 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
             WithQueue = filter["withQueue"] == "true",
         };
         return new(
-            new TakenList(
+            new ExportTable(
                 new(viewer.Name),
                 [
                     new(context.Say("Việc", "Work"), 34),
@@ -66,18 +66,18 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
                             row.Part is { } part ? $"{row.Step.Name}: {part}" : row.Step.Name,
                             row.Case.Subject.Name,
                             row.Case.ProcedureName,
-                            context.OrganisationWords(new(row.Case.Organisation.Id)),
+                            context.OrganisationWithParents(new(row.Case.Organisation.Id)),
                             row.Case.Number,
                             row.OpenedOn,
                             row.BindingDeadline?.Due,
                             row.BindingDeadline?.DaysLeft,
-                            ListWords.Holders(row.Assignees),
+                            ListWords.AssigneeNames(row.Assignees),
                             row.DoneOn,
                         ]
                     )
             )
             {
-                Narrowed =
+                Filters =
                 [
                     query.Box switch
                     {
@@ -95,7 +95,7 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
                         Draft => [new("có bản nháp", "with a draft")],
                         _ => Array.Empty<Text>(),
                     },
-                    .. filter.Searched,
+                    .. filter.SearchLabels,
                 ],
             }
         );

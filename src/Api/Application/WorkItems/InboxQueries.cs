@@ -10,7 +10,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Reads the inbox of one viewer.</summary>
-public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore definitions)
+public sealed class InboxQueries(InboxStore inbox, ViewContexts views, DefinitionStore definitions)
 {
     public const string Mine = "mine",
         Queue = "queue",
@@ -78,8 +78,8 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         var onAgenda = await inbox.OnSheetsAsync(context.Viewer.ForReads(), sheet, organisation);
         var sheets = onAgenda
             .GroupBy(row => row.Sheet!.Value)
-            .Select(rows => rows.OrderBy(row => InboxPlace.Of(row, null)).ToArray())
-            .OrderBy(rows => InboxPlace.Of(rows[0], null))
+            .Select(rows => rows.OrderBy(row => InboxPosition.Of(row, null)).ToArray())
+            .OrderBy(rows => InboxPosition.Of(rows[0], null))
             .ToArray();
         var notPutOff = sheets.Where(rows => rows[0].Sheet!.Value.On is not { } day || day <= context.Today);
         var work = notPutOff
@@ -121,7 +121,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
     {
         var first = rows[0];
         var key = first.Sheet!.Value;
-        var steps = rows.Select(row => Words.Step(row.Step, DefinitionOf(row), context).Name).Distinct();
+        var steps = rows.Select(row => CaseLabels.Step(row.Step, DefinitionOf(row), context).Name).Distinct();
         return new InboxSheetView(
             Key: key.ToString(),
             Name: string.Join(", ", steps),
@@ -138,11 +138,11 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         };
     }
 
-    private async Task<InboxPlace?> AfterAsync(Viewer viewer, InboxQuery query)
+    private async Task<InboxPosition?> AfterAsync(Viewer viewer, InboxQuery query)
     {
-        if (InboxPlace.Read(query.Cursor) is not { } place)
+        if (InboxPosition.Read(query.Cursor) is not { } place)
             return null;
-        if (query.Sort != InboxPlace.ByName)
+        if (query.Sort != InboxPosition.ByName)
             return place;
         // a cursor appears in URLs, so it contains no name
         var name = await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(place.Case));
@@ -166,7 +166,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             Id: new WorkItemKey(row.Case, row.WorkItem).ToString(),
             Version: row.Version,
             Case: CaseOf(row, definition, context),
-            Step: Words.Step(row.Step, definition, context),
+            Step: CaseLabels.Step(row.Step, definition, context),
             Why: ReasonOf(row, assignees, context),
             State: StateOf(row),
             Assignees: people,
@@ -182,7 +182,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         {
             BindingDeadline = BindingDeadlineOf(row, context),
             InPlace = row.How is not (null or Holder.AsHolder),
-            Part = Words.Part(row.Step, row.Part, definition, context),
+            Part = CaseLabels.Part(row.Step, row.Part, definition, context),
         };
     }
 
@@ -228,8 +228,10 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
     private static string ReasonOf(InboxEntry row, IReadOnlyList<InboxAssignee> assignees, ViewContext context)
     {
         if (row.Role is { } role)
-            return Why.Of(role, row.How ?? "", context);
-        return row.DoneAt is null ? Why.Waiting(assignees.Select(assignee => assignee.Role), context) : "";
+            return AssignmentReasons.Of(role, row.How ?? "", context);
+        return row.DoneAt is null
+            ? AssignmentReasons.Waiting(assignees.Select(assignee => assignee.Role), context)
+            : "";
     }
 
     private static string StateOf(InboxEntry row) =>

@@ -29,11 +29,12 @@ internal sealed class OpenWorkItem(
     );
 
     /// <summary>The values with which the form starts.</summary>
-    private readonly JsonElement initialValues = BulkCommands.Over(offer.AsLastMeeting, offer.Prefill) ?? offer.Prefill;
+    private readonly JsonElement initialValues = BulkCommands.Merge(offer.AsLastMeeting, offer.Prefill)
+        ?? offer.Prefill;
 
     private PersonId Viewer => context.Viewer.Person;
 
-    private ImmutableArray<Field> Fields => context.Worded(step.Fields, @case, definition);
+    private ImmutableArray<Field> Fields => context.WithSafeLabels(step.Fields, @case, definition);
 
     private bool AwaitsConfirmation => item.Pending is not null;
 
@@ -54,10 +55,10 @@ internal sealed class OpenWorkItem(
             Id = new WorkItemKey(@case.Id, item.Id).ToString(),
             Version = item.Version,
             Case = CaseViews.Reference(@case, definition, context),
-            Step = Words.Step(item.Step, definition, context),
+            Step = CaseLabels.Step(item.Step, definition, context),
             Why = entersOnBehalf
-                ? Why.Of(Roles.OrganisationOfficer, Holder.OnBehalf, context)
-                : Why.Of(item.Assignees, AwaitsConfirmation, context),
+                ? AssignmentReasons.Of(Roles.OrganisationOfficer, Holder.OnBehalf, context)
+                : AssignmentReasons.Of(item.Assignees, AwaitsConfirmation, context),
             State = WorkItemViews.StateOf(item),
             Mine = assignment is not null && isFreeOrOwn,
             OnBehalf = entersOnBehalf || assignment?.How == Holder.OnBehalf,
@@ -66,11 +67,11 @@ internal sealed class OpenWorkItem(
             Returned = CaseViews.Returned(item, definition, context),
             GoesBackTo = WorkItemViews.GoesBackTo(item, Viewer),
             Instructions = Translate(step.Instructions),
-            Basis = Words.Basis(step.Basis, offer.BasisOn ?? context.Today, context),
+            Basis = CaseLabels.Basis(step.Basis, offer.BasisOn ?? context.Today, context),
             Trouble = Translate(offer.Trouble),
             EmptyBody = offer.EmptyBody,
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
-            Obstacles = MayDoWork && !context.Viewer.ReadsCopy ? offer.Obstacles : [],
+            Obstacles = MayDoWork && !context.Viewer.IsOfflineCopy ? offer.Obstacles : [],
             NeedsFacts = step.NeedsFacts,
             InPlace = assignment?.How is not (null or Holder.AsHolder),
             FollowsAnswers = Conditions().Any(condition => FieldViews.ReadsAnswers(condition, step.Fields)),
@@ -157,7 +158,7 @@ internal sealed class OpenWorkItem(
         if (FieldViews.At(offer.AsLastMeeting, field) is { } before && before.ToString() == shown.ToString())
             return context.Say("Như kỳ họp trước", "As at the last meeting");
         // the other case may be a restricted one
-        if (offer.Meeting is not { } meeting || context.Viewer.ReadsCopy)
+        if (offer.Meeting is not { } meeting || context.Viewer.IsOfflineCopy)
             return null;
         var isUnchanged =
             meeting.Sheet.TryGetProperty(field, out var copied)
@@ -182,7 +183,7 @@ internal sealed class OpenWorkItem(
     private FieldView WithRules(FieldView field)
     {
         var defined = step.Field(field.Id);
-        return MeasuredFields.Of(field, offer, context) with
+        return ScoreAndBallotFields.Of(field, offer, context) with
         {
             OnlyWith = defined is null ? null : step.OnlyWith(defined),
             RequiredWithIt = defined?.RequiredWhen is not null,
@@ -198,7 +199,7 @@ internal sealed class OpenWorkItem(
             {
                 0 => context.Say("Hôm nay", "Today"),
                 1 => context.Say("Hôm qua", "Yesterday"),
-                _ => Written.Day(day, context.Language),
+                _ => DisplayFormat.Day(day, context.Language),
             }
         );
 
@@ -258,7 +259,7 @@ internal sealed class OpenWorkItem(
         var isInCircle = step.Class.IsNeedToKnow() && MayDoWork;
         var returnsTo = offered
             .ReturnsTo.Where(to => isInCircle || !hidden.Contains(to))
-            .Select(to => new ReturnStepView(to, Words.Step(to, definition, context).Name));
+            .Select(to => new ReturnStepView(to, CaseLabels.Step(to, definition, context).Name));
         var papers = step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)).Select(line => line.Code);
         return new OutcomeView(
             outcome.Id,

@@ -21,7 +21,7 @@ public sealed class SheetCommands(
     CaseDryRun dryRuns,
     WorkItemCommands taskCommands,
     WorkGuards guards,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>Writes the rows. Returns the refusal of each row, or null if it was written.</summary>
@@ -38,7 +38,7 @@ public sealed class SheetCommands(
             async ofGuards =>
             {
                 var allowed = commands.Where((_, at) => ofGuards[at] is null).ToArray();
-                var results = await runner.HandleInOrderAsync([
+                var results = await runner.RunInOrderSkippingRefusedAsync([
                     .. allowed.Select(command => (command.Case.Id, command.Command)),
                 ]);
                 return commands
@@ -108,7 +108,7 @@ public sealed class SheetCommands(
                     found.State,
                     row.PutOff is { } putOff
                         ? WorkItemCommands.PutOffCommand(row.Key, putOff, by)
-                        : StandingPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found)
+                        : SavedPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found)
                 )
             );
         }

@@ -12,7 +12,7 @@ public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
     private static readonly TimeSpan IdleLimit = TimeSpan.FromHours(4);
 
     /// <summary>"Đồng chí Rơ Châm Bình cũng đang ghi phiếu này (20:11)."; null: nobody else is there.</summary>
-    public async Task<string?> SayAsync(PersonId except, SheetKey sheet, Language language)
+    public async Task<string?> DescribeAsync(PersonId except, SheetKey sheet, Language language)
     {
         var others = await sheets.TypistsAsync(except, sheet, Instant.From(time.GetUtcNow() - IdleLimit));
         if (others.Count == 0)

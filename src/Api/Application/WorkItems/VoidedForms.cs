@@ -21,7 +21,7 @@ internal static class VoidedForms
         if (!isFresh || !isAssignee || LastVoided(open) is not { } sent)
             return null;
 
-        var step = open.Case.Drawing.Step(item.Step);
+        var step = open.Case.Definition.Step(item.Step);
         var readable = CorrectionAccess.CorrectableFields(open.Case, sent, viewer);
         var typed = step
             .Fields.Where(field => readable.Contains(field.Id) && IsOwnInput(field))

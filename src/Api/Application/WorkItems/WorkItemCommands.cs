@@ -27,25 +27,25 @@ public sealed class WorkItemCommands(
     DraftStore drafts,
     WorkGuards guards,
     SittingCommands sittings,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>A page asks for the errors of a form, for the work that it ends and for its papers. One dry run answers all three.</summary>
     private static readonly PageCache<(WorkItemKey, PersonId, CompleteRequest, Draft?), Decision> DryRunCache = new();
 
-    public Task<ActResult> CompleteAsync(
+    public Task<CommandResult> CompleteAsync(
         Viewer viewer,
         WorkItemKey key,
         CompleteRequest request,
         Idempotency? idempotency = null
     ) =>
         CompleteRequests.Validate(request) is { } invalid
-            ? Task.FromResult(ActResult.No(invalid))
-            : DoAsync(viewer, key, by => CompleteRequests.ToCommand(key, request, by), idempotency);
+            ? Task.FromResult(CommandResult.Refused(invalid))
+            : RunAsync(viewer, key, by => CompleteRequests.ToCommand(key, request, by), idempotency);
 
     /// <summary>Completes a task and others with it, in one commit. When the first is refused, nothing is done.</summary>
     /// <returns>the result of the first item, and the refusal of each other item (null if it was completed)</returns>
-    internal async Task<(ActResult Result, IReadOnlyList<Refusal?> Refusals)> CompleteWithAsync(
+    internal async Task<(CommandResult Result, IReadOnlyList<Refusal?> Refusals)> CompleteWithAsync(
         Viewer viewer,
         WorkItemKey key,
         CompleteRequest request,
@@ -79,14 +79,14 @@ public sealed class WorkItemCommands(
         CompleteWorkItem CompletionOf(FoundWorkItem open, CompleteRequest typed) =>
             CompleteRequests.ToCommandWithPassages(open, typed, Actors.For(viewer, open.State, open.Item, context));
 
-        async Task<ActResult> WriteAsync(IReadOnlyList<Refusal?> ofGuards)
+        async Task<CommandResult> WriteAsync(IReadOnlyList<Refusal?> ofGuards)
         {
             if (ofGuards[0] is { } ofFirst)
-                return ActResult.No(ofFirst);
+                return CommandResult.Refused(ofFirst);
             foreach (var (companion, refusal) in companions.Zip(ofGuards.Skip(1)))
                 refusals[companion.Index] = refusal;
             var passed = companions.FindAll(companion => refusals[companion.Index] is null);
-            var (written, answers) = await runner.HandleWithAsync(
+            var (written, answers) = await runner.RunUnlessFirstRefusedAsync(
                 key.Case,
                 command,
                 [.. passed.Select(companion => (companion.Case.Id, companion.Command))],
@@ -131,7 +131,7 @@ public sealed class WorkItemCommands(
     }
 
     /// <summary>Returns the open work that completing would end, as far as the viewer may see it.</summary>
-    public async Task<IReadOnlyList<EndedWorkView>> EndsAsync(
+    public async Task<IReadOnlyList<EndedWorkView>> TasksEndedByAsync(
         Viewer viewer,
         WorkItemKey key,
         CompleteRequest request,
@@ -147,7 +147,7 @@ public sealed class WorkItemCommands(
             accepted,
             open.State,
             key.Item,
-            open.Case.Drawing,
+            open.Case.Definition,
             viewer,
             views.Context(viewer, language)
         );
@@ -161,19 +161,19 @@ public sealed class WorkItemCommands(
             ? CompleteRequests.FromDraft(stored)
             : null;
 
-    public Task<ActResult> ClaimAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
-        DoAsync(viewer, key, by => new Claim(key.Item) { By = by }, idempotency);
+    public Task<CommandResult> ClaimAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
+        RunAsync(viewer, key, by => new Claim(key.Item) { By = by }, idempotency);
 
-    public Task<ActResult> ReleaseAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
-        DoAsync(viewer, key, by => new Release(key.Item) { By = by }, idempotency);
+    public Task<CommandResult> ReleaseAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
+        RunAsync(viewer, key, by => new Release(key.Item) { By = by }, idempotency);
 
     /// <summary>Puts off one row of a shared sheet to another day. The other rows are not affected.</summary>
-    public Task<ActResult> PutOffAsync(
+    public Task<CommandResult> PutOffAsync(
         Viewer viewer,
         WorkItemKey key,
         PutOffRequest request,
         Idempotency? idempotency = null
-    ) => DoAsync(viewer, key, by => PutOffCommand(key, request, by), idempotency);
+    ) => RunAsync(viewer, key, by => PutOffCommand(key, request, by), idempotency);
 
     internal static PutOff PutOffCommand(WorkItemKey key, PutOffRequest request, Actor by) =>
         new(key.Item, request.Version, request.Reason ?? "", request.NewDate ?? default) { By = by };
@@ -192,11 +192,11 @@ public sealed class WorkItemCommands(
             );
 
     /// <summary>Takes back the viewer's last completion. What was sent is restored to the form as a draft.</summary>
-    public Task<ActResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
+    public Task<CommandResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
         TakeBackWithAsync(viewer, key, corrected: null, idempotency);
 
     /// <param name="corrected">the whole form that the draft starts with; null: what was sent</param>
-    internal async Task<ActResult> TakeBackWithAsync(
+    internal async Task<CommandResult> TakeBackWithAsync(
         Viewer viewer,
         WorkItemKey key,
         JsonElement? corrected,
@@ -210,12 +210,12 @@ public sealed class WorkItemCommands(
             .LastOrDefault(done => done.WorkItem == key.Item && !found.State.Waits(key.Item));
         var chosen =
             sent is not null
-            && (found!.Drawing.Nodes.GetValueOrDefault(sent.Step) as HumanStep)?.Outcomes.Any(outcome =>
+            && (found!.Definition.Nodes.GetValueOrDefault(sent.Step) as HumanStep)?.Outcomes.Any(outcome =>
                 outcome.Id == sent.Outcome && !outcome.Computed
             ) == true
                 ? sent.Outcome
                 : null;
-        var result = await DoAsync(viewer, key, by => new TakeBack(key.Item) { By = by }, idempotency);
+        var result = await RunAsync(viewer, key, by => new TakeBack(key.Item) { By = by }, idempotency);
         if (result.IsDone && sent is not null)
         {
             var draft = new DraftRequest(corrected ?? sent.Data, null, chosen, sent.ReturnTo, sent.Comment);
@@ -226,22 +226,22 @@ public sealed class WorkItemCommands(
 
     /// <summary>Voids a finished part of the step. The part is due again, with its earlier values.</summary>
     /// <param name="entry">names the part: <see cref="FinishedPartView.Entry"/></param>
-    public Task<ActResult> VoidPartAsync(
+    public Task<CommandResult> VoidPartAsync(
         Viewer viewer,
         WorkItemKey key,
         int entry,
         string? reason,
         Idempotency? idempotency = null
-    ) => DoAsync(viewer, key, by => new VoidPart(key.Item, entry, reason ?? "") { By = by }, idempotency);
+    ) => RunAsync(viewer, key, by => new VoidPart(key.Item, entry, reason ?? "") { By = by }, idempotency);
 
-    public Task<ActResult> DelegateAsync(
+    public Task<CommandResult> DelegateAsync(
         Viewer viewer,
         WorkItemKey key,
         PersonId to,
         string? reason,
         Idempotency? idempotency = null
     ) =>
-        DoAsync(
+        RunAsync(
             viewer,
             key,
             by => new Procedures.Running.Delegate(key.Item, to, reason ?? "") { By = by },
@@ -287,7 +287,7 @@ public sealed class WorkItemCommands(
     /// </summary>
     private static Refusal? OverLimit(FoundWorkItem found, DraftRequest request)
     {
-        var step = found.Case.Drawing.Step(found.Item.Step);
+        var step = found.Case.Definition.Step(found.Item.Step);
         var refusal = FormLimits.Check(step, request.Data, request.Comment, request.Passages);
         if (refusal is null || found.Draft is null)
             return refusal;
@@ -303,7 +303,7 @@ public sealed class WorkItemCommands(
             $"You saved this in another window at {at.InVietnam:HH:mm}. What you typed here is kept."
         );
 
-    internal async Task<ActResult> DoAsync(
+    internal async Task<CommandResult> RunAsync(
         Viewer viewer,
         WorkItemKey key,
         Func<Actor, Command> command,
@@ -315,7 +315,7 @@ public sealed class WorkItemCommands(
         {
             var toRun = command(Actors.For(viewer, open.State, open.Item, context));
             if (toRun is CompleteWorkItem sent)
-                toRun = StandingPassages.AddTo(sent, open);
+                toRun = SavedPassages.AddTo(sent, open);
             if (
                 toRun is CompleteWorkItem completion
                 && Sitting.Of(open.State, views.Definition(open.State)) is { } sitting
@@ -324,8 +324,8 @@ public sealed class WorkItemCommands(
                 return await sittings.CompleteAsync(sitting, open.Item, completion, context, idempotency);
             return await guards.WriteAsync([(open.State, toRun)], context, async refusals =>
                 refusals is [{ } refusal]
-                    ? ActResult.No(refusal)
-                    : CaseCommands.Result(await runner.HandleAsync(key.Case, toRun, idempotency))
+                    ? CommandResult.Refused(refusal)
+                    : CaseCommands.Result(await runner.RunAsync(key.Case, toRun, idempotency))
             );
         }
         // The item is not open. If the viewer may know that it existed, the engine reports what happened to it.
@@ -336,13 +336,9 @@ public sealed class WorkItemCommands(
                 .OfType<WorkItemOpened>()
                 .Any(opened => opened.Item.Id == key.Item)
         )
-            return ActResult.No(Refusals.NotFound);
+            return CommandResult.Refused(Refusals.NotFound);
         return CaseCommands.Result(
-            await runner.HandleAsync(
-                key.Case,
-                command(Actors.At(viewer, found.State.Organisation, context)),
-                idempotency
-            )
+            await runner.RunAsync(key.Case, command(Actors.At(viewer, found.State.Organisation, context)), idempotency)
         );
     }
 }

@@ -17,7 +17,7 @@ namespace Procedures.Api.Application.WorkItems;
 public sealed class WorkItemQueries(
     CaseStore cases,
     SheetStore sheets,
-    Views views,
+    ViewContexts views,
     CaseDryRun dryRuns,
     InboxQueries inbox,
     MemberStore members,
@@ -64,7 +64,7 @@ public sealed class WorkItemQueries(
         if (demo.On)
             offer = offer with
             {
-                Examples = await quota.WithinAsync(offer.Examples, found.State, found.Item, by, context),
+                Examples = await quota.FitExamplesAsync(offer.Examples, found.State, found.Item, by, context),
             };
         context = await WithMemberNamesAsync(
             viewer,
@@ -84,9 +84,9 @@ public sealed class WorkItemQueries(
             context
         );
         item = item with { AskedBy = AskedBy(found.State, context) };
-        var hidesPassages = viewer.ReadsCopy && item.DevicePermit is { MayPrintPrivate: true };
+        var hidesPassages = viewer.IsOfflineCopy && item.DevicePermit is { MayPrintPrivate: true };
         if (item is { Mine: true, Prints: true } && !hidesPassages)
-            item = item with { Passages = StandingPassages.Of(found) };
+            item = item with { Passages = SavedPassages.Of(found) };
         if (item.Mine && Sitting.Of(found.State, definition) is { } sitting)
             item = item with
             {
@@ -183,7 +183,7 @@ public sealed class WorkItemQueries(
         var context = views.Context(viewer, Language.Vietnamese);
         var by = Actors.For(viewer, found.State, found.Item, context);
         var form = await dryRuns.FillByExampleAsync(found.State, CompleteRequests.ToCommand(key, request, by));
-        return await quota.WithinAsync(form, found.State, found.Item, by, context);
+        return await quota.FitExamplesAsync(form, found.State, found.Item, by, context);
     }
 
     /// <summary>Those of the cases that the viewer may see.</summary>
@@ -285,7 +285,7 @@ public sealed class WorkItemQueries(
         items.AddRange(
             others.Select(
                 (row, at) =>
-                    WorkItemViews.Like(
+                    WorkItemViews.FromFirstRow(
                         first[row.FormKey],
                         row.Work.State,
                         row.Work.Item,
@@ -334,7 +334,7 @@ public sealed class WorkItemQueries(
             items =
             [
                 .. rows.Zip(items, (row, item) =>
-                    similar.Contains(row) ? WorkItemViews.ChoosingAs(whole[row.FormKey], item) : item
+                    similar.Contains(row) ? WorkItemViews.WithChoicesOf(whole[row.FormKey], item) : item
                 ),
             ];
         }
@@ -383,7 +383,7 @@ public sealed class WorkItemQueries(
                 pair =>
                     pair.Second.Scores.ToDictionary(
                         field => field.Key,
-                        field => MeasuredFields.Scores(field.Value, context)
+                        field => ScoreAndBallotFields.Scores(field.Value, context)
                     )
             );
     }
@@ -411,7 +411,7 @@ public sealed class WorkItemQueries(
                             row.Work.Item,
                             Actors.For(viewer, row.Work.State, row.Work.Item, context),
                             typed[row.Key],
-                            IsLike: true
+                            SharesExamples: true
                         )
                     )
                 ),
@@ -445,7 +445,7 @@ public sealed class WorkItemQueries(
             found.State,
             opened.Item,
             done,
-            found.Drawing,
+            found.Definition,
             await views.ContextAsync(viewer, language, found.State)
         );
     }

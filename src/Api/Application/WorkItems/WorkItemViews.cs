@@ -36,7 +36,7 @@ public static class WorkItemViews
     }
 
     /// <summary>A row of a long sheet. The fields that are typed once for all rows offer the choices of the first row.</summary>
-    public static WorkItemView ChoosingAs(WorkItemView first, WorkItemView row)
+    public static WorkItemView WithChoicesOf(WorkItemView first, WorkItemView row)
     {
         return row with { Form = new FormView([.. row.Form.Fields.Select(WithChoicesOfFirst)]) };
 
@@ -58,7 +58,7 @@ public static class WorkItemViews
         };
 
     /// <summary>Builds a row of a long list. It takes its fields from the first row of its kind and shows its own values.</summary>
-    public static WorkItemView Like(
+    public static WorkItemView FromFirstRow(
         WorkItemView first,
         CaseState @case,
         WorkItem item,
@@ -191,7 +191,7 @@ public static class WorkItemViews
             Id = new WorkItemKey(@case.Id, item.Id).ToString(),
             Version = item.Version,
             Case = CaseViews.Reference(@case, definition, context),
-            Step = Words.Step(item.Step, definition, context),
+            Step = CaseLabels.Step(item.Step, definition, context),
             Why = "",
             State = done ? "done" : "closed",
             Mine = false,
@@ -225,7 +225,7 @@ public static class WorkItemViews
         if (!@case.Visits.TryGetValue(item.Step, out var visit))
             return [];
         var seesPrivateFields = PrivateFields.MaySee(context.Viewer.Person, visit.By, @case);
-        var fields = PrivateFields.Visible(context.Worded(step.Fields, @case, definition), seesPrivateFields);
+        var fields = PrivateFields.Visible(context.WithSafeLabels(step.Fields, @case, definition), seesPrivateFields);
         return FieldViews.Of(fields, FormSources.None with { Values = visit.Data }, context);
     }
 }

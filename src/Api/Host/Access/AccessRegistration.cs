@@ -26,8 +26,8 @@ internal static class AccessRegistration
         CheckTokenKey(configuration[TokenKeyName]);
         services.AddHttpContextAccessor();
         services.AddScoped<CurrentViewer>();
-        services.AddSingleton<Allowances>();
-        services.AddSingleton<Guesses>();
+        services.AddSingleton<RequestLimiter>();
+        services.AddSingleton<SignInThrottle>();
         services.AddSingleton<KnownBrowsers>();
         services.AddSingleton<PasswordProofs>();
         services.AddSingleton<SentCodes>();
@@ -35,7 +35,7 @@ internal static class AccessRegistration
         services.AddSingleton<BrowserSessions>();
         services.AddSingleton<TokenSessions>();
         services.AddSingleton<IAuthorizationHandler, KnownViewerHandler>();
-        services.AddSingleton<IAuthorizationMiddlewareResultHandler, SessionAnswers>();
+        services.AddSingleton<IAuthorizationMiddlewareResultHandler, SessionRefusalHandler>();
         services.AddAuthorization(Policies.Add);
         services.AddAntiforgery(options =>
         {
@@ -129,7 +129,7 @@ internal static class AccessRegistration
         else
             context.Response.Redirect(
                 status == StatusCodes.Status401Unauthorized && HttpMethods.IsPost(context.Request.Method)
-                    ? OldForms.SignInOf(context.HttpContext)
+                    ? ExpiredForms.SignInOf(context.HttpContext)
                     : context.RedirectUri
             );
         return Task.CompletedTask;
@@ -140,11 +140,11 @@ internal static class AccessRegistration
 
     private static void CheckTokenKey(string? configured)
     {
-        if (string.IsNullOrEmpty(configured) || Encoding.UTF8.GetByteCount(configured) >= AccessTokenKey.LeastOctets)
+        if (string.IsNullOrEmpty(configured) || Encoding.UTF8.GetByteCount(configured) >= AccessTokenKey.MinBytes)
             return;
         throw new ConfigurationFaultException(
-            $"{TokenKeyName} phải dài ít nhất {AccessTokenKey.LeastOctets} ký tự; để trống thì hệ thống tự tạo.",
-            $"{TokenKeyName} must have at least {AccessTokenKey.LeastOctets} characters; without it the installation makes one."
+            $"{TokenKeyName} phải dài ít nhất {AccessTokenKey.MinBytes} ký tự; để trống thì hệ thống tự tạo.",
+            $"{TokenKeyName} must have at least {AccessTokenKey.MinBytes} characters; without it the installation makes one."
         );
     }
 

@@ -9,13 +9,13 @@ namespace Procedures.Api.Host.Access;
 /// <summary>The secret that signs the access tokens of local accounts; every node of an installation has the same one.</summary>
 public sealed class AccessTokenKey
 {
-    public const int LeastOctets = 32;
+    public const int MinBytes = 32;
 
     public AccessTokenKey(ReadOnlySpan<byte> bytes)
     {
-        if (bytes.Length < LeastOctets)
+        if (bytes.Length < MinBytes)
             throw new ArgumentException(
-                $"A key of {bytes.Length} octets is too short: {LeastOctets} at least.",
+                $"A key of {bytes.Length} octets is too short: {MinBytes} at least.",
                 nameof(bytes)
             );
         Signing = new SymmetricSecurityKey(bytes.ToArray());

@@ -39,7 +39,7 @@ internal static class OpenIdConnectRegistration
         var authority = Authority(configuration);
         var client = Required(configuration, "ClientId");
         var secret = Required(configuration, "ClientSecret");
-        builder.Services.AddScoped<OpenIdConnectAnswers>();
+        builder.Services.AddScoped<ProviderSignInEvents>();
         builder.Services.AddSingleton<LogoutTokens>();
         // The package would log the provider's own words, which may name a person. Our events class logs each failure.
         builder.Services.AddLogging(logging => logging.AddFilter(typeof(OpenIdConnectHandler).FullName, LogLevel.None));
@@ -63,7 +63,7 @@ internal static class OpenIdConnectRegistration
                 options.SignedOutCallbackPath = "/signed-out";
                 // disabled, because anybody who made a browser open this path could sign its user out
                 options.RemoteSignOutPath = PathString.Empty;
-                options.EventsType = typeof(OpenIdConnectAnswers);
+                options.EventsType = typeof(ProviderSignInEvents);
                 options.SignInScheme = options.SignOutScheme = CookieAuthenticationDefaults.AuthenticationScheme;
                 options.ResponseType = OpenIdConnectResponseType.Code;
                 // the response is a top-level GET, which SameSite=Lax allows; None would need HTTPS even on localhost

@@ -21,7 +21,7 @@ internal sealed class TokenSessions(Sessions sessions, AccessTokens tokens)
     }
 
     /// <summary>Gives the caller a new token after an act that has ended all sessions. It lasts no longer than the session that asked.</summary>
-    public async Task<IssuedToken> KeepAsync(HttpContext http, Viewer viewer, Account account)
+    public async Task<IssuedToken> ReissueAsync(HttpContext http, Viewer viewer, Account account)
     {
         if (viewer.Session is not { } session)
             return await SignInAsync(http, account);

@@ -27,7 +27,7 @@ internal static class DemoBallots
             data[name] = grade;
         if (data["points"]?["given"]?["total"] is not null)
         {
-            var total = (isExcellent ? 91 : 80) + DemoTree.Mixed(person.Value) % 8;
+            var total = (isExcellent ? 91 : 80) + DemoTree.Hash(person.Value) % 8;
             data["points"] = new JsonObject { ["given"] = new JsonObject { ["total"] = total } };
         }
         if (data["votes"] is JsonArray votes)

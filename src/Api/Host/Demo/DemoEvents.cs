@@ -13,20 +13,20 @@ namespace Procedures.Api.Host.Demo;
 /// </summary>
 internal sealed class DemoEvents(
     ReferenceDataCache referenceData,
-    DemoHand actor,
+    DemoActor actor,
     UserCommands users,
-    UrgingCommands followUps,
-    UrgingStore followUpStore
+    FollowUpCommands followUps,
+    FollowUpStore followUpStore
 )
 {
     // in working days before the demo's first day
     private const int AbsenceRecorded = 5;
     private const int FollowUpSent = 2;
 
-    public const string UrgingMessage = "Hồ sơ kết nạp đã quá hạn lấy ý kiến. Đề nghị đồng chí cho biết ngày xong.";
-    public const string UrgingAnswer = "Công đoàn phân xưởng bận vụ chè cuối năm, tuần sau mới họp được.";
+    public const string FollowUpMessage = "Hồ sơ kết nạp đã quá hạn lấy ý kiến. Đề nghị đồng chí cho biết ngày xong.";
+    public const string FollowUpAnswer = "Công đoàn phân xưởng bận vụ chè cuối năm, tuần sau mới họp được.";
 
-    public async Task HappenAsync(int daysLeft, DateOnly firstDay)
+    public async Task CreateDueAsync(int daysLeft, DateOnly firstDay)
     {
         if (daysLeft <= AbsenceRecorded)
             await RecordAbsenceAsync(firstDay);
@@ -40,7 +40,7 @@ internal sealed class DemoEvents(
         var directory = referenceData.Current.Directory;
         PersonId HolderAt(OrganisationId cell) =>
             directory.Holders(Roles.CellSecretary, cell, firstDay.AddDays(-AbsenceRecorded)).First().Person;
-        var absentee = HolderAt(DemoCase.SisterCell);
+        var absentee = HolderAt(DemoAdmission.SisterCell);
         if (!directory.AbsencesOf(absentee).IsEmpty)
             return;
         var note = new NoteAbsence(
@@ -50,7 +50,7 @@ internal sealed class DemoEvents(
             HolderAt(DemoProvince.MainCell)
         );
         var result = await users.DoAsync(ActingUser.Of(actor.Viewer(absentee)), note);
-        actor.Report(result.Refusal, "The absence");
+        actor.LogIfRefused(result.Refusal, "The absence");
     }
 
     /// <summary>The province's secretary follows up an overdue admission. Its assignee answers the next day.</summary>
@@ -59,19 +59,19 @@ internal sealed class DemoEvents(
         var assignee = actor.Holder(Roles.CellSecretary, DemoProvince.DelegatedCell);
         if (await followUpStore.OpenAsync(assignee.Person) is [var open, ..])
         {
-            actor.Report(
-                await followUps.AnswerAsync(assignee, open.Day, UrgingAnswer, $"{firstDay.AddDays(4):O}"),
+            actor.LogIfRefused(
+                await followUps.AnswerAsync(assignee, open.Day, FollowUpAnswer, $"{firstDay.AddDays(4):O}"),
                 "The answer"
             );
             return;
         }
         var leader = actor.Holder(Roles.CommitteeSecretary, DemoProvince.Province);
-        var request = new UrgingRequest(
+        var request = new FollowUpRequest(
             new(DemoProvince.DelegatedCell),
             [assignee.Person],
-            UrgingAsks.NewDay,
-            UrgingMessage
+            FollowUpReplyKinds.NewDay,
+            FollowUpMessage
         );
-        actor.Report((await followUps.UrgeAsync(leader, request)).Refusal, "The urging");
+        actor.LogIfRefused((await followUps.FollowUpAsync(leader, request)).Refusal, "The urging");
     }
 }

@@ -34,6 +34,6 @@ internal static class DemoLastYear
     {
         if (WeakCommunes.Contains(cell.Code.Split('.')[1]))
             return cell.Id.Value % 3 != 0;
-        return DemoTree.Mixed(cell.Id.Value) % 1_000 != month;
+        return DemoTree.Hash(cell.Id.Value) % 1_000 != month;
     }
 }

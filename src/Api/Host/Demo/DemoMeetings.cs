@@ -15,7 +15,7 @@ internal sealed class DemoMeetings(
     CaseRunner runner,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    DemoHand actor
+    DemoActor actor
 )
 {
     private const string Procedure = "cell-meeting";
@@ -37,7 +37,7 @@ internal sealed class DemoMeetings(
         for (var day = latest.AddMonths(-EarlierMonths); day < firstDay; day = day.AddMonths(1))
         {
             Console.WriteLine($"  Sinh hoạt chi bộ / cell meetings {day:MM/yyyy}");
-            clock.LiveAt(Instant.StartOf(day) + DemoPast.Evening);
+            clock.Backdate(Instant.StartOf(day) + DemoPast.Evening);
             var definition = referenceData.Current.Definitions.Latest(Procedure)!;
             await openings.RunAsync(definition, new FirstDay(day), clock.Now, cancel);
             var running = await cases.RunningAsync(Procedure, $"{day:yyyy-MM}");
@@ -54,8 +54,11 @@ internal sealed class DemoMeetings(
             where !HasNoMeeting(state.Organisation) && DemoLastYear.Meets(directory.Get(state.Organisation), day.Month)
             from item in state.WorkItems.Values
             select (state.Id, (Command)CompletionOf(state, item, day));
-        var results = await runner.HandleManyAsync([.. commands], cancel);
-        actor.Report(results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal, $"A meeting of {day:MM/yyyy}");
+        var results = await runner.RunUnrelatedSkippingRefusedAsync([.. commands], cancel);
+        actor.LogIfRefused(
+            results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal,
+            $"A meeting of {day:MM/yyyy}"
+        );
     }
 
     /// <summary>The tiny cell has too few members. The main cell's last meeting is left for a visitor to record.</summary>
@@ -73,13 +76,13 @@ internal sealed class DemoMeetings(
         var minutes = new
         {
             meetingDate = day,
-            place = DemoWords.Hall,
+            place = DemoTexts.Hall,
             chair,
             minutesTaker = chair + 1,
             rest = "present",
             length = "90",
             way = "in-person",
-            conclusion = DemoWords.Conclusion(state),
+            conclusion = DemoTexts.Conclusion(state),
         };
         var data = JsonSerializer.SerializeToElement(minutes);
         return new CompleteWorkItem(item.Id, item.Version, null, data, NoPapers, null, null)

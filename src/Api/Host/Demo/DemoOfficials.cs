@@ -13,8 +13,8 @@ internal sealed class DemoOfficials(
     OpenCaseStore cases,
     CaseClock clock,
     ReferenceDataCache referenceData,
-    Views views,
-    DemoHand actor,
+    ViewContexts views,
+    DemoActor actor,
     DemoStories stories,
     DemoEvents events,
     DemoMode demo
@@ -40,12 +40,12 @@ internal sealed class DemoOfficials(
     {
         var firstDay = clock.FirstDay;
         var daysLeft = referenceData.Current.Calendars.Province.WorkingDaysBetween(day, firstDay);
-        await events.HappenAsync(daysLeft, firstDay);
+        await events.CreateDueAsync(daysLeft, firstDay);
         var known = await cases.EveryAsync(cancel);
         var open = await RoutineCasesAsync(known, cancel);
         var names = known.Select(@case => @case.Name).ToHashSet();
         foreach (
-            var admission in DemoCase.All.Where(planned =>
+            var admission in DemoAdmission.All.Where(planned =>
                 planned.Opened >= daysLeft && !names.Contains(planned.Applicant)
             )
         )
@@ -58,7 +58,7 @@ internal sealed class DemoOfficials(
             );
         foreach (var @case in open.OrderBy(@case => @case.Number, StringComparer.Ordinal))
         {
-            var plan = DemoCase.All.FirstOrDefault(admission => admission.Applicant == @case.Subject.Name);
+            var plan = DemoAdmission.All.FirstOrDefault(admission => admission.Applicant == @case.Subject.Name);
             foreach (
                 var item in @case.WorkItems.Values.Where(item => IsCompletedToday(@case, item, plan, day, daysLeft))
             )
@@ -87,7 +87,7 @@ internal sealed class DemoOfficials(
     }
 
     /// <summary>Decides whether the item's assignee completes it on this day.</summary>
-    private bool IsCompletedToday(CaseState @case, WorkItem item, DemoCase? plan, DateOnly day, int daysLeft)
+    private bool IsCompletedToday(CaseState @case, WorkItem item, DemoAdmission? plan, DateOnly day, int daysLeft)
     {
         if (item.Assignees.IsEmpty || refusedTasks.Contains((@case.Id, item.Id)))
             return false;
@@ -100,12 +100,12 @@ internal sealed class DemoOfficials(
         if (item.Deadline is { } deadline && @case.Deadlines[deadline].Start > day)
             return false;
         var pace = DaysPerStep[
-            DemoTree.Mixed(
+            DemoTree.Hash(
                 (31 * (plan?.Number ?? @case.Subject.Person?.Value ?? @case.Organisation.Value))
                     + item.Step.Sum(letter => letter)
             ) % DaysPerStep.Length
         ];
-        if (plan is { IsBrisk: true })
+        if (plan is { IsFast: true })
             pace = 1;
         var takesTime = plan is null && @case.Procedure != UndelayedProcedure;
         if (day.DayNumber - item.OpenedOn.DayNumber < (takesTime ? RoutineSlowdown * pace : pace))
@@ -114,21 +114,21 @@ internal sealed class DemoOfficials(
             return true;
         if (plan.WaitsAt(item.Step, @case))
             return false;
-        return daysLeft <= plan.Since || !plan.LeadsThere(item.Step, @case, views.Definition(@case));
+        return daysLeft <= plan.Since || !plan.LeadsToWaitingStep(item.Step, @case, views.Definition(@case));
     }
 
     /// <returns>true if the case took an unusual outcome, which may have closed its other tasks</returns>
-    private async Task<bool> CompleteAsync(CaseState @case, WorkItem item, DemoCase? plan, DateOnly day)
+    private async Task<bool> CompleteAsync(CaseState @case, WorkItem item, DemoAdmission? plan, DateOnly day)
     {
         // work is spread over the day
-        var later = clock.Now + TimeSpan.FromMinutes(7 + (DemoTree.Mixed(item.Id + @case.Version) % 16));
+        var later = clock.Now + TimeSpan.FromMinutes(7 + (DemoTree.Hash(item.Id + @case.Version) % 16));
         if (later < Instant.StartOf(day) + DemoPast.Evening)
-            clock.LiveAt(later);
+            clock.Backdate(later);
         var detour =
             plan?.Turn is { } planned && planned.Step == item.Step && !@case.Visits.ContainsKey(item.Step)
                 ? planned
                 : null;
-        if (!await actor.DoAsync(@case, item, detour))
+        if (!await actor.CompleteAsync(@case, item, detour))
             refusedTasks.Add((@case.Id, item.Id));
         return detour is not null;
     }

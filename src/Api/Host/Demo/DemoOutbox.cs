@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Storage.History;

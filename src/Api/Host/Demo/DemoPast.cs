@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
@@ -20,7 +20,7 @@ internal sealed class DemoPast(
     ReferenceDataCache referenceData,
     DemoOfficials officials,
     DueWork due,
-    IEnumerable<IPassingDays> dailyJobs,
+    IEnumerable<IScheduledWork> dailyJobs,
     OutboxSender outbox
 )
 {
@@ -46,7 +46,7 @@ internal sealed class DemoPast(
     /// <summary>Simulates the days from the last day reached to the day before the demo's first day.</summary>
     /// <param name="reached">called at the start of each day</param>
     /// <param name="withJobs">false: only the deadlines pass. The daily jobs of a whole province would take minutes</param>
-    public async Task LiveAsync(Action<DateOnly> reached, bool withJobs, CancellationToken cancel)
+    public async Task SimulateAsync(Action<DateOnly> reached, bool withJobs, CancellationToken cancel)
     {
         var firstDay = clock.FirstDay;
         var isResumed = DateOnly.TryParseExact(
@@ -56,14 +56,14 @@ internal sealed class DemoPast(
             DateTimeStyles.None,
             out var last
         );
-        database.Hurry(true);
+        database.SkipDiskFlush(true);
         for (var day = isResumed ? last : From; day < firstDay; day = day.AddDays(1))
         {
             reached(day);
             // an interrupted day is repeated from its evening, so that new entries come after those already written
-            clock.LiveAt(Instant.StartOf(day) + (isResumed && day == last ? Evening : Morning));
+            clock.Backdate(Instant.StartOf(day) + (isResumed && day == last ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);
-            await (withJobs ? RunJobsAsync(cancel) : due.PassDeadlinesAsync(clock.Now, cancel));
+            await (withJobs ? RunJobsAsync(cancel) : due.HandleDeadlinesAsync(clock.Now, cancel));
             if (referenceData.Current.Calendars.Province.IsWorkingDay(day))
                 await officials.WorkAsync(day, cancel);
             await outbox.SendDueAsync(cancel);
@@ -73,12 +73,12 @@ internal sealed class DemoPast(
     /// <summary>Sets the clock to the demo's first morning, and runs what is due then.</summary>
     public async Task EndAsync(CancellationToken cancel)
     {
-        await database.MeasureAsync(cancel);
+        await database.UpdateStatisticsAsync(cancel);
         await clock.BeginAsync(settings, cancel);
         await officials.BeginFirstDayAsync(cancel);
         await due.RunDueAsync(clock.Now, cancel);
         await outbox.SendDueAsync(cancel);
-        database.Hurry(false);
+        database.SkipDiskFlush(false);
         await settings.SetAsync(Setting, Finished, cancel);
     }
 

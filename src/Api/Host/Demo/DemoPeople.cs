@@ -44,7 +44,7 @@ internal static class DemoPeople
     private static readonly DateOnly[] JoinDatesOfTheMainScene = [new(2025, 3, 5), new(2025, 11, 12)];
 
     public static string NameOf(int person) =>
-        $"{FamilyNames[DemoTree.Mixed(person) % FamilyNames.Length]} {(IsFemale(person) ? "Thị" : "Văn")} Mẫu {person.ToString("0000", CultureInfo.InvariantCulture)}";
+        $"{FamilyNames[DemoTree.Hash(person) % FamilyNames.Length]} {(IsFemale(person) ? "Thị" : "Văn")} Mẫu {person.ToString("0000", CultureInfo.InvariantCulture)}";
 
     public static IEnumerable<MemberRow> Of(DemoCell cell)
     {
@@ -61,9 +61,9 @@ internal static class DemoPeople
 
     private static MemberRecord FullMember(DemoCell cell, int person)
     {
-        var birth = new DateOnly(1956, 1, 1).AddDays(DemoTree.Mixed(person * 5) % 15_000);
-        var joinDate = birth.AddYears(20 + DemoTree.Mixed(person * 7) % 16).AddDays(DemoTree.Mixed(person * 11) % 300);
-        var latest = new DateOnly(2022, 1, 15).AddDays(DemoTree.Mixed(person * 13) % 700);
+        var birth = new DateOnly(1956, 1, 1).AddDays(DemoTree.Hash(person * 5) % 15_000);
+        var joinDate = birth.AddYears(20 + DemoTree.Hash(person * 7) % 16).AddDays(DemoTree.Hash(person * 11) % 300);
+        var latest = new DateOnly(2022, 1, 15).AddDays(DemoTree.Hash(person * 13) % 700);
         if (joinDate > latest)
             joinDate = latest;
         var fullMemberFrom = joinDate.AddYears(1);
@@ -86,9 +86,9 @@ internal static class DemoPeople
         var joinDate =
             cell.Id == DemoProvince.MainCell
                 ? JoinDatesOfTheMainScene[index]
-                : new DateOnly(2024, 12, 20).AddDays(DemoTree.Mixed(person * 17) % 377);
+                : new DateOnly(2024, 12, 20).AddDays(DemoTree.Hash(person * 17) % 377);
         var helper = cell.FirstPerson + Math.Min(DemoPosts.HelperIndex, cell.Official - 1);
-        return Person(cell, person, new DateOnly(1985, 1, 1).AddDays(DemoTree.Mixed(person * 5) % 7_300)) with
+        return Person(cell, person, new DateOnly(1985, 1, 1).AddDays(DemoTree.Hash(person * 5) % 7_300)) with
         {
             State = MemberStates.Probationary,
             DecisionDate = joinDate.AddDays(-20),
@@ -104,7 +104,7 @@ internal static class DemoPeople
             NameOf(person),
             birth,
             IsFemale(person) ? "female" : "male",
-            Ethnicities[DemoTree.Mixed(person * 19) % Ethnicities.Length],
+            Ethnicities[DemoTree.Hash(person * 19) % Ethnicities.Length],
             MemberStates.Official,
             cell.Id
         )
@@ -112,5 +112,5 @@ internal static class DemoPeople
             MemberNumber = string.Create(CultureInfo.InvariantCulture, $"{person:000000}-MAU"),
         };
 
-    private static bool IsFemale(int person) => DemoTree.Mixed(person * 3) % 2 == 0;
+    private static bool IsFemale(int person) => DemoTree.Hash(person * 3) % 2 == 0;
 }

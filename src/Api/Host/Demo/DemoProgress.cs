@@ -7,7 +7,7 @@ internal sealed class DemoProgress
 
     public int Percent { get; private set; }
 
-    public void Reach(DateOnly day, DateOnly from, DateOnly until)
+    public void Report(DateOnly day, DateOnly from, DateOnly until)
     {
         var done = day.DayNumber - from.DayNumber;
         Percent = 100 * done / (until.DayNumber - from.DayNumber);

@@ -30,9 +30,9 @@ internal static class DemoRatings
     private static RegisterRecord Rating(int person, int year)
     {
         var decided = new DateOnly(year, 12, 20);
-        var percentile = DemoTree.Mixed((person * 31) + year) % 100;
+        var percentile = DemoTree.Hash((person * 31) + year) % 100;
         var grade =
-            DemoTree.Mixed(person) % OneAlwaysExcellentIn == 0
+            DemoTree.Hash(person) % OneAlwaysExcellentIn == 0
                 ? Shares[0].Grade
                 : Shares.First(share => percentile < share.Below).Grade;
         return new(

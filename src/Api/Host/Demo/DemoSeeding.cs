@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Designing;
@@ -16,7 +16,7 @@ internal static class DemoSeeding
         foreach (var showcase in DemoStory.Showcases)
             services.AddSingleton(showcase);
         return services
-            .AddSingleton<DemoHand>()
+            .AddSingleton<DemoActor>()
             .AddSingleton<DemoEvents>()
             .AddSingleton<DemoStories>()
             .AddSingleton<DemoOfficials>()
@@ -55,7 +55,11 @@ internal static class DemoSeeding
         {
             Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / Creating the cases of past months …");
             var progress = services.GetRequiredService<DemoProgress>();
-            await past.LiveAsync(day => progress.Reach(day, past.From, clock.FirstDay), withJobs: !demo.Full, cancel);
+            await past.SimulateAsync(
+                day => progress.Report(day, past.From, clock.FirstDay),
+                withJobs: !demo.Full,
+                cancel
+            );
             if (demo.Full)
             {
                 await services.GetRequiredService<DemoMeetings>().HoldAsync(cancel);

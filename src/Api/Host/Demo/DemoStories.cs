@@ -16,8 +16,8 @@ internal sealed class DemoStories(
     OpenCaseStore cases,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    Views views,
-    DemoHand actor,
+    ViewContexts views,
+    DemoActor actor,
     SwitchCommands switches,
     SittingQueries sittings
 )
@@ -48,7 +48,7 @@ internal sealed class DemoStories(
         if (referenceData.Current.Definitions.Latest(story.Procedure) is null)
         {
             var administrator = ActingUser.Of(actor.Holder(Roles.Administrator, DemoProvince.Province));
-            actor.Report(
+            actor.LogIfRefused(
                 await switches.SwitchOnAsync(administrator, [story.Procedure], SwitchOrder, clock.Today),
                 story.Procedure
             );
@@ -60,13 +60,13 @@ internal sealed class DemoStories(
 
     private static IEnumerable<SubjectRequest?> SubjectsOf(DemoStory story)
     {
-        if (story.About == DemoAbout.Organisation)
+        if (story.About == DemoSubject.Organisation)
             return [null];
         var members =
             from row in DemoProvince.Small().Members()
             where row.Cell == story.Organisation && row.Record.State == MemberStates.Official
             select new SubjectRequest(Subject.Member, row.Person.Value, null, null);
-        return story.About == DemoAbout.OneMember ? members.TakeLast(1) : members;
+        return story.About == DemoSubject.OneMember ? members.TakeLast(1) : members;
     }
 
     private async Task ProcessAsync(DemoStory story, CaseId id, int daysLeft, CancellationToken cancel)
@@ -76,7 +76,7 @@ internal sealed class DemoStories(
             var state = (await cases.StatesAsync([id], cancel))[id];
             if (state.WorkItems.Values.FirstOrDefault(item => IsDue(story, state, item, daysLeft)) is not { } due)
                 return;
-            if (!await actor.DoAsync(state, due, detour: null, await AnswersAsync(story, state, due)))
+            if (!await actor.CompleteAsync(state, due, detour: null, await AnswersAsync(story, state, due)))
                 return;
         }
     }
@@ -107,7 +107,7 @@ internal sealed class DemoStories(
                 answers[field] = number;
             return answers;
         }
-        if (story is not { About: DemoAbout.Organisation, Meets: { } meets } || !state.Visits.IsEmpty)
+        if (story is not { About: DemoSubject.Organisation, Meets: { } meets } || !state.Visits.IsEmpty)
             return answers;
         answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meets):O}";
         var organiser = actor.Viewer(item.Assignees[0].Person);

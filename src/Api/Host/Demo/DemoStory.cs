@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>Whom the cases of a story are about.</summary>
-internal enum DemoAbout
+internal enum DemoSubject
 {
     Organisation,
     EveryMember,
@@ -28,7 +28,7 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
     private static readonly OrganisationId RatingCell = new(18);
     private static readonly OrganisationId JudgingCell = new(16);
 
-    public DemoAbout About { get; init; }
+    public DemoSubject About { get; init; }
 
     /// <summary>The day of its meeting or hearing. A negative one is still to come.</summary>
     public int? Meets { get; init; }
@@ -44,16 +44,16 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
             Meets = 1,
             Waits = ("elect-committee", Steps.Election.Ballot),
         },
-        new(Rating, DemoProvince.CellOfEight, Roles.CellSecretary, Opened: 18) { About = DemoAbout.EveryMember },
+        new(Rating, DemoProvince.CellOfEight, Roles.CellSecretary, Opened: 18) { About = DemoSubject.EveryMember },
         new(Rating, RatingCell, Roles.CellSecretary, Opened: 4)
         {
-            About = DemoAbout.EveryMember,
+            About = DemoSubject.EveryMember,
             Waits = ("cell-vote", null),
         },
-        new(Discipline, DemoProvince.DelegatedCell, Roles.CellSecretary, Opened: 30) { About = DemoAbout.OneMember },
+        new(Discipline, DemoProvince.DelegatedCell, Roles.CellSecretary, Opened: 30) { About = DemoSubject.OneMember },
         new(Discipline, JudgingCell, Roles.CellSecretary, Opened: 6)
         {
-            About = DemoAbout.OneMember,
+            About = DemoSubject.OneMember,
             Meets = 0,
             Waits = ("cell-vote", null),
         },
@@ -63,7 +63,7 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
     /// <summary>The cases that the start page links to.</summary>
     public static IReadOnlyList<DemoShowcase> Showcases { get; } =
     [
-        new(DemoDoor.Admission, DemoCase.Procedure, DemoCase.Shown.Cell, DemoCase.Shown.Applicant),
+        new(DemoDoor.Admission, DemoAdmission.Procedure, DemoAdmission.Featured.Cell, DemoAdmission.Featured.Applicant),
         new(DemoDoor.Congress, Congress, VotingCell),
         new(DemoDoor.Rating, Rating, RatingCell),
         new(DemoDoor.Discipline, Discipline, JudgingCell),

@@ -168,7 +168,7 @@ internal sealed class DemoTree
                     $"Đảng bộ cơ sở {childNumber:00} {ShortName(parent)}",
                     $"Grassroots Party Organisation {childNumber:00} of {parent.NameEn}"
                 );
-                for (var hamlet = 1; hamlet <= 6 + Mixed(committee.Id.Value) % 13; hamlet++)
+                for (var hamlet = 1; hamlet <= 6 + Hash(committee.Id.Value) % 13; hamlet++)
                     unsized.Add(
                         (AddUnsized(committee, hamlet, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"), Weight())
                     );
@@ -221,12 +221,12 @@ internal sealed class DemoTree
             var size = (int)((sum + weight) * rest / weights - sum * rest / weights);
             sum += weight;
             var usualProbationary = size > 35 ? 2 : 1;
-            var probationary = Mixed(organisation.Id.Value * 3) % 3 == 0 ? 0 : usualProbationary;
+            var probationary = Hash(organisation.Id.Value * 3) % 3 == 0 ? 0 : usualProbationary;
             AddCell(organisation, size - probationary, probationary);
         }
     }
 
-    private int Weight() => 12 + Mixed(organisations.Count) % 32;
+    private int Weight() => 12 + Hash(organisations.Count) % 32;
 
     private Organisation AddDirect(
         Organisation province,
@@ -352,7 +352,7 @@ internal sealed class DemoTree
     private static int Share(int total, int i, int parts) => (i + 1) * total / parts - i * total / parts;
 
     /// <summary>The same scattered number for the same input on every machine; never negative.</summary>
-    internal static int Mixed(int value)
+    internal static int Hash(int value)
     {
         var x = unchecked((uint)value * 2_654_435_769u);
         x ^= x >> 15;

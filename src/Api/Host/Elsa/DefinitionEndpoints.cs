@@ -28,16 +28,16 @@ internal static class DefinitionEndpoints
         definitions.MapPost("", Save).WithMetadata(new NoServerLimit());
         definitions.MapGet(
             "by-definition-id/{definitionId}",
-            async (string definitionId, string? versionOptions, DefinitionWork work, HttpContext http) =>
+            async (string definitionId, string? versionOptions, DefinitionCommands work, HttpContext http) =>
                 ResultOrNotFound(
                     await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")),
                     http
                 )
         );
-        definitions.MapGet("by-id/{id}", async (string id, DefinitionWork work, HttpContext http) =>
+        definitions.MapGet("by-id/{id}", async (string id, DefinitionCommands work, HttpContext http) =>
             ResultOrNotFound(await work.ByIdAsync(id), http)
         );
-        definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionWork work) =>
+        definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionCommands work) =>
             Json(
                 new JsonObject
                 {
@@ -47,7 +47,7 @@ internal static class DefinitionEndpoints
                 }
             )
         );
-        definitions.MapGet("{definitionId}/versions", async (string definitionId, DefinitionWork work) =>
+        definitions.MapGet("{definitionId}/versions", async (string definitionId, DefinitionCommands work) =>
             Json(
                 new JsonObject
                 {
@@ -66,13 +66,15 @@ internal static class DefinitionEndpoints
         MapCommands(definitions);
         definitions.MapGet("subgraph/{id}", GetRoot);
         definitions.MapGet("subgraph/segments/{id}", (string id) => TypedResults.Ok(Array.Empty<object>()));
-        elsa.MapDelete("workflow-definition-versions/{id}", async (string id, DefinitionWork work, HttpContext http) =>
-            NoContentOrProblem(await work.DeleteVersionAsync(id), http)
+        elsa.MapDelete(
+            "workflow-definition-versions/{id}",
+            async (string id, DefinitionCommands work, HttpContext http) =>
+                NoContentOrProblem(await work.DeleteVersionAsync(id), http)
         );
         elsa.MapBulk();
     }
 
-    private static async Task<IResult> GetRoot(string id, DefinitionWork work, HttpContext http) =>
+    private static async Task<IResult> GetRoot(string id, DefinitionCommands work, HttpContext http) =>
         await work.ByIdAsync(id) is { } found
             ? Json(Details(found)["root"]!.DeepClone())
             : Problems.Of(Refusals.NotFound, http);
@@ -82,15 +84,19 @@ internal static class DefinitionEndpoints
         definitions.MapPost("import", Import).WithMetadata(new NoServerLimit());
         definitions.MapPut("{definitionId}/import", Import).WithMetadata(new NoServerLimit());
         definitions.MapPost("import-files", ImportFiles).WithMetadata(new NoServerLimit()).DisableAntiforgery();
-        definitions.MapPost("{definitionId}/publish", async (string definitionId, Asking caller, DefinitionWork work) =>
-            Result(await work.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
+        definitions.MapPost(
+            "{definitionId}/publish",
+            async (string definitionId, Caller caller, DefinitionCommands work) =>
+                Result(await work.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
         );
-        definitions.MapPost("{definitionId}/retract", async (string definitionId, Asking caller, DefinitionWork work) =>
-            Result(await work.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
+        definitions.MapPost(
+            "{definitionId}/retract",
+            async (string definitionId, Caller caller, DefinitionCommands work) =>
+                Result(await work.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
         );
         definitions.MapPost(
             "{definitionId}/revert/{version:int}",
-            async (string definitionId, int version, Asking caller, DefinitionWork work) =>
+            async (string definitionId, int version, Caller caller, DefinitionCommands work) =>
                 Result(
                     await work.RevertAsync(definitionId, candidate => candidate.Version == version, caller.Viewer),
                     caller.Http,
@@ -103,7 +109,7 @@ internal static class DefinitionEndpoints
         definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) =>
             ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http)
         );
-        definitions.MapDelete("{definitionId}", async (string definitionId, Asking caller, DefinitionWork work) =>
+        definitions.MapDelete("{definitionId}", async (string definitionId, Caller caller, DefinitionCommands work) =>
             NoContentOrProblem(await work.DeleteAsync(definitionId, caller.Viewer), caller.Http)
         );
     }
@@ -113,7 +119,7 @@ internal static class DefinitionEndpoints
         var bulk = elsa.MapGroup("bulk-actions").Confirmed();
         bulk.MapPost(
             "publish/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Asking caller, DefinitionWork work) =>
+            async (BulkRequest request, Caller caller, DefinitionCommands work) =>
             {
                 var results = await ApplyToAllAsync(request.DefinitionIds, id =>
                     work.PublishAsync(id, PublishReason, caller.Viewer)
@@ -133,7 +139,7 @@ internal static class DefinitionEndpoints
         );
         bulk.MapPost(
             "retract/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Asking caller, DefinitionWork work) =>
+            async (BulkRequest request, Caller caller, DefinitionCommands work) =>
             {
                 var results = await ApplyToAllAsync(request.DefinitionIds, id =>
                     work.RetractAsync(id, RetractReason, caller.Viewer)
@@ -150,17 +156,17 @@ internal static class DefinitionEndpoints
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-definition-id",
-            (BulkRequest request, Asking caller, DefinitionWork work) =>
+            (BulkRequest request, Caller caller, DefinitionCommands work) =>
                 DeleteAllAsync(request.DefinitionIds, id => work.DeleteAsync(id, caller.Viewer), caller.Http)
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-id",
-            (BulkRequest request, DefinitionWork work, HttpContext http) =>
+            (BulkRequest request, DefinitionCommands work, HttpContext http) =>
                 DeleteAllAsync(request.Ids, id => work.DeleteVersionAsync(id), http)
         );
         bulk.MapPost(
             "export/workflow-definitions",
-            async (BulkRequest request, DefinitionWork work, HttpContext http) =>
+            async (BulkRequest request, DefinitionCommands work, HttpContext http) =>
                 Archive(
                     await work.ManyAsync(version =>
                         request.Ids is { Length: > 0 } ids
@@ -191,7 +197,7 @@ internal static class DefinitionEndpoints
             else if (result.Refusal is { } refusal)
                 return (done, already, notFound, refusal);
             else
-                (result.Already ? already : done).Add(id);
+                (result.WasAlreadyDone ? already : done).Add(id);
         }
         return (done, already, notFound, null);
     }
@@ -211,7 +217,7 @@ internal static class DefinitionEndpoints
     /// <summary>The page of summaries: the latest of each procedure, or whatever versions are asked for.</summary>
     private static async Task<IResult> List(
         HttpContext http,
-        DefinitionWork work,
+        DefinitionCommands work,
         VersionQueries versions,
         string? versionOptions,
         int? page,
@@ -239,7 +245,7 @@ internal static class DefinitionEndpoints
         ];
         var size = pageSize is > 0 and <= 1000 ? pageSize.Value : all.Length;
         var shown = await work.WithJsonAsync([.. all.Skip(Math.Max(0, page ?? 0) * size).Take(size)]);
-        return Json(DefinitionAnswers.Page(shown.Select(Summary), all.Length));
+        return Json(DefinitionResponses.Page(shown.Select(Summary), all.Length));
     }
 
     private static IEnumerable<DefinitionVersion> Ordered<TKey>(
@@ -254,14 +260,14 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> Export(
         string definitionId,
         string? versionOptions,
-        DefinitionWork work,
+        DefinitionCommands work,
         HttpContext http
     )
     {
         if (await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found)
             return Problems.Of(Refusals.NotFound, http);
         return TypedResults.File(
-            Bytes(DefinitionAnswers.Export(found.Version, found.Json)),
+            Bytes(DefinitionResponses.Export(found.Version, found.Json)),
             "application/json",
             FileName(found.Version)
         );
@@ -278,7 +284,7 @@ internal static class DefinitionEndpoints
             foreach (var definition in stored)
             {
                 using var entry = archive.CreateEntry(FileName(definition.Version)).Open();
-                entry.Write(Bytes(DefinitionAnswers.Export(definition.Version, definition.Json)));
+                entry.Write(Bytes(DefinitionResponses.Export(definition.Version, definition.Json)));
             }
         return TypedResults.File(memory.ToArray(), "application/zip", "quy-trinh.zip");
     }
@@ -287,7 +293,7 @@ internal static class DefinitionEndpoints
     /// Imports a file as the draft.
     /// An existing draft is overwritten only after confirmation: overwrite=true, or If-Match with its revision.
     /// </summary>
-    private static async Task<IResult> Import(Asking caller, DefinitionWork work, bool overwrite = false)
+    private static async Task<IResult> Import(Caller caller, DefinitionCommands work, bool overwrite = false)
     {
         if (
             await IncomingDefinition.ReadBodyAsync(
@@ -328,7 +334,7 @@ internal static class DefinitionEndpoints
         });
     }
 
-    private static async Task<IResult> ImportFiles(Asking caller, DefinitionWork work, bool overwrite = false)
+    private static async Task<IResult> ImportFiles(Caller caller, DefinitionCommands work, bool overwrite = false)
     {
         if (caller.Http.Request.ContentLength > IncomingDefinition.MostBytes)
             return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
@@ -355,10 +361,10 @@ internal static class DefinitionEndpoints
     }
 
     private static JsonObject Details(StoredDefinition stored) =>
-        DefinitionAnswers.Of(stored.Version, stored.Json, writable: true);
+        DefinitionResponses.Of(stored.Version, stored.Json, writable: true);
 
     private static JsonObject Summary(StoredDefinition stored) =>
-        DefinitionAnswers.Summary(stored.Version, stored.Json, writable: true);
+        DefinitionResponses.Summary(stored.Version, stored.Json, writable: true);
 
     private static IResult Result(
         DefinitionResult result,
@@ -393,7 +399,7 @@ internal static class DefinitionEndpoints
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
 
     /// <summary>Saves the workflow, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
-    private static async Task<IResult> Save(Asking caller, DefinitionWork work)
+    private static async Task<IResult> Save(Caller caller, DefinitionCommands work)
     {
         var (model, publish, refusal) = await ReadAsync(caller.Http);
         if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal))
@@ -409,7 +415,7 @@ internal static class DefinitionEndpoints
         return Result(saved, caller.Http, stored => new JsonObject
         {
             ["workflowDefinition"] = Details(stored),
-            ["alreadyPublished"] = publish && saved.Already,
+            ["alreadyPublished"] = publish && saved.WasAlreadyDone,
             ["consumingWorkflowCount"] = 0,
             ["validationErrors"] = new JsonArray(),
         });

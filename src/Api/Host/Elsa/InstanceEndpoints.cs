@@ -25,7 +25,7 @@ internal static class InstanceEndpoints
         elsa.MapGet(
             "workflow-instances",
             (
-                Asking caller,
+                Caller caller,
                 InstanceQueries queries,
                 InstanceFinder finder,
                 ReferenceDataCache referenceData,
@@ -35,26 +35,26 @@ internal static class InstanceEndpoints
                 string? definitionId
             ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), caller, queries, finder, referenceData)
         );
-        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Asking caller) =>
-            RespondAsync(finder, caller, id, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Caller caller) =>
+            RespondAsync(finder, caller, id, instance => instance.Details())
         );
-        elsa.MapGet("workflow-instances/{id}/export", (string id, InstanceFinder finder, Asking caller) =>
-            RespondAsync(finder, caller, id, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}/export", (string id, InstanceFinder finder, Caller caller) =>
+            RespondAsync(finder, caller, id, instance => instance.Details())
         );
-        elsa.MapGet("workflow-instances/{id}/variables", (string id, InstanceFinder finder, Asking caller) =>
+        elsa.MapGet("workflow-instances/{id}/variables", (string id, InstanceFinder finder, Caller caller) =>
             RespondAsync(finder, caller, id, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
         );
-        elsa.MapGet("workflow-instances/{id}/execution-state", (string id, InstanceFinder finder, Asking caller) =>
+        elsa.MapGet("workflow-instances/{id}/execution-state", (string id, InstanceFinder finder, Caller caller) =>
             RespondAsync(finder, caller, id, instance => instance.ExecutionState())
         );
         elsa.MapPost(
             "workflow-instances/{id}/journal",
-            (string id, int? skip, int? take, JournalRequest? request, InstanceFinder finder, Asking caller) =>
+            (string id, int? skip, int? take, JournalRequest? request, InstanceFinder finder, Caller caller) =>
                 RespondAsync(finder, caller, id, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
         );
         elsa.MapGet(
             "workflow-instances/{id}/journal",
-            (string id, int? skip, int? take, InstanceFinder finder, Asking caller) =>
+            (string id, int? skip, int? take, InstanceFinder finder, Caller caller) =>
                 RespondAsync(finder, caller, id, instance => Journal(instance, null, skip ?? 0, take ?? 100))
         );
         MapExecutions(elsa);
@@ -65,22 +65,22 @@ internal static class InstanceEndpoints
     {
         elsa.MapGet(
             "activity-executions/list",
-            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking caller) =>
+            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Caller caller) =>
                 RespondAsync(finder, caller, workflowInstanceId, instance =>
                     Items(instance.Records(activityNodeId, whole: true))
                 )
         );
         elsa.MapGet(
             "activity-execution-summaries/list",
-            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking caller) =>
+            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Caller caller) =>
                 RespondAsync(finder, caller, workflowInstanceId, instance =>
                     Items(instance.Records(activityNodeId, whole: false))
                 )
         );
-        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Asking caller) =>
+        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Caller caller) =>
             Execution(id, finder, caller)
         );
-        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Asking caller) =>
+        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Caller caller) =>
             Execution(id, finder, caller)
         );
         elsa.MapGet("activity-executions/{id}/call-stack", (string id) => TypedResults.Ok<object>(
@@ -91,7 +91,7 @@ internal static class InstanceEndpoints
                     totalCount = 0,
                 }
             ));
-        elsa.MapPost("activity-executions/report", (ReportRequest request, InstanceFinder finder, Asking caller) =>
+        elsa.MapPost("activity-executions/report", (ReportRequest request, InstanceFinder finder, Caller caller) =>
             RespondAsync(finder, caller, request.WorkflowInstanceId, instance => new JsonObject
             {
                 ["stats"] = new JsonArray([.. instance.Stats(request.ActivityNodeIds)]),
@@ -144,7 +144,7 @@ internal static class InstanceEndpoints
 
     private static async Task<IResult> List(
         ListRequest request,
-        Asking caller,
+        Caller caller,
         InstanceQueries queries,
         InstanceFinder finder,
         ReferenceDataCache referenceData
@@ -154,8 +154,8 @@ internal static class InstanceEndpoints
         var statuses = Combine(request.Statuses, request.Status);
         var subStatuses = Combine(request.SubStatuses, request.SubStatus);
         var wantedStatuses = Enum.GetValues<CaseStatus>()
-            .Where(status => Matches(statuses, Instance.Words(status).Status))
-            .Where(status => Matches(subStatuses, Instance.Words(status).SubStatus))
+            .Where(status => Matches(statuses, Instance.ElsaStatusOf(status).Status))
+            .Where(status => Matches(subStatuses, Instance.ElsaStatusOf(status).SubStatus))
             .ToArray();
         var size = Math.Clamp(request.PageSize ?? 10, 1, 200);
         var (rows, total) =
@@ -213,7 +213,7 @@ internal static class InstanceEndpoints
 
     private static async Task<IResult> RespondAsync(
         InstanceFinder finder,
-        Asking caller,
+        Caller caller,
         string? id,
         Func<Instance, JsonObject> toJson
     ) =>
@@ -221,7 +221,7 @@ internal static class InstanceEndpoints
             ? DefinitionEndpoints.Json(toJson(instance))
             : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Asking caller) =>
+    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Caller caller) =>
         await finder.FindAsync(id?.Split('.')[0], caller.Viewer.ForReads()) is { } instance
         && instance.Record(id!) is { } record
             ? DefinitionEndpoints.Json(record)

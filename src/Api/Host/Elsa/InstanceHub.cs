@@ -44,7 +44,7 @@ internal sealed class InstanceWatch(
     CaseClock clock,
     IHubContext<InstanceHub> hub,
     ILogger<InstanceWatch> log
-) : WorkBeside
+) : BackgroundWork
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
@@ -99,7 +99,7 @@ internal sealed class InstanceWatch(
                 )
                     await NotifyAsync(id, cancel);
         }
-        catch (Exception outage) when (DatabaseFaults.IsAway(outage))
+        catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {
             log.LogWarning("The database is away; watched cases are looked at again in a moment.");
         }

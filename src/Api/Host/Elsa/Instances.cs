@@ -38,7 +38,7 @@ internal sealed class Instance
     public Instance(FoundCase found, string root)
     {
         state = found.State;
-        definition = found.Drawing;
+        definition = found.Definition;
         this.root = root;
         Entries = found.Entries.Length;
         UpdatedAt = found.Entries.IsEmpty ? found.State.OpenedAt : found.Entries[^1].At;
@@ -61,7 +61,7 @@ internal sealed class Instance
 
     private string Id => state.Id.ToString();
 
-    public static (string Status, string SubStatus) Words(CaseStatus status) =>
+    public static (string Status, string SubStatus) ElsaStatusOf(CaseStatus status) =>
         status switch
         {
             CaseStatus.Running => ("Running", "Suspended"),
@@ -83,7 +83,7 @@ internal sealed class Instance
         Instant? closedAt
     )
     {
-        var (elsaStatus, subStatus) = Words(status);
+        var (elsaStatus, subStatus) = ElsaStatusOf(status);
         return new()
         {
             ["id"] = id.ToString(),
@@ -101,7 +101,7 @@ internal sealed class Instance
         };
     }
 
-    public JsonObject Whole()
+    public JsonObject Details()
     {
         var whole = Summary(
             state.Id,
@@ -125,9 +125,9 @@ internal sealed class Instance
     public JsonObject ExecutionState() =>
         new()
         {
-            ["status"] = Words(state.Status).Status,
-            ["subStatus"] = Words(state.Status).SubStatus,
-            ["workflowSubStatus"] = Words(state.Status).SubStatus,
+            ["status"] = ElsaStatusOf(state.Status).Status,
+            ["subStatus"] = ElsaStatusOf(state.Status).SubStatus,
+            ["workflowSubStatus"] = ElsaStatusOf(state.Status).SubStatus,
             ["updatedAt"] = UpdatedAt.ToString(),
         };
 
@@ -346,8 +346,8 @@ internal sealed class Instance
             ["definitionVersion"] = definition.Version,
             ["correlationId"] = state.Number,
             ["name"] = state.Number,
-            ["status"] = Words(state.Status).Status,
-            ["subStatus"] = Words(state.Status).SubStatus,
+            ["status"] = ElsaStatusOf(state.Status).Status,
+            ["subStatus"] = ElsaStatusOf(state.Status).SubStatus,
             ["isExecuting"] = false,
             ["isSystem"] = false,
             ["bookmarks"] = new JsonArray([

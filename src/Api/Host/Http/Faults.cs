@@ -17,7 +17,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
         if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested)
             return true;
         var refusal = RefusalOf(exception, BodyLimit.Of(http));
-        if (refusal == Refusals.Unexpected || DatabaseFaults.IsAway(exception))
+        if (refusal == Refusals.Unexpected || DatabaseFaults.IsUnavailable(exception))
             log.LogError(
                 exception,
                 "{Method} {Route} failed",
@@ -45,7 +45,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
             BadHttpRequestException => Refusals.BadRequest,
             DraftTooLargeException => Refusals.TooLarge(Draft.MostBytes),
             _ when DatabaseFaults.IsOutcomeUnknown(exception) => Refusals.OutcomeUnknown,
-            _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
+            _ when DatabaseFaults.IsUnavailable(exception) => Refusals.DatabaseUnavailable,
             _ => Refusals.Unexpected,
         };
 

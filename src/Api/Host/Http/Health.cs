@@ -14,7 +14,7 @@ internal static class Health
         routes
             .MapGet("/health/ready", async (HttpContext http) =>
             {
-                var answer = await http.RequestServices.GetRequiredService<Readiness>().AskAsync();
+                var answer = await http.RequestServices.GetRequiredService<Readiness>().StatusAsync();
                 return TypedResults.Text(
                     answer,
                     statusCode: Readiness.CanServe(answer)

@@ -25,7 +25,7 @@ internal static class Hosting
     {
         var demo = DemoMode.Of(builder.Configuration);
         if (demo.On && builder.Configuration["Clock:Start"] is null or "")
-            builder.Configuration["Clock:Start"] = DemoMode.Begins;
+            builder.Configuration["Clock:Start"] = DemoMode.DefaultStart;
         builder.Services.AddSingleton(demo);
         // generating a demo's past would log one anchor per night, which nobody needs
         if (demo.LivedIn)
@@ -70,13 +70,13 @@ internal static class Hosting
         app.UseAuthentication();
         app.UseOpenSignIn();
         app.UseMiddleware<RefusalLog>();
-        app.UseMiddleware<Allowances>();
+        app.UseMiddleware<RequestLimiter>();
         app.UseAuthorization();
         app.UseLargeBodies();
         app.Use(new Overload(app.Configuration).InvokeAsync);
         app.UseAntiforgery();
-        app.UseCookieCalls();
-        app.UseJsonTurns();
+        app.UseApiAntiforgery();
+        app.UseJsonThrottle();
         app.UseIdempotencyKeys();
     }
 

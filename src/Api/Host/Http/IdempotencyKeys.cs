@@ -13,7 +13,7 @@ internal static class IdempotencyKeys
     /// <summary>The metadata of a route that honours the header.</summary>
     public sealed class Honoured;
 
-    /// <summary>Marks a POST whose handler passes <see cref="Idempotency(Asking)"/> to its command. The document lists the header there.</summary>
+    /// <summary>Marks a POST whose handler passes <see cref="Idempotency(Caller)"/> to its command. The document lists the header there.</summary>
     public static RouteHandlerBuilder Idempotent(this RouteHandlerBuilder route) =>
         route.WithMetadata(new Honoured()).Confirmed();
 
@@ -37,7 +37,7 @@ internal static class IdempotencyKeys
     }
 
     /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
-    public static Idempotency? Idempotency(this Asking caller) =>
+    public static Idempotency? Idempotency(this Caller caller) =>
         caller.Http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
         && caller.Http.Items.TryGetValue(typeof(Idempotency), out var hash)
             ? new Idempotency(caller.Viewer.Person, caller.Http.Request.Path.Value ?? "", key, (string)hash!)

@@ -78,7 +78,7 @@ internal sealed class Overload
     {
         // one person never fills all slots
         if (string.IsNullOrEmpty(setting))
-            return Math.Max(2 * Allowances.MostAtOnce, 4 * Environment.ProcessorCount);
+            return Math.Max(2 * RequestLimiter.MaxConcurrent, 4 * Environment.ProcessorCount);
         return int.TryParse(setting, CultureInfo.InvariantCulture, out var count) && count is >= 1 and <= 1_000
             ? count
             : throw new ConfigurationFaultException(
@@ -88,7 +88,7 @@ internal sealed class Overload
     }
 
     private static bool IsExempt(HttpContext http) =>
-        Allowances.IsUncounted(http)
+        RequestLimiter.IsExempt(http)
         || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal)
         || http.Features.Get<IExceptionHandlerFeature>() is not null
         || http.GetEndpoint()?.Metadata.GetMetadata<StaticAssetDescriptor>() is not null;

@@ -11,7 +11,7 @@ namespace Procedures.Api.Host.Http;
 internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : IMiddleware
 {
     /// <summary>Nobody can fill the disk with refused requests.</summary>
-    public const int MostInMinute = 60;
+    public const int MaxPerMinute = 60;
 
     private readonly Lock gate = new();
     private long minute;
@@ -21,7 +21,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     {
         await next(context);
         var isStatusPage = context.Features.Get<IStatusCodeReExecuteFeature>() is not null;
-        if (isStatusPage || ReasonOf(context) is not { } reason || !TakeLine())
+        if (isStatusPage || ReasonOf(context) is not { } reason || !TryReserveLine())
             return;
         var viewer = await context.RequestServices.GetRequiredService<CurrentViewer>().GetAsync();
         log.LogInformation(
@@ -34,15 +34,15 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     }
 
     /// <summary>Counts a refusal, and says whether this minute has a line left for it.</summary>
-    public bool TakeLine()
+    public bool TryReserveLine()
     {
         var count = Count();
-        if (count == MostInMinute + 1)
+        if (count == MaxPerMinute + 1)
             log.LogWarning(
                 "More than {Most} requests were refused in this minute. The rest is not logged.",
-                MostInMinute
+                MaxPerMinute
             );
-        return count <= MostInMinute;
+        return count <= MaxPerMinute;
     }
 
     private static string? ReasonOf(HttpContext http)

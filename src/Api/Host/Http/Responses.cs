@@ -8,15 +8,15 @@ namespace Procedures.Api.Host.Http;
 /// <summary>Turns the result of a query or a command into a response.</summary>
 internal static class Responses
 {
-    public static Results<Ok<T>, ProblemHttpResult> OkOrNotFound<T>(this Asking caller, T? view)
+    public static Results<Ok<T>, ProblemHttpResult> OkOrNotFound<T>(this Caller caller, T? view)
         where T : class => view is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(view);
 
     public static Results<Ok<T>, ProblemHttpResult> OkOrRefuse<T>(
-        this Asking caller,
+        this Caller caller,
         (T? View, Refusal? Refusal) result
     )
         where T : class => result.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.Ok(result.View!);
 
-    public static Results<NoContent, ProblemHttpResult> NoContentOrRefuse(this Asking caller, Refusal? refusal) =>
+    public static Results<NoContent, ProblemHttpResult> NoContentOrRefuse(this Caller caller, Refusal? refusal) =>
         refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
 }

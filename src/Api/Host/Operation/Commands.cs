@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Operation;
 internal static class Commands
 {
     /// <summary>A command reads or writes the whole database, and takes as long as that takes.</summary>
-    public static void LiftDatabaseTimeout(this IConfiguration configuration)
+    public static void RemoveDatabaseTimeout(this IConfiguration configuration)
     {
         const string setting = "Database:Postgres";
         if (configuration[setting] is { Length: > 0 } connection)
@@ -46,7 +46,7 @@ internal static class Commands
             case CommandList.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
                 await output.WriteLineAsync(
-                    StartFaults.Both(
+                    StartFaults.Bilingual(
                         "Đã khôi phục; đang kiểm tra từng hồ sơ …",
                         "Restored; every case is being verified …"
                     )
@@ -98,7 +98,7 @@ internal static class Commands
         if (isTestCopy)
         {
             await output.WriteLineAsync(
-                StartFaults.Both(
+                StartFaults.Bilingual(
                     $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
                     $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"
                 )
@@ -109,11 +109,11 @@ internal static class Commands
 
         await services.NoteBackupAsync(errors);
         await output.WriteLineAsync(
-            StartFaults.Both($"Đã sao lưu vào {line.File}. {key.Vi}", $"Backed up to {line.File}. {key.En}")
+            StartFaults.Bilingual($"Đã sao lưu vào {line.File}. {key.Vi}", $"Backed up to {line.File}. {key.En}")
         );
         if (services.GetRequiredService<DatabaseKey>().IsSet)
             await output.WriteLineAsync(
-                StartFaults.Both(
+                StartFaults.Bilingual(
                     "Khi khôi phục cần cả Database:Key hiện nay.",
                     "Restoring it also needs the present Database:Key."
                 )
@@ -134,11 +134,11 @@ internal static class Commands
     private static async Task<int> ChangeDatabaseKeyAsync(IServiceProvider services, TextWriter output)
     {
         await services.RequireStorageAsync();
-        await services.OwnStorageAsync();
+        await services.ClaimStorageAsync();
         services.GetRequiredService<CommandProgress>().Begin("Đang mã hóa", "Encrypting");
         await services.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
         await output.WriteLineAsync(
-            StartFaults.Both(
+            StartFaults.Bilingual(
                 "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
                 "The database is encrypted with Database:Key. Without the key every case is lost: keep it on another machine, too. Earlier backups still need the key of their day."
             )
@@ -152,7 +152,7 @@ internal static class Commands
         await services.PrepareStorageAsync();
         await services.GetRequiredService<SearchIndexer>().ClearAsync();
         await output.WriteLineAsync(
-            StartFaults.Both(
+            StartFaults.Bilingual(
                 "Máy chủ sẽ tự lập lại chỉ mục tìm kiếm.",
                 "The host builds the search index again by itself."
             )
@@ -164,11 +164,11 @@ internal static class Commands
     {
         await services.RequireStorageAsync();
         // a running host would keep using the keys that it has already read
-        await services.OwnStorageAsync();
+        await services.ClaimStorageAsync();
         await services.PrepareStorageAsync();
         await SignInKeys.ReplaceAsync(services.GetRequiredService<IDatabase>());
         await output.WriteLineAsync(
-            StartFaults.Both(
+            StartFaults.Bilingual(
                 "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
                 "The keys are replaced; everybody signs in again. Restart every host. If the settings have an Access:TokenKey, change that too."
             )
@@ -181,12 +181,12 @@ internal static class Commands
     {
         try
         {
-            await services.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Backup);
+            await services.GetRequiredService<HealthStore>().RecordAsync(HealthStore.Backup);
         }
-        catch (Exception fault) when (DatabaseFaults.IsAway(fault))
+        catch (Exception fault) when (DatabaseFaults.IsUnavailable(fault))
         {
             await errors.WriteLineAsync(
-                StartFaults.Both(
+                StartFaults.Bilingual(
                     $"Bản sao lưu đã xong, nhưng không ghi được giờ sao lưu vào cơ sở dữ liệu. Đề nghị xem đĩa có đầy không. {fault.Message}",
                     $"The backup is complete, but its time cannot be noted in the database. Check whether the disk is full. {fault.Message}"
                 )

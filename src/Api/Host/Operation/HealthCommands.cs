@@ -45,12 +45,13 @@ internal static class HealthCommands
         try
         {
             await live.RequireStorageAsync();
-            await live.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Verification);
+            await live.GetRequiredService<HealthStore>().RecordAsync(HealthStore.Verification);
         }
-        catch (Exception exception) when (exception is ConfigurationFaultException || DatabaseFaults.IsAway(exception))
+        catch (Exception exception)
+            when (exception is ConfigurationFaultException || DatabaseFaults.IsUnavailable(exception))
         {
             await errors.WriteLineAsync(
-                StartFaults.Both(
+                StartFaults.Bilingual(
                     "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại. Nếu dữ liệu ở máy này, thêm --data THƯ-MỤC.",
                     "This machine cannot reach the live database, so this verification is not noted. If the data is on this machine, add --data FOLDER."
                 )

@@ -10,7 +10,7 @@ internal sealed class HealthGauges
 {
     public HealthGauges(IMeterFactory meters, Doctor doctor, HealthStore store)
     {
-        var meter = meters.Create(Measures.Meter);
+        var meter = meters.Create(StorageMetrics.Meter);
         meter.CreateObservableGauge(
             "procedures.check",
             () => doctor.CheckAsync().GetAwaiter().GetResult().Select(MeasurementOf),

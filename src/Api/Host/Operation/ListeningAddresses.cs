@@ -26,8 +26,8 @@ internal static class ListeningAddresses
         }
     }
 
-    public static string Taken(string message) =>
-        StartFaults.Both(
+    public static string PortInUseMessage(string message) =>
+        StartFaults.Bilingual(
             $"Cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác trong urls (như {Example}). {message}",
             $"The port is taken by another program; choose another one in urls (as {Example}). {message}"
         );

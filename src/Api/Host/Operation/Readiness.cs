@@ -29,7 +29,7 @@ internal sealed class Readiness(
     /// <summary>The timers stop for all hosts at once. A proxy that dropped the hosts for it would close the whole office.</summary>
     public static bool CanServe(string answer) => answer is Ready or TimersStopped;
 
-    public Task<string> AskAsync()
+    public Task<string> StatusAsync()
     {
         if (last is { } cached && Stopwatch.GetElapsedTime(cached.At) < CacheTime)
             return cached.Answer;
@@ -48,7 +48,7 @@ internal sealed class Readiness(
             await settings.SetAsync("ready", "");
             return scheduler?.SinceLastTick > OldestTick ? TimersStopped : Ready;
         }
-        catch (Exception outage) when (DatabaseFaults.IsAway(outage))
+        catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {
             return "store away";
         }

@@ -49,7 +49,10 @@ internal static class ServerApproval
             return 2;
         }
         var server = new ActingUser(null, "", Administrator: true);
-        if (await services.GetRequiredService<Confirmations>().ConfirmAsync(server, userName, code) is { } refusal)
+        if (
+            await services.GetRequiredService<AccountConfirmations>().ConfirmAsync(server, userName, code) is
+            { } refusal
+        )
         {
             await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;

@@ -52,32 +52,34 @@ internal static partial class StartFaults
     }
 
     /// <summary>Returns advice for the operator. Returns null if the fault is a bug of ours, whose stack trace is needed.</summary>
-    public static string? SentenceOf(Exception fault) =>
+    public static string? MessageOf(Exception fault) =>
         fault switch
         {
             ConfigurationFaultException => fault.Message,
             OptionsValidationException options => string.Join('\n', options.Failures),
-            AggregateException aggregate when aggregate.InnerExceptions.All(inner => SentenceOf(inner) is not null) =>
-                string.Join('\n', aggregate.InnerExceptions.Select(SentenceOf)),
+            AggregateException aggregate when aggregate.InnerExceptions.All(inner => MessageOf(inner) is not null) =>
+                string.Join('\n', aggregate.InnerExceptions.Select(MessageOf)),
             InvalidOperationException when ConversionError().Match(fault.Message) is { Success: true } value =>
                 InvalidValueMessage(value.Groups["value"].Value, value.Groups["key"].Value, value.Groups["type"].Value),
             InvalidDataException
-                when fault.Message.StartsWith("Failed to load configuration", StringComparison.Ordinal) => Both(
+                when fault.Message.StartsWith("Failed to load configuration", StringComparison.Ordinal) => Bilingual(
                 $"Không đọc được tệp cấu hình: {fault.InnerException?.Message}",
                 $"The file of settings cannot be read: {fault.InnerException?.Message} {fault.Message}"
             ),
-            _ when DatabaseFaults.IsOutcomeUnknown(fault) => Both(
+            _ when DatabaseFaults.IsOutcomeUnknown(fault) => Bilingual(
                 "Database:Postgres: cơ sở dữ liệu chưa xác nhận lần ghi vừa rồi, nên chưa rõ đã ghi hay chưa. Đề nghị chạy “procedures doctor”.",
                 "Database:Postgres: the database has not confirmed a commit, so it may or may not be saved. Run “procedures doctor”."
             ),
             NpgsqlException or SocketException when PostgresMessage(fault) is { } sentence => sentence,
             SqliteException sqlite => SqliteMessage(sqlite),
-            IOException when fault.InnerException is AddressInUseException => ListeningAddresses.Taken(fault.Message),
-            _ when fault.InnerException is { } inner => SentenceOf(inner),
+            IOException when fault.InnerException is AddressInUseException => ListeningAddresses.PortInUseMessage(
+                fault.Message
+            ),
+            _ when fault.InnerException is { } inner => MessageOf(inner),
             _ => null,
         };
 
-    internal static string Both(string vi, string en) => $"{vi}\n{en}";
+    internal static string Bilingual(string vi, string en) => $"{vi}\n{en}";
 
     private static string InvalidValueMessage(string value, string key, string type)
     {
@@ -92,7 +94,7 @@ internal static partial class StartFaults
             ),
             _ => type,
         };
-        return Both(
+        return Bilingual(
             $"{key} không nhận giá trị “{value}”; đề nghị ghi: {example}.",
             $"{key} does not take '{value}'; write: {example}."
         );
@@ -105,22 +107,22 @@ internal static partial class StartFaults
             PostgresException
             {
                 SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification
-            } error => Both(
+            } error => Bilingual(
                 $"Database:Postgres: máy chủ từ chối đăng nhập ({error.MessageText}). Đề nghị sửa Username=…;Password=….",
                 $"Database:Postgres: the server refuses the sign-in ({error.MessageText}). Correct Username=…;Password=…."
             ),
             PostgresException
             {
                 SqlState: PostgresErrorCodes.InvalidCatalogName or PostgresErrorCodes.InsufficientPrivilege
-            } error => Both(
+            } error => Bilingual(
                 $"Database:Postgres: {error.MessageText}. Đề nghị tạo cơ sở dữ liệu cho người dùng này (createdb --owner …).",
                 $"Database:Postgres: {error.MessageText}. Create the database for this user (createdb --owner …)."
             ),
-            PostgresException other => Both(
+            PostgresException other => Bilingual(
                 $"Database:Postgres: máy chủ trả lời {other.SqlState}: {other.MessageText}.",
                 $"Database:Postgres: the server answers {other.SqlState}: {other.MessageText}."
             ),
-            NpgsqlException => Both(
+            NpgsqlException => Bilingual(
                 $"Database:Postgres: cơ sở dữ liệu không trả lời ({fault.Message}). Đề nghị kiểm tra Host=…;Port=… và máy chủ PostgreSQL.",
                 $"Database:Postgres: the database does not answer ({fault.Message}). Check Host=…;Port=… and whether PostgreSQL runs."
             ),
@@ -130,20 +132,20 @@ internal static partial class StartFaults
     private static string SqliteMessage(SqliteException fault) =>
         fault.SqliteErrorCode switch
         {
-            8 or 14 => Both(
+            8 or 14 => Bilingual(
                 "Database:Sqlite: không mở được tệp để ghi. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được.",
                 "Database:Sqlite: the file cannot be opened for writing. Name a file in a folder that this user may write to."
             ),
-            11 or 26 => Both(
+            11 or 26 => Bilingual(
                 "Database:Sqlite: tệp này không phải cơ sở dữ liệu, hoặc đã hỏng. Đề nghị ghi đúng tên tệp, hoặc khôi phục từ bản sao lưu.",
                 "Database:Sqlite: this file is no database, or it is damaged. Name the right file, or restore a backup."
             ),
-            13 => Both("Database:Sqlite: ổ đĩa đã đầy.", "Database:Sqlite: the disk is full."),
-            5 or 6 => Both(
+            13 => Bilingual("Database:Sqlite: ổ đĩa đã đầy.", "Database:Sqlite: the disk is full."),
+            5 or 6 => Bilingual(
                 "Database:Sqlite: một chương trình khác đang giữ tệp này.",
                 "Database:Sqlite: another program holds this file."
             ),
-            _ => Both($"Database:Sqlite: {fault.Message}", $"Database:Sqlite: {fault.Message}"),
+            _ => Bilingual($"Database:Sqlite: {fault.Message}", $"Database:Sqlite: {fault.Message}"),
         };
 
     [GeneratedRegex(

@@ -39,7 +39,7 @@ internal static class Telemetry
             .ConfigureResource(resource => resource.AddService("procedures"));
         telemetry.WithMetrics(metrics =>
         {
-            metrics.AddMeter(Measures.Meter, "Npgsql").AddAspNetCoreInstrumentation().AddRuntimeInstrumentation();
+            metrics.AddMeter(StorageMetrics.Meter, "Npgsql").AddAspNetCoreInstrumentation().AddRuntimeInstrumentation();
             if (key is { Length: > 0 })
                 metrics.AddPrometheusExporter();
             if (hasCollector)
@@ -87,7 +87,7 @@ internal static class Telemetry
         // the query blocks only the reader of the metrics, not the host
         public OutboxGauge(IMeterFactory meters, Outbox outbox) =>
             meters
-                .Create(Measures.Meter)
+                .Create(StorageMetrics.Meter)
                 .CreateObservableGauge(
                     "procedures.mails.waiting",
                     () => outbox.CountWaitingAsync().GetAwaiter().GetResult(),

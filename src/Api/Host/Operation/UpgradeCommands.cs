@@ -7,14 +7,14 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>The commands that the installer needs. They build no host, so they also work with settings that the host refuses.</summary>
 internal static class UpgradeCommands
 {
-    public static bool Has(CommandLine line) => line.Command is CommandList.Changes or CommandList.SetAside;
+    public static bool CanRun(CommandLine line) => line.Command is CommandList.Changes or CommandList.SetAside;
 
     public static async Task<int> RunAsync(CommandLine line, IConfiguration configuration, TextWriter output)
     {
         if (line.Command == CommandList.SetAside)
         {
             var place = await SetAsideAsync(configuration);
-            await output.WriteLineAsync(StartFaults.Both(place.Vi, place.En));
+            await output.WriteLineAsync(StartFaults.Bilingual(place.Vi, place.En));
             return 0;
         }
         var changes = new ShippedChanges(WorkflowsOf(line.File!), WorkflowsOf(AppContext.BaseDirectory));
@@ -28,9 +28,9 @@ internal static class UpgradeCommands
     {
         await using var storage = new ServiceCollection()
             .AddStorage(configuration)
-            .AddSingleton<SettingAside>()
+            .AddSingleton<DatabaseArchiver>()
             .BuildServiceProvider();
-        return await storage.GetRequiredService<SettingAside>().RunAsync();
+        return await storage.GetRequiredService<DatabaseArchiver>().RunAsync();
     }
 
     private static string WorkflowsOf(string program)

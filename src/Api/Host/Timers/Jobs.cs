@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Health;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Register;
@@ -111,6 +111,6 @@ internal sealed class TidyJob(FileStore files, IdempotencyStore answers, IDataba
     {
         await files.DropOrphansAsync(cancellationToken);
         await answers.DropOldAsync(cancellationToken);
-        await database.TidyAsync(cancellationToken);
+        await database.MaintainAsync(cancellationToken);
     }
 }

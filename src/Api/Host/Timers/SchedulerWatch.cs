@@ -9,7 +9,7 @@ namespace Procedures.Api.Host.Timers;
 /// elapsed time instead. It re-arms triggers that lie too far ahead or have failed, and notes when any host has last fired one.
 /// </summary>
 internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider time, ILogger<SchedulerWatch> log)
-    : WorkBeside
+    : BackgroundWork
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
@@ -30,7 +30,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
             {
                 await CheckAsync(stopping);
             }
-            catch (Exception fault) when (fault is SchedulerException || DatabaseFaults.IsAway(fault))
+            catch (Exception fault) when (fault is SchedulerException || DatabaseFaults.IsUnavailable(fault))
             {
                 log.LogWarning(fault, "The triggers could not be checked.");
             }

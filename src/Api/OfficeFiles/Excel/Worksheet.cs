@@ -32,7 +32,7 @@ public sealed partial class Worksheet
         this.book = book;
         this.setup = setup;
         Name = name;
-        letters = [.. setup.Widths.Select((_, column) => XlsxBook.Letters(column))];
+        letters = [.. setup.Widths.Select((_, column) => XlsxFile.ColumnLetters(column))];
         xml = XmlWriter.Create(to, new XmlWriterSettings { Encoding = new UTF8Encoding(false), CloseOutput = true });
         xml.WriteStartElement("worksheet", Workbook.Namespace);
         xml.WriteRaw("""<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">""");
@@ -118,7 +118,7 @@ public sealed partial class Worksheet
         return setup.IsList ? filter + titles : titles;
     }
 
-    private string Letters(int column) => column < letters.Length ? letters[column] : XlsxBook.Letters(column);
+    private string Letters(int column) => column < letters.Length ? letters[column] : XlsxFile.ColumnLetters(column);
 
     /// <summary>There are millions of cells, so the tags are written as raw XML, and only the content is escaped.</summary>
     private void Write(int column, int style, string opening, string content, string closing)

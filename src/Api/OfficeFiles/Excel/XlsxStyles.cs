@@ -48,7 +48,7 @@ internal sealed partial class XlsxStyles
             else if (isInCellStyles && xml.LocalName == "xf")
             {
                 var format = Number(xml, "numFmtId");
-                var day = formats.TryGetValue(format, out var code) ? Shown(code) : BuiltIn(format);
+                var day = formats.TryGetValue(format, out var code) ? DatePartOf(code) : BuiltIn(format);
                 result.styles.Add(new(day, Indent: 0, (ushort)Math.Clamp(format, 0, ushort.MaxValue)));
             }
             else if (isInCellStyles && xml.LocalName == "alignment" && result.styles.Count > 0)
@@ -58,9 +58,9 @@ internal sealed partial class XlsxStyles
     }
 
     /// <summary>Returns which parts of a date a format shows. Null if it is not a date format.</summary>
-    internal static KnownPart? Shown(string format)
+    internal static KnownPart? DatePartOf(string format)
     {
-        var bare = Bare(format);
+        var bare = WithoutLiterals(format);
         if (
             bare.Contains("general", StringComparison.Ordinal)
             || bare.Contains('0', StringComparison.Ordinal)
@@ -74,7 +74,8 @@ internal sealed partial class XlsxStyles
     }
 
     /// <summary>The part of a format for positive numbers, in lower case, without its words, colours and spacing.</summary>
-    internal static string Bare(string format) => Literal().Replace(format.Split(';')[0], "").ToLowerInvariant();
+    internal static string WithoutLiterals(string format) =>
+        Literal().Replace(format.Split(';')[0], "").ToLowerInvariant();
 
     private static KnownPart? BuiltIn(int format) =>
         format switch

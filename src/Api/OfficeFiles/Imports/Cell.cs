@@ -30,7 +30,7 @@ public readonly record struct Cell(
 }
 
 /// <summary>A non-empty row of a sheet. The object is reused for the next row, so make a <see cref="Copy"/> to keep it.</summary>
-public sealed class BookRow
+public sealed class TableFileRow
 {
     /// <summary>Columns beyond this limit are ignored.</summary>
     public const int MaxColumns = 200;
@@ -61,7 +61,7 @@ public sealed class BookRow
         Width = Math.Max(Width, column + 1);
     }
 
-    public BookRow Copy() =>
+    public TableFileRow Copy() =>
         new()
         {
             cells = cells.AsSpan(0, Width).ToArray(),
@@ -77,12 +77,12 @@ public readonly record struct Merge(int Row, int Column, int LastRow, int LastCo
 internal sealed record SheetName(string Name, bool Hidden);
 
 /// <summary>A file of tables. Its rows are read again on every pass, so that a large file is not kept in memory.</summary>
-internal abstract class Book
+internal abstract class TableFile
 {
     public abstract IReadOnlyList<SheetName> Sheets { get; }
 
     /// <summary>Returns the non-empty rows, from the top.</summary>
-    public abstract IEnumerable<BookRow> Rows(int sheet);
+    public abstract IEnumerable<TableFileRow> Rows(int sheet);
 
     /// <summary>Returns the merged cells. They are known only after all rows of the sheet have been read.</summary>
     public virtual IReadOnlyList<Merge> Merges(int sheet) => [];

@@ -14,15 +14,15 @@ public static class DayCells
     public static KnownDay? ReadKnown(Cell cell, DateOnly latest)
     {
         if (cell.Kind == CellKind.Day)
-            return Days.OfNumber(cell.Number, cell.Shown);
-        return Days.Of(cell.Text, latest) is [var typed] ? typed : null;
+            return DateParser.OfNumber(cell.Number, cell.Shown);
+        return DateParser.Of(cell.Text, latest) is [var typed] ? typed : null;
     }
 
     /// <summary>
     /// Returns the index of a cell that has the month first. Returns -1 if there is none, or if another cell clearly has the day first.
     /// </summary>
     public static int FindMonthFirst(Cell[] column, DateOnly latest) =>
-        column.Any(cell => Days.IsInFigures(cell.Text) && Read(cell, latest) is { Day: > 12 })
+        column.Any(cell => DateParser.IsNumeric(cell.Text) && Read(cell, latest) is { Day: > 12 })
             ? -1
-            : Array.FindIndex(column, cell => Days.MonthFirst(cell.Text, latest) is not null);
+            : Array.FindIndex(column, cell => DateParser.MonthFirst(cell.Text, latest) is not null);
 }

@@ -10,7 +10,7 @@ internal static class FileKinds
 {
     private const int HeadLength = 8_192;
 
-    public static Book Open(string path, string fileName)
+    public static TableFile Open(string path, string fileName)
     {
         if (new FileInfo(path).Length > ListFiles.MaxBytes)
             throw new UnreadableException(ReadRefusals.TooLarge);
@@ -22,7 +22,7 @@ internal static class FileKinds
             return OfContainer(path);
         // Excel 4 and earlier wrote their records without a container
         if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
-            return new XlsBook(path);
+            return new XlsFile(path);
         var encoding = TextEncodings.Of(path, head) ?? throw new UnreadableException(ReadRefusals.NoTable);
         var start = encoding.GetString(head).TrimStart('\uFEFF', ' ', '\r', '\n', '\t');
         if (
@@ -31,7 +31,9 @@ internal static class FileKinds
             || start.Length == 0
         )
             throw new UnreadableException(ReadRefusals.NoTable);
-        return start[0] == '<' ? new HtmlBook(path, fileName, encoding) : new DelimitedBook(path, fileName, encoding);
+        return start[0] == '<'
+            ? new HtmlTableFile(path, fileName, encoding)
+            : new DelimitedFile(path, fileName, encoding);
     }
 
     private static byte[] Head(string path)
@@ -41,16 +43,16 @@ internal static class FileKinds
         return head[..file.ReadAtLeast(head, HeadLength, throwOnEndOfStream: false)];
     }
 
-    private static XlsBook OfContainer(string path)
+    private static XlsFile OfContainer(string path)
     {
         if (Contains(path, "EncryptedPackage"))
             throw new UnreadableException(ReadRefusals.Locked);
         if (!Contains(path, "Workbook") && !Contains(path, "Book"))
             throw new UnreadableException(ReadRefusals.NoTable);
-        return new XlsBook(path);
+        return new XlsFile(path);
     }
 
-    private static XlsxBook OfZip(string path)
+    private static XlsxFile OfZip(string path)
     {
         using (var zip = ZipFile.OpenRead(path))
         {
@@ -65,7 +67,7 @@ internal static class FileKinds
                         : ReadRefusals.NoTable
                 );
         }
-        return new XlsxBook(path);
+        return new XlsxFile(path);
     }
 
     /// <summary>Checks whether the container has a part with this name. It stores names as UTF-16.</summary>

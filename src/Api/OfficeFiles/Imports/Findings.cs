@@ -3,7 +3,7 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>How often something occurs in a file, and where it first occurs.</summary>
-public sealed class Count
+public sealed class Occurrences
 {
     public int Times { get; private set; }
     public string First { get; private set; } = "";
@@ -20,20 +20,20 @@ public sealed class Findings
 {
     public int Lines { get; set; }
     public int Skipped { get; set; }
-    public Count OldFont { get; } = new();
-    public Letters Letters { get; set; }
-    public Count Capitals { get; } = new();
-    public Count PartialBirth { get; } = new();
-    public Count PartialJoin { get; } = new();
-    public Count PersonalZeros { get; } = new();
-    public Count CardZeros { get; } = new();
-    public Count CutNumbers { get; } = new();
-    public Count OldCards { get; } = new();
-    public Count FormulaErrors { get; } = new();
-    public Count Twice { get; } = new();
-    public Count Hidden { get; } = new();
-    public Count Provisional { get; } = new();
-    public Count NumberWrong { get; } = new();
+    public Occurrences OldFont { get; } = new();
+    public FontEncoding Letters { get; set; }
+    public Occurrences Capitals { get; } = new();
+    public Occurrences PartialBirth { get; } = new();
+    public Occurrences PartialJoin { get; } = new();
+    public Occurrences PersonalZeros { get; } = new();
+    public Occurrences CardZeros { get; } = new();
+    public Occurrences CutNumbers { get; } = new();
+    public Occurrences OldCards { get; } = new();
+    public Occurrences FormulaErrors { get; } = new();
+    public Occurrences Duplicates { get; } = new();
+    public Occurrences Hidden { get; } = new();
+    public Occurrences Provisional { get; } = new();
+    public Occurrences NumberWrong { get; } = new();
 
     /// <summary>Each row whose personal number does not fit its person. A note names the first of them.</summary>
     public List<string> NumberWrongRows { get; } = [];
@@ -52,7 +52,7 @@ public sealed class Findings
     public ImmutableArray<ReadNote> Notes()
     {
         var notes = ImmutableArray.CreateBuilder<ReadNote>();
-        void Note(Count count, string id, string vi, string en)
+        void Note(Occurrences count, string id, string vi, string en)
         {
             if (count.Times > 0)
                 notes.Add(new ReadNote(id, new Text(vi, en)));
@@ -60,10 +60,10 @@ public sealed class Findings
         const int MostNamed = 50;
         var mismatches =
             string.Join(", ", NumberWrongRows.Take(MostNamed)) + (NumberWrongRows.Count > MostNamed ? " …" : "");
-        var font = Letters == Letters.Vni ? "VNI" : "ABC";
+        var font = Letters == FontEncoding.Vni ? "VNI" : "ABC";
         Note(
             OldFont,
-            Letters == Letters.Vni ? "font-vni" : "font-tcvn3",
+            Letters == FontEncoding.Vni ? "font-vni" : "font-tcvn3",
             $"Tệp gõ bằng phông chữ {font}; đã chuyển sang Unicode. Ví dụ: {OldFont.First}.",
             $"Typed in an old font ({font}); converted. For example: {OldFont.First}."
         );
@@ -116,12 +116,12 @@ public sealed class Findings
             $"{FormulaErrors.Times} failed formulas count as empty: {FormulaErrors.First}."
         );
         Note(
-            Twice,
+            Duplicates,
             "row-twice",
-            Twice.Times == 1
-                ? $"{Twice.First}; chỉ tính một lần."
-                : $"{Twice.First}, và {Twice.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
-            $"The same row twice ({Twice.Times}); counted once."
+            Duplicates.Times == 1
+                ? $"{Duplicates.First}; chỉ tính một lần."
+                : $"{Duplicates.First}, và {Duplicates.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
+            $"The same row twice ({Duplicates.Times}); counted once."
         );
         Note(
             NumberWrong,

@@ -14,7 +14,7 @@ public sealed record Header(
     int LastRow,
     ImmutableSortedDictionary<Field, int> Columns,
     ImmutableArray<string> Unused,
-    Letters Letters,
+    FontEncoding Letters,
     int Known,
     ImmutableArray<string> Titles
 )
@@ -34,7 +34,7 @@ internal static class Headers
     /// Titles are tried as they are and decoded from the old fonts. The reading with the most known titles wins.
     /// </summary>
     /// <param name="chosen">the row that the user has chosen</param>
-    public static Header? Find(IReadOnlyList<BookRow> rows, ListKind kind, int? chosen = null)
+    public static Header? Find(IReadOnlyList<TableFileRow> rows, ListKind kind, int? chosen = null)
     {
         Header? best = null;
         for (var first = 0; first < rows.Count; first++)
@@ -46,7 +46,7 @@ internal static class Headers
                 last < Math.Min(first + MostRows, rows.Count) && rows[last].Number - rows[first].Number == last - first;
                 last++
             )
-                foreach (var letters in (Letters[])[Letters.Unicode, Letters.Tcvn3, Letters.Vni])
+                foreach (var letters in (FontEncoding[])[FontEncoding.Unicode, FontEncoding.Tcvn3, FontEncoding.Vni])
                     if (
                         Of(rows, first, last, kind, letters) is { } found
                         && (best is null || found.Known > best.Known)
@@ -57,7 +57,13 @@ internal static class Headers
         return best;
     }
 
-    private static Header? Of(IReadOnlyList<BookRow> rows, int first, int last, ListKind kind, Letters letters)
+    private static Header? Of(
+        IReadOnlyList<TableFileRow> rows,
+        int first,
+        int last,
+        ListKind kind,
+        FontEncoding letters
+    )
     {
         var columns = new Dictionary<Field, (int Column, int Rank)>();
         var titles = new SortedDictionary<int, string>();
@@ -65,7 +71,7 @@ internal static class Headers
         foreach (var (column, title) in JoinTitles(rows, first, last, letters))
         {
             titles[column] = title;
-            var (field, rank) = Titles.Of(title, kind);
+            var (field, rank) = ColumnTitles.Of(title, kind);
             if (field == Field.Unknown)
                 continue;
             known++;
@@ -79,7 +85,7 @@ internal static class Headers
             return null;
         var used = columns.Values.Select(pair => pair.Column).ToHashSet();
         var unused = titles
-            .Where(pair => !used.Contains(pair.Key) && Titles.Of(pair.Value, kind).Field != Field.Order)
+            .Where(pair => !used.Contains(pair.Key) && ColumnTitles.Of(pair.Value, kind).Field != Field.Order)
             .Select(pair => pair.Value);
         return new Header(
             rows[first].Number,
@@ -101,10 +107,10 @@ internal static class Headers
     /// An upper title also covers the next columns to its right that have only a lower title.
     /// </summary>
     private static IEnumerable<(int Column, string Title)> JoinTitles(
-        IReadOnlyList<BookRow> rows,
+        IReadOnlyList<TableFileRow> rows,
         int first,
         int last,
-        Letters letters
+        FontEncoding letters
     )
     {
         var width = Enumerable.Range(first, last - first + 1).Max(rowIndex => rows[rowIndex].Width);

@@ -13,16 +13,16 @@ public sealed class LabelledTable
         "The list has too much text for a draft. Shorten its long cells, or remove rows."
     );
 
-    private readonly Letters letters;
-    private readonly BookRow header;
+    private readonly FontEncoding letters;
+    private readonly TableFileRow header;
 
     /// <summary>For each label, the columns that have it.</summary>
     private readonly int[][] columns;
-    private readonly List<BookRow> rows = [];
+    private readonly List<TableFileRow> rows = [];
     private readonly List<int> hidden = [];
     private readonly List<int> skipped = [];
 
-    private LabelledTable(BookRow header, Letters letters, IReadOnlyList<string> labels)
+    private LabelledTable(TableFileRow header, FontEncoding letters, IReadOnlyList<string> labels)
     {
         this.header = header;
         this.letters = letters;
@@ -95,13 +95,13 @@ public sealed class LabelledTable
         }
     }
 
-    private static (int Sheet, LabelledTable Table) Find(Book book, IReadOnlyList<string> labels)
+    private static (int Sheet, LabelledTable Table) Find(TableFile book, IReadOnlyList<string> labels)
     {
         var headers =
             from sheet in Enumerable.Range(0, book.Sheets.Count)
             where !book.Sheets[sheet].Hidden
             from row in book.Rows(sheet).Take(Headers.SearchedRows)
-            from letters in Enum.GetValues<Letters>()
+            from letters in Enum.GetValues<FontEncoding>()
             select (Sheet: sheet, Table: new LabelledTable(row.Copy(), letters, labels));
         var best = headers.GroupBy(header => header.Table.FoundColumns.Count()).MaxBy(group => group.Key);
         if (best is null || best.Key < Math.Min(2, labels.Count))
@@ -123,7 +123,7 @@ public sealed class LabelledTable
         return best.First();
     }
 
-    private void ReadRows(Book book, int sheet, int mostRows)
+    private void ReadRows(TableFile book, int sheet, int mostRows)
     {
         var titles = new List<string>();
         var followsHeader = false;
@@ -152,7 +152,7 @@ public sealed class LabelledTable
         if (rows.Count == 0)
             throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no row below its header.");
         // between commas, 72,5 without quotes would be read as 72
-        if (book is DelimitedBook && rows.Find(row => row.Width > header.Width) is { } wide)
+        if (book is DelimitedFile && rows.Find(row => row.Width > header.Width) is { } wide)
             throw Unreadable(
                 $"Dòng {wide.Number} của tệp có nhiều ô hơn dòng tiêu đề. Đề nghị xem lại dấu phẩy, hoặc lưu thành .xlsx.",
                 $"Row {wide.Number} of the file has more cells than the header. Check its commas, or save it as .xlsx."
@@ -168,10 +168,11 @@ public sealed class LabelledTable
             );
     }
 
-    private bool HasValues(BookRow row) => FoundColumns.Any(column => TextOf(row[column]).Length > 0) && !IsHeader(row);
+    private bool HasValues(TableFileRow row) =>
+        FoundColumns.Any(column => TextOf(row[column]).Length > 0) && !IsHeader(row);
 
     /// <summary>A printed list repeats its header on every page.</summary>
-    private bool IsHeader(BookRow row) => FoundColumns.All(column => row[column].Text == header[column].Text);
+    private bool IsHeader(TableFileRow row) => FoundColumns.All(column => row[column].Text == header[column].Text);
 
     /// <summary>Copies the value of a cell that spans several rows to each of them.</summary>
     private void FillMerged(IReadOnlyList<Merge> merges)

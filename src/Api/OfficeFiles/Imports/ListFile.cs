@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>A list that has been scanned once. The facts that depend on whole columns are known, so its lines can be read one by one.</summary>
 internal sealed class ListFile : IListFile
 {
-    private readonly Book book;
+    private readonly TableFile book;
     private readonly ReadContext context;
     private readonly ImmutableArray<SheetPlan> plans;
     private readonly OrganisationNames names;
@@ -16,21 +16,21 @@ internal sealed class ListFile : IListFile
     private readonly ImmutableArray<OrganisationLine> organisations = [];
 
     private ListFile(
-        Book book,
+        TableFile book,
         ListKind kind,
         ReadContext context,
         ImmutableArray<ReadSheet> sheets,
-        List<(SheetPlan Plan, Survey Survey)> scans,
+        List<(SheetPlan Plan, ColumnSurvey Survey)> scans,
         OrganisationNames names,
         DateOnly? asOf
     )
     {
         (this.book, this.context, this.names, this.asOf) = (book, context, names, asOf ?? context.Today);
         plans = [.. scans.Select(scanned => scanned.Plan)];
-        marksFullMembers = scans.Any(scanned => scanned.Survey.SaysWhoIsOfficial);
+        marksFullMembers = scans.Any(scanned => scanned.Survey.MarksFullMembers);
         var findings = new Findings
         {
-            Letters = plans.Select(plan => plan.Letters).FirstOrDefault(letters => letters != Letters.Unicode),
+            Letters = plans.Select(plan => plan.Letters).FirstOrDefault(letters => letters != FontEncoding.Unicode),
         };
         var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
@@ -39,7 +39,7 @@ internal sealed class ListFile : IListFile
         {
             foreach (var _ in Members(findings)) { }
             if (findings.NumberWrong.Times is >= 3 and var mismatches && mismatches * 5 > findings.NumberChecked)
-                throw new UnreadableException(ReadRefusals.SortedByItself(mismatches, findings.NumberChecked));
+                throw new UnreadableException(ReadRefusals.ColumnSortedSeparately(mismatches, findings.NumberChecked));
             questions = Questions.Of(
                 [.. scans.Select(scanned => scanned.Survey)],
                 plans,
@@ -85,7 +85,7 @@ internal sealed class ListFile : IListFile
     }
 
     private static SheetValue Value(SheetPlan plan, in Cell cell) =>
-        cell.Kind == CellKind.Day && Days.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
+        cell.Kind == CellKind.Day && DateParser.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day
             ? (SheetValue)(KnownDay?)day
             : OldFonts.Decode(cell.Text, plan.Letters);
 
@@ -95,7 +95,7 @@ internal sealed class ListFile : IListFile
         return plans.SelectMany(reader.Read);
     }
 
-    public static IListFile Read(Book book, ListKind kind, ReadContext context)
+    public static IListFile Read(TableFile book, ListKind kind, ReadContext context)
     {
         var names = new OrganisationNames(
             context.Directory,
@@ -103,7 +103,7 @@ internal sealed class ListFile : IListFile
             kind == ListKind.Members ? context.Scope : context.Directory.Root
         );
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
-        var scans = new List<(SheetPlan Plan, Survey Survey)>();
+        var scans = new List<(SheetPlan Plan, ColumnSurvey Survey)>();
         var asOf = (DateOnly?)null;
         var otherKind = false;
         var firstRows = ImmutableArray<ImmutableArray<string>>.Empty;
@@ -124,7 +124,7 @@ internal sealed class ListFile : IListFile
             asOf ??= scan.AsOf;
             scans.Add((scan.Plan!, scan.Survey!));
         }
-        Survey.AgreeOnOrder([.. scans.Select(sheet => sheet.Survey)]);
+        ColumnSurvey.AgreeOnOrder([.. scans.Select(sheet => sheet.Survey)]);
         if (scans.Count > 0)
             return new ListFile(book, kind, context, sheets.ToImmutable(), scans, names, asOf);
         if (otherKind)

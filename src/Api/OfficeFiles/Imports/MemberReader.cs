@@ -4,7 +4,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Turns the rows of a members' list into lines: finds the headings, sums and signatures between the people.</summary>
 internal sealed class MemberReader(
-    Book book,
+    TableFile book,
     ReadContext context,
     OrganisationNames names,
     DateOnly asOf,
@@ -17,7 +17,7 @@ internal sealed class MemberReader(
 
     public IEnumerable<MemberLine> Read(SheetPlan plan)
     {
-        var group = new Group(names, plan.Scope);
+        var group = new HeadingTracker(names, plan.Scope);
         var rowReader = new PersonRowReader(plan, context, names, group, asOf, marksFullMembers, findings);
         var merged = new MergedCells(plan.Merges);
         foreach (var row in book.Rows(plan.Sheet))
@@ -27,7 +27,10 @@ internal sealed class MemberReader(
             if (
                 row.Number > plan.LastRow
                 || RowWords.IsNumbering(row)
-                || (OnlyTextOf(plan, row) is { } text && (RowWords.IsSum(text) || group.Open(RowWords.Heading(text))))
+                || (
+                    OnlyTextOf(plan, row) is { } text
+                    && (RowWords.IsSum(text) || group.TryStart(RowWords.Heading(text)))
+                )
             )
             {
                 findings.Skipped++;
@@ -44,7 +47,7 @@ internal sealed class MemberReader(
     }
 
     /// <summary>Returns the only text of a row that otherwise has just its number or a count. A sum row may have a second text.</summary>
-    private static string? OnlyTextOf(SheetPlan plan, BookRow row)
+    private static string? OnlyTextOf(SheetPlan plan, TableFileRow row)
     {
         var texts = 0;
         for (var column = 0; column < row.Width; column++)
@@ -69,12 +72,12 @@ internal sealed class MemberReader(
     {
         if (line.Skipped is not null || line.BirthDate is null || line.Name.Length == 0)
             return line;
-        if (!seen.TryGetValue(Same.Of(line), out var before))
+        if (!seen.TryGetValue(MemberLineHash.Of(line), out var before))
         {
-            seen[Same.Of(line)] = line.At;
+            seen[MemberLineHash.Of(line)] = line.At;
             return line;
         }
-        findings.Twice.Add(
+        findings.Duplicates.Add(
             before.Sheet == line.At.Sheet
                 ? $"Dòng {line.At.Row} giống hệt dòng {before.Row}"
                 : $"Dòng {line.At} giống hệt dòng {before}"
@@ -88,7 +91,7 @@ internal sealed class MergedCells(ILookup<int, Merge> merges)
 {
     private readonly Dictionary<int, (int LastRow, Cell Cell)> open = [];
 
-    public void Fill(BookRow row)
+    public void Fill(TableFileRow row)
     {
         if (merges.Count == 0)
             return;
@@ -101,7 +104,7 @@ internal sealed class MergedCells(ILookup<int, Merge> merges)
 }
 
 /// <summary>Hashes the content of a line, to detect duplicate rows without keeping the rows.</summary>
-internal static class Same
+internal static class MemberLineHash
 {
     public static ulong Of(MemberLine line)
     {

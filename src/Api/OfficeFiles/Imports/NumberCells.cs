@@ -34,7 +34,7 @@ public static partial class NumberCells
     {
         if (cell.Format is not { Length: <= LongestFormat } format)
             return null;
-        var digits = Digits().Match(XlsxStyles.Bare(format));
+        var digits = Digits().Match(XlsxStyles.WithoutLiterals(format));
         return digits.Success ? digits : null;
     }
 

@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// It keeps all rows (a few thousand for a province), because a parent may come after its child.
 /// </summary>
 internal sealed class OrganisationReader(
-    Book book,
+    TableFile book,
     ReadContext context,
     OrganisationNames names,
     DateOnly asOf,
@@ -86,7 +86,7 @@ internal sealed class OrganisationReader(
     private IEnumerable<Draft> Drafts(SheetPlan plan)
     {
         var header = plan.Header;
-        var rows = new List<(BookRow Row, int? Number, int Indent)>();
+        var rows = new List<(TableFileRow Row, int? Number, int Indent)>();
         foreach (var row in book.Rows(plan.Sheet))
         {
             if (row.Number <= header.LastRow)
@@ -130,7 +130,7 @@ internal sealed class OrganisationReader(
     }
 
     /// <summary>False for totals, column numbers and signatures.</summary>
-    private static bool IsLine(SheetPlan plan, BookRow row, string name)
+    private static bool IsLine(SheetPlan plan, TableFileRow row, string name)
     {
         if (RowWords.IsNumbering(row) || RowWords.IsSum(name))
             return false;
@@ -140,7 +140,7 @@ internal sealed class OrganisationReader(
             || (name.Length > 0 && Filled(row) > 1);
     }
 
-    private static int Filled(BookRow row) => Enumerable.Range(0, row.Width).Count(column => !row[column].IsEmpty);
+    private static int Filled(TableFileRow row) => Enumerable.Range(0, row.Width).Count(column => !row[column].IsEmpty);
 
     private static int Indent(in Cell cell) =>
         cell.Indent > 0 ? cell.Indent : cell.Text.TakeWhile(char.IsWhiteSpace).Count();

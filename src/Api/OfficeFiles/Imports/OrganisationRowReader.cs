@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 internal static class OrganisationRowReader
 {
     /// <returns>the line, without a code if the row has none, and with the parent as the file names it</returns>
-    public static OrganisationLine Read(SheetPlan plan, BookRow row, DateOnly today, Findings findings)
+    public static OrganisationLine Read(SheetPlan plan, TableFileRow row, DateOnly today, Findings findings)
     {
         var faults = ImmutableArray.CreateBuilder<LineFault>();
         Cell CellOf(Field field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
@@ -29,7 +29,7 @@ internal static class OrganisationRowReader
 
         var written = Text(Field.Name) ?? "";
         var name = OrganisationWords.FromCapitals(written, plan.Letters);
-        if (plan.Letters != Letters.Unicode)
+        if (plan.Letters != FontEncoding.Unicode)
             findings.OldFont.Add(name);
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
@@ -47,8 +47,8 @@ internal static class OrganisationRowReader
         if (Text(Field.Founded) is { } day)
         {
             founded = (
-                CellOf(Field.Founded).Kind == CellKind.Day ? Days.OfNumber(CellOf(Field.Founded).Number)
-                : Days.Of(day, today) is [var parsed] ? parsed
+                CellOf(Field.Founded).Kind == CellKind.Day ? DateParser.OfNumber(CellOf(Field.Founded).Number)
+                : DateParser.Of(day, today) is [var parsed] ? parsed
                 : null
             )?.First;
             if (founded is null)

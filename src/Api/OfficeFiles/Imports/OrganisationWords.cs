@@ -73,7 +73,7 @@ internal static class OrganisationWords
     }
 
     /// <summary>"ĐẢNG BỘ XÃ MẪU 201" → "Đảng bộ xã Mẫu 201".</summary>
-    public static string FromCapitals(string name, Letters letters = Letters.Unicode)
+    public static string FromCapitals(string name, FontEncoding letters = FontEncoding.Unicode)
     {
         if (CellText.FromCapitals(name, letters) is not { } written)
             return name;

@@ -9,7 +9,7 @@ internal sealed class PersonRowReader(
     SheetPlan plan,
     ReadContext context,
     OrganisationNames names,
-    Group group,
+    HeadingTracker group,
     DateOnly asOf,
     bool marksFullMembers,
     Findings findings
@@ -24,15 +24,15 @@ internal sealed class PersonRowReader(
         : plan.TitleCells;
     private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
     private readonly TitleReader titles = new(context.Directory, context.Today, context.Answers);
-    private BookRow row = new();
+    private TableFileRow row = new();
 
-    public MemberLine Read(BookRow read)
+    public MemberLine Read(TableFileRow read)
     {
         row = read;
         faults.Clear();
         foreach (var column in header.Columns.Values)
             if (row[column].Kind == CellKind.Error)
-                findings.FormulaErrors.Add($"{plan.Name}!{XlsxBook.Letters(column)}{row.Number}");
+                findings.FormulaErrors.Add($"{plan.Name}!{XlsxFile.ColumnLetters(column)}{row.Number}");
         var name = ReadName();
         if (name.Length == 0)
             AddFault("no-name", "name", "Thiếu họ và tên.", "The name is missing.");
@@ -92,7 +92,7 @@ internal sealed class PersonRowReader(
     private string ReadName()
     {
         var name = Text(Field.Name) ?? $"{Text(Field.FamilyName)} {Text(Field.GivenName)}".Trim();
-        if (plan.Letters != Letters.Unicode && name.Any(letter => letter > '~'))
+        if (plan.Letters != FontEncoding.Unicode && name.Any(letter => letter > '~'))
             findings.OldFont.Add(CellText.FromCapitals(name, plan.Letters) ?? name);
         if (CellText.FromCapitals(name, plan.Letters) is not { } written)
             return name.Any(char.IsUpper) ? name : PersonNames.Capitalised(name);
@@ -247,7 +247,7 @@ internal sealed class PersonRowReader(
         Field field,
         string id,
         ReadNumber read,
-        Count zeros,
+        Occurrences zeros,
         KnownDay? birth = null,
         string? sex = null
     )
@@ -300,10 +300,15 @@ internal sealed class PersonRowReader(
         var cell = Cell(field);
         if (cell.Kind == CellKind.Day)
         {
-            if (Days.OfNumber(cell.Number, cell.Shown) is { } day)
-                return [swapsDayAndMonth && plan.Exchanged.Contains(header[field]) ? Days.Exchanged(day) ?? day : day];
+            if (DateParser.OfNumber(cell.Number, cell.Shown) is { } day)
+                return
+                [
+                    swapsDayAndMonth && plan.SwappedColumns.Contains(header[field])
+                        ? DateParser.SwapDayAndMonth(day) ?? day
+                        : day,
+                ];
         }
-        else if (areAges && plan.TwoFigures.Contains(header[field]))
+        else if (areAges && plan.TwoDigitColumns.Contains(header[field]))
             return
             [
                 new KnownDay(
@@ -314,10 +319,10 @@ internal sealed class PersonRowReader(
         else if (
             swapsDayAndMonth
             && plan.MonthFirst.Contains(header[field])
-            && Days.OfMonthFirst(text, context.Today) is { } exchanged
+            && DateParser.OfMonthFirst(text, context.Today) is { } exchanged
         )
             return exchanged.Sort((a, b) => a.First.CompareTo(b.First));
-        else if (Days.Of(text, context.Today) is { } days)
+        else if (DateParser.Of(text, context.Today) is { } days)
             return days.Sort((a, b) => a.First.CompareTo(b.First));
         AddFault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is no date.");
         return [];

@@ -21,7 +21,7 @@ public static class Questions
         Each = "each";
 
     public static ImmutableArray<ReadQuestion> Of(
-        IReadOnlyCollection<Survey> surveys,
+        IReadOnlyCollection<ColumnSurvey> surveys,
         IReadOnlyCollection<SheetPlan> plans,
         Findings findings,
         OrganisationNames names,
@@ -39,7 +39,7 @@ public static class Questions
         )
         {
             var cells = surveys.Sum(survey => survey.ExchangedCells);
-            var swapped = Days.Exchanged(day)!;
+            var swapped = DateParser.SwapDayAndMonth(day)!;
             var (vi, en) =
                 field <= Field.Female ? ("sinh", "born on")
                 : field == Field.JoinDate ? ("vào Đảng", "joined on")
@@ -70,7 +70,7 @@ public static class Questions
                     [new(Take, new Text("Lấy cả", "Take them")), new(Skip, new Text("Bỏ qua", "Leave them out"))]
                 )
             );
-        if (plans.Any(plan => plan.TwoFigures.Count > 0))
+        if (plans.Any(plan => plan.TwoDigitColumns.Count > 0))
             questions.Add(
                 new ReadQuestion(
                     AgeOrYear,

@@ -98,7 +98,7 @@ internal static class ReadRefusals
             $"The file has {en} and cannot be read. Copy the list into a new Excel file and upload that."
         );
 
-    public static Refusal SortedByItself(int wrong, int all) =>
+    public static Refusal ColumnSortedSeparately(int wrong, int all) =>
         new(
             "column-sorted",
             $"Số định danh và năm sinh không khớp ở {wrong}/{all} dòng: có lẽ một cột đã bị sắp xếp riêng. Đề nghị xem lại tệp.",

@@ -9,7 +9,7 @@ internal static partial class RowWords
     public static bool IsSum(string text) => Sum().IsMatch(text);
 
     /// <summary>Matches column numbers below a header, "(1) (2) (3)" or "1 2 3", even if columns were moved or inserted later.</summary>
-    public static bool IsNumbering(BookRow row)
+    public static bool IsNumbering(TableFileRow row)
     {
         var filled = 0;
         var numbers = 0;
@@ -31,7 +31,7 @@ internal static partial class RowWords
     /// <summary>
     /// Matches column numbers in a list whose rows may be small numbers too, such as marks. They must count up from 1 without a gap.
     /// </summary>
-    public static bool CountsColumns(BookRow row)
+    public static bool CountsColumns(TableFileRow row)
     {
         if (!IsNumbering(row))
             return false;
@@ -44,13 +44,13 @@ internal static partial class RowWords
     }
 
     /// <summary>Matches a row whose only words are those of a sum.</summary>
-    public static bool IsSum(BookRow row, Func<Cell, string> textOf)
+    public static bool IsSum(TableFileRow row, Func<Cell, string> textOf)
     {
         var words = CellsOf(row).Where(cell => cell.Kind != CellKind.Number).Select(textOf);
         return words.Where(text => !IsNumberOrCount(text)).ToArray() is [var only] && IsSum(only);
     }
 
-    private static IEnumerable<Cell> CellsOf(BookRow row) =>
+    private static IEnumerable<Cell> CellsOf(TableFileRow row) =>
         Enumerable.Range(0, row.Width).Select(column => row[column]).Where(cell => !cell.IsEmpty);
 
     /// <summary>The heading of a group without its number and without the count beside it: "Chi bộ thôn 3 (05 đồng chí)" → "Chi bộ thôn 3".</summary>

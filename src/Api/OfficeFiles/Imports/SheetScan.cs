@@ -8,9 +8,9 @@ internal sealed class SheetScan
     private const int ShownRows = 15,
         SampleRows = 200;
 
-    public SheetScan(Book book, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
+    public SheetScan(TableFile book, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
     {
-        var top = new List<BookRow>();
+        var top = new List<TableFileRow>();
         var isHeaderRead = false;
         foreach (var row in book.Rows(sheet))
         {
@@ -37,7 +37,7 @@ internal sealed class SheetScan
         {
             var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
             var header = Headers.Find(first, kind, context.HeaderRow);
-            var letters = header?.Letters ?? Letters.Unicode;
+            var letters = header?.Letters ?? FontEncoding.Unicode;
             var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue))
                 .Take(Headers.SearchedRows)
                 .SelectMany(row => Texts(row, letters))
@@ -61,7 +61,7 @@ internal sealed class SheetScan
                 return;
             }
             var below = top.Where(row => row.Number > header.LastRow).ToList();
-            if (letters == Letters.Unicode)
+            if (letters == FontEncoding.Unicode)
                 letters = OldFonts.Of([
                     .. below
                         .Select(row =>
@@ -72,7 +72,7 @@ internal sealed class SheetScan
             var (scope, cells, words) = TitleRows.Scope(titles, names, context.Scope);
             AsOf = TitleRows.AsOf(titles, context.Today);
             Plan = new SheetPlan(sheet, book.Sheets[sheet].Name, header, letters, scope, cells, words);
-            Survey = new Survey(Plan, context.Today);
+            Survey = new ColumnSurvey(Plan, context.Today);
             foreach (var row in below)
                 Survey.Inspect(row);
         }
@@ -80,7 +80,7 @@ internal sealed class SheetScan
 
     /// <summary>Null: no header was found.</summary>
     public SheetPlan? Plan { get; private set; }
-    public Survey? Survey { get; private set; }
+    public ColumnSurvey? Survey { get; private set; }
     public DateOnly? AsOf { get; private set; }
     public bool IsSecret { get; private set; }
 
@@ -88,7 +88,7 @@ internal sealed class SheetScan
     public bool IsOtherKind { get; private set; }
     public ImmutableArray<ImmutableArray<string>> FirstRows { get; private set; } = [];
 
-    private static IEnumerable<string> Texts(BookRow row, Letters letters) =>
+    private static IEnumerable<string> Texts(TableFileRow row, FontEncoding letters) =>
         Enumerable
             .Range(0, row.Width)
             .Where(column => row[column].Kind == CellKind.Text)

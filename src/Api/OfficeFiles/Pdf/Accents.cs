@@ -16,7 +16,7 @@ internal static class Accents
     /// <summary>An accent whose ink begins higher than this belongs above its letter.</summary>
     private const double LowestAbove = 0.45;
 
-    public static bool Is(char sign) => char.GetUnicodeCategory(sign) == UnicodeCategory.NonSpacingMark;
+    public static bool IsAccent(char sign) => char.GetUnicodeCategory(sign) == UnicodeCategory.NonSpacingMark;
 
     /// <param name="letter">a letter, and then its accents from the nearest to the farthest</param>
     public static IEnumerable<PlacedAccent> On(string letter, FontFile font)

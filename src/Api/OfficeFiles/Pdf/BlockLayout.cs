@@ -27,7 +27,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     {
         var hasBorders = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.Values;
         var rows = tableRows
-            .Select(row => Read(row, hasBorders ? SheetLayout.Padding : 0))
+            .Select(row => Read(row, hasBorders ? PaperLayout.Padding : 0))
             .SelectMany(SplitIfTall)
             .ToList();
         var head = new List<Strip>();
@@ -112,7 +112,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     private static Strip WithBorders(Row row, Row? below)
     {
         var content = SideBySide(row);
-        var height = content.Height + 2 * SheetLayout.Above + LineMark.Thickness;
+        var height = content.Height + 2 * PaperLayout.VerticalPadding + LineMark.Thickness;
         List<Mark> marks =
         [
             .. row
@@ -128,7 +128,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
             if (below?.Cells.Find(other => other.Left == cell.Left) is not { Continues: true })
                 marks.Add(new LineMark(cell.Left, height, cell.Width));
         }
-        marks.AddRange(content.Marks.Select(mark => mark.Moved(SheetLayout.Padding, SheetLayout.Above)));
+        marks.AddRange(content.Marks.Select(mark => mark.Moved(PaperLayout.Padding, PaperLayout.VerticalPadding)));
         return new(height, marks);
     }
 }

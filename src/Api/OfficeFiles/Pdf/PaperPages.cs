@@ -8,7 +8,7 @@ namespace Procedures.Api.OfficeFiles.Pdf;
 internal sealed class PaperPages
 {
     private const int CodeSize = 709;
-    private const int NumberBaseline = SheetLayout.NumberAt + 250;
+    private const int NumberBaseline = PaperLayout.NumberAt + 250;
 
     private readonly Typeface typeface;
     private readonly byte[]? code;
@@ -23,10 +23,10 @@ internal sealed class PaperPages
         this.typeface = typeface;
         code = paper.Code;
         ownFooter = paper.Footer;
-        width = parsed.IsAcross ? SheetLayout.Height : SheetLayout.Width;
-        height = parsed.IsAcross ? SheetLayout.Width : SheetLayout.Height;
+        width = parsed.IsLandscape ? PaperLayout.Height : PaperLayout.Width;
+        height = parsed.IsLandscape ? PaperLayout.Width : PaperLayout.Height;
 
-        var room = height - SheetLayout.Top - SheetLayout.Bottom;
+        var room = height - PaperLayout.Top - PaperLayout.Bottom;
         var lists = new WordLists();
         var layout = new BlockLayout(new ParagraphLayout(typeface, lists), room);
         pages = PageBreaks.Of([.. parsed.Blocks(lists).SelectMany(block => layout.Of(block, parsed.LineWidth))], room);
@@ -47,23 +47,27 @@ internal sealed class PaperPages
                 continue;
             using var graphics = XGraphics.FromPdfPage(page);
             if (at > 0)
-                Centred($"{at + 1}", typeface.Font(SheetLayout.Letters), NumberBaseline).Draw(graphics);
+                Centred($"{at + 1}", typeface.Font(PaperLayout.BodyFontSize), NumberBaseline).Draw(graphics);
             else if (code is not null)
-                new CodeMark(SheetLayout.Left, SheetLayout.Edge, CodeSize, code).Draw(graphics);
+                new CodeMark(PaperLayout.Left, PaperLayout.Edge, CodeSize, code).Draw(graphics);
             foreach (var mark in Strip.Stack(strips).Marks)
-                mark.Moved(SheetLayout.Left, SheetLayout.Top).Draw(graphics);
+                mark.Moved(PaperLayout.Left, PaperLayout.Top).Draw(graphics);
             if (ownFooter is { Length: > 0 })
-                Centred(ownFooter, typeface.Font(SheetLayout.FooterLetters, bold: true), height - SheetLayout.FooterAt)
+                Centred(ownFooter, typeface.Font(PaperLayout.FooterFontSize, bold: true), height - PaperLayout.FooterAt)
                     .Draw(graphics);
             if (footer is not null)
-                Centred(footer(file.PageCount), typeface.Font(SheetLayout.FooterLetters), height - SheetLayout.NumberAt)
+                Centred(
+                        footer(file.PageCount),
+                        typeface.Font(PaperLayout.FooterFontSize),
+                        height - PaperLayout.NumberAt
+                    )
                     .Draw(graphics);
         }
     }
 
     private TextMark Centred(string text, XFont font, double baseline)
     {
-        var left = (SheetLayout.Left + width - SheetLayout.Right - typeface.WidthOf(text, font)) / 2;
+        var left = (PaperLayout.Left + width - PaperLayout.Right - typeface.WidthOf(text, font)) / 2;
         return new(left, baseline, text, font);
     }
 }

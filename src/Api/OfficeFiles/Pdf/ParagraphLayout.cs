@@ -88,7 +88,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     private Piece BlankOf(W.RunProperties run, WordStyles.ParagraphStyle style)
     {
         if (run.RunStyle?.Val == WordStyles.Nation)
-            style = style with { Size = SheetLayout.Nation, Bold = true, Underlined = true };
+            style = style with { Size = PaperLayout.PartyNameFontSize, Bold = true, Underlined = true };
         var size = run.FontSize?.Val?.Value is { } own ? int.Parse(own, CultureInfo.InvariantCulture) : style.Size;
         var rise = 0;
         if (run.VerticalTextAlignment?.Val?.Value is { } position)
@@ -104,10 +104,10 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     {
         var spare = room - line.Pieces.Sum(piece => piece.Width);
         var spaces = line.Pieces.Count(piece => piece.IsSpace);
-        var isStretched = style.Stands == W.JustificationValues.Both && line.IsFull;
-        if (style.Stands == W.JustificationValues.Center)
+        var isStretched = style.Alignment == W.JustificationValues.Both && line.IsFull;
+        if (style.Alignment == W.JustificationValues.Center)
             left += spare / 2;
-        if (style.Stands == W.JustificationValues.Right)
+        if (style.Alignment == W.JustificationValues.Right)
             left += spare;
         foreach (var piece in line.Pieces)
         {
@@ -124,7 +124,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     {
         itemsOfList[list] = itemsOfList.GetValueOrDefault(list) + 1;
         var text = lists.MarkOf(list, itemsOfList[list]) + " ";
-        return new(style.Left - SheetLayout.Indent, style.Height * Baseline, text, typeface.Font(style.Size));
+        return new(style.Left - PaperLayout.Indent, style.Height * Baseline, text, typeface.Font(style.Size));
     }
 
     private static IEnumerable<Mark> Borders(WordStyles.ParagraphStyle style, double width, bool isFirst, bool isLast)

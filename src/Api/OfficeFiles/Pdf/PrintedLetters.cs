@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Pdf;
 
 /// <summary>A character that none of our fonts has.</summary>
 /// <param name="Around">the words around it, with a box in its place</param>
-public sealed record MissingSign(string Sign, string Around);
+public sealed record MissingCharacter(string Sign, string Around);
 
 /// <summary>Decides which letters of a text a PDF can print.</summary>
 public static class PrintedLetters
@@ -17,11 +17,11 @@ public static class PrintedLetters
     private const int LettersAround = 20;
 
     /// <summary>Returns each character that a PDF prints as a box, with its first occurrence.</summary>
-    public static IReadOnlyList<MissingSign> MissingIn(string html)
+    public static IReadOnlyList<MissingCharacter> MissingIn(string html)
     {
         // a tree of a long paper would take hundreds of megabytes
         using var paper = new TextSource(html);
-        var missing = new Dictionary<string, MissingSign>();
+        var missing = new Dictionary<string, MissingCharacter>();
         foreach (var text in paper.Tokenize(options: null).Where(token => token.Type == HtmlTokenType.Character))
         {
             var words = PastedSigns

@@ -9,7 +9,7 @@ internal sealed record TextMark(double X, double Y, string Text, XFont Font) : M
 {
     public override void Draw(XGraphics page)
     {
-        if (Text.Any(Accents.Is))
+        if (Text.Any(Accents.IsAccent))
             DrawLetterByLetter(page);
         else
             Draw(page, Text, Start);

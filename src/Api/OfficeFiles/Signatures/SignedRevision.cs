@@ -16,7 +16,7 @@ internal sealed record SignedRevision(SignedRange Range, CmsSignature? Signature
     public SignatureFault? CheckIntegrity()
     {
         if (Stamp is not null)
-            return Stamp.NamesOtherBytes ? SignatureFault.Altered : null;
+            return Stamp.HasHashMismatch ? SignatureFault.Altered : null;
         return Signature is null ? SignatureFault.Unsupported : Signature.CheckIntegrity();
     }
 }

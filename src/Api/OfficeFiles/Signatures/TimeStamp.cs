@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 internal sealed class TimeStamp(Rfc3161TimestampToken token, byte[] stamped)
 {
     /// <summary>Whether the token was made for other bytes. False also if its hash is of an unknown kind.</summary>
-    public bool NamesOtherBytes =>
+    public bool HasHashMismatch =>
         HashAlgorithmName.TryFromOid(token.TokenInfo.HashAlgorithmId.Value!, out var algorithm)
         && !token.TokenInfo.GetMessageHash().Span.SequenceEqual(CryptographicOperations.HashData(algorithm, stamped));
 

@@ -11,7 +11,7 @@ internal sealed class ColumnWidths(int maxColumns)
     private int count;
 
     /// <summary>Measures the text of a cell. A cell that spans several columns does not affect their widths.</summary>
-    public void Take(int column, int columnSpan, string words)
+    public void Measure(int column, int columnSpan, string words)
     {
         count = Math.Max(count, column + columnSpan);
         if (columnSpan > 1)
@@ -33,7 +33,7 @@ internal sealed class ColumnWidths(int maxColumns)
     /// <summary>
     /// Gives every column room for its longest word, as far as possible. The remaining width goes to the columns with longer texts.
     /// </summary>
-    public int[] Within(int total, int padding)
+    public int[] FitTo(int total, int padding)
     {
         var minimum = wordWidths.Take(count).Select(width => width + 2 * padding + 40).ToArray();
         var preferred = lineWidths

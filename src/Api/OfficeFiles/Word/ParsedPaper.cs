@@ -14,12 +14,12 @@ internal sealed class ParsedPaper
     public ParsedPaper(WordPaper paper)
     {
         body = new HtmlParser().ParseDocument(paper.Html).Body!;
-        IsAcross = paper.IsAcross || body.QuerySelector(WideTable) is not null;
+        IsLandscape = paper.IsLandscape || body.QuerySelector(WideTable) is not null;
     }
 
-    public bool IsAcross { get; }
+    public bool IsLandscape { get; }
 
-    public int LineWidth => IsAcross ? SheetLayout.AcrossBooks : SheetLayout.Across;
+    public int LineWidth => IsLandscape ? PaperLayout.LandscapeTextWidth : PaperLayout.TextWidth;
 
     public IEnumerable<Block> Blocks(WordLists lists) => new WordBlocks(lists, LineWidth).In(body, WordStyles.Body);
 }

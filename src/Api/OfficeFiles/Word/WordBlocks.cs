@@ -28,14 +28,14 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         "svg",
     ];
 
-    public int Across => lineWidth;
+    public int LineWidth => lineWidth;
 
     /// <param name="style">of paragraphs that have none of their own</param>
     public List<Block> In(INode parent, string style)
     {
         var blocks = new List<Block>();
         var inlineText = new WordLine();
-        var face = new Face { KeepsLines = parent is IElement around && around.ClassList.Contains("words") };
+        var face = new TextFormat { KeepsLines = parent is IElement around && around.ClassList.Contains("words") };
         foreach (var node in parent.ChildNodes)
         {
             if (node is not IElement element || !Blocks.Contains(element.LocalName))
@@ -71,7 +71,15 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
             case IHtmlTableElement table:
                 return [WordTable.Of(table, this), Spacer];
             case var _ when classes.Contains("heads"):
-                return [SideBySide(element, [SheetLayout.Head, lineWidth - SheetLayout.Head], WordStyles.Head), Spacer];
+                return
+                [
+                    SideBySide(
+                        element,
+                        [PaperLayout.LetterheadLeftWidth, lineWidth - PaperLayout.LetterheadLeftWidth],
+                        WordStyles.Head
+                    ),
+                    Spacer,
+                ];
             case var _ when classes.Contains("ends"):
                 return
                 [
@@ -203,7 +211,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         var cell = new W.TableCell(properties);
         if (content is not null)
             cell.Append(
-                new WordBlocks(lists, width - 2 * SheetLayout.Padding)
+                new WordBlocks(lists, width - 2 * PaperLayout.Padding)
                     .ConvertCellContent(content, style)
                     .Select(block => block.Whole())
             );

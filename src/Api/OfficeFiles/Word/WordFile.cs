@@ -8,8 +8,8 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>One paper of a file.</summary>
 /// <param name="Html">as its template printed it</param>
 /// <param name="Code">the picture of the QR code that leads to its step; null if it has none</param>
-/// <param name="IsAcross">true for landscape; a paper with a wide table is always landscape</param>
-public readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsAcross = false)
+/// <param name="IsLandscape">true for landscape; a paper with a wide table is always landscape</param>
+public readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsLandscape = false)
 {
     /// <summary>One line at the foot of each of its pages; null or empty if it has none.</summary>
     public string? Footer { get; init; }
@@ -23,7 +23,7 @@ public readonly record struct WordPaper(string Html, byte[]? Code = null, bool I
         var picture = paper.QuerySelector("img.code");
         picture?.Remove();
         var code = picture?.GetAttribute("src")?.Split(',') is [_, var data] ? Convert.FromBase64String(data) : null;
-        return new(paper.InnerHtml, code, IsAcross: paper.ClassList.Contains("register"));
+        return new(paper.InnerHtml, code, IsLandscape: paper.ClassList.Contains("register"));
     }
 }
 
@@ -55,7 +55,7 @@ public static class WordFile
                 var parsed = new ParsedPaper(paper);
                 foreach (var block in parsed.Blocks(lists))
                     block.WriteTo(body);
-                var section = margins.Of(paper with { IsAcross = parsed.IsAcross });
+                var section = margins.Of(paper with { IsLandscape = parsed.IsLandscape });
                 // every paper but the last ends with a paragraph that holds its section's page settings
                 if (at == papers.Count - 1)
                     body.WriteElement(section);

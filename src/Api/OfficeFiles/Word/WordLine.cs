@@ -15,13 +15,13 @@ internal sealed class WordLine
 
     private readonly List<OpenXmlElement> runs = [];
     private readonly StringBuilder words = new();
-    private Face face,
+    private TextFormat face,
         spaceFace;
     private bool hasText,
         hasPendingSpace;
     private int pendingBreaks;
 
-    public WordLine Add(INode node, Face around)
+    public WordLine Add(INode node, TextFormat around)
     {
         if (node is IText text)
             Add(PastedSigns.Replace(text.Data), around);
@@ -57,7 +57,7 @@ internal sealed class WordLine
     private static W.ParagraphProperties Styled(string style) =>
         new() { ParagraphStyleId = style == WordStyles.Body ? null : new W.ParagraphStyleId { Val = style } };
 
-    private void Add(string text, Face within)
+    private void Add(string text, TextFormat within)
     {
         // half an emoji, and signs that no file of this kind can hold, are left out
         foreach (var letter in text.EnumerateRunes())
@@ -78,7 +78,7 @@ internal sealed class WordLine
         (hasText, hasPendingSpace) = (false, false);
     }
 
-    private void Put(Rune letter, Face within)
+    private void Put(Rune letter, TextFormat within)
     {
         WritePending();
         Write(letter, within);
@@ -97,7 +97,7 @@ internal sealed class WordLine
         (hasText, hasPendingSpace) = (true, false);
     }
 
-    private void Write(Rune letter, Face within)
+    private void Write(Rune letter, TextFormat within)
     {
         if (within != face)
         {

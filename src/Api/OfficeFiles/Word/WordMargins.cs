@@ -31,22 +31,22 @@ internal sealed class WordMargins(MainDocumentPart document)
                 Id = paper.Code is { } code ? AddCode(code) : emptyHeader,
             },
             .. FootersOf(paper),
-            paper.IsAcross
+            paper.IsLandscape
                 ? new W.PageSize
                 {
-                    Width = SheetLayout.Height,
-                    Height = SheetLayout.Width,
+                    Width = PaperLayout.Height,
+                    Height = PaperLayout.Width,
                     Orient = W.PageOrientationValues.Landscape,
                 }
-                : new W.PageSize { Width = SheetLayout.Width, Height = SheetLayout.Height },
+                : new W.PageSize { Width = PaperLayout.Width, Height = PaperLayout.Height },
             new W.PageMargin
             {
-                Top = SheetLayout.Top,
-                Bottom = SheetLayout.Bottom,
-                Left = SheetLayout.Left,
-                Right = SheetLayout.Right,
-                Header = SheetLayout.Edge,
-                Footer = SheetLayout.Edge,
+                Top = PaperLayout.Top,
+                Bottom = PaperLayout.Bottom,
+                Left = PaperLayout.Left,
+                Right = PaperLayout.Right,
+                Header = PaperLayout.Edge,
+                Footer = PaperLayout.Edge,
                 Gutter = 0,
             },
             new W.PageNumberType { Start = 1 },
@@ -107,7 +107,7 @@ internal sealed class WordMargins(MainDocumentPart document)
     private static WP.Inline Picture(string id, uint number)
     {
         const string Name = "Mã mở bước của văn bản";
-        const long Size = SheetLayout.Code;
+        const long Size = PaperLayout.QrCodeSize;
         return new WP.Inline(
             new WP.Extent { Cx = Size, Cy = Size },
             new WP.DocProperties

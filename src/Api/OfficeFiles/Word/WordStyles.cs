@@ -1,5 +1,5 @@
 using DocumentFormat.OpenXml;
-using static Procedures.Api.OfficeFiles.Word.SheetLayout;
+using static Procedures.Api.OfficeFiles.Word.PaperLayout;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
@@ -41,12 +41,12 @@ internal static class WordStyles
 
     public sealed record ParagraphStyle(string Id, string Name)
     {
-        public int Size { get; init; } = Letters;
+        public int Size { get; init; } = BodyFontSize;
         public bool Bold { get; init; }
         public bool Italic { get; init; }
         public bool Capitals { get; init; }
         public bool Underlined { get; init; }
-        public W.JustificationValues Stands { get; init; } = W.JustificationValues.Both;
+        public W.JustificationValues Alignment { get; init; } = W.JustificationValues.Both;
         public int FirstLine { get; init; }
         public int Left { get; init; }
         public int Right { get; init; }
@@ -58,12 +58,12 @@ internal static class WordStyles
 
     private static readonly ParagraphStyle[] Paragraphs =
     [
-        new(Body, "Normal") { FirstLine = Indent, After = SheetLayout.Between },
-        new(Head, "Đầu văn bản") { Stands = Centre },
+        new(Body, "Normal") { FirstLine = Indent, After = PaperLayout.ParagraphSpacing },
+        new(Head, "Đầu văn bản") { Alignment = Centre },
         new(Title, "Tên loại văn bản")
         {
-            Stands = Centre,
-            Size = SheetLayout.Title,
+            Alignment = Centre,
+            Size = PaperLayout.TitleFontSize,
             Bold = true,
             Capitals = true,
             Before = 240,
@@ -72,105 +72,105 @@ internal static class WordStyles
         },
         new(About, "Trích yếu")
         {
-            Stands = Centre,
+            Alignment = Centre,
             Bold = true,
             StaysWithNext = true,
         },
         new(Dashes, "Gạch dưới trích yếu")
         {
-            Stands = Centre,
+            Alignment = Centre,
             After = 240,
             StaysWithNext = true,
         },
         new(Letter, "Trích yếu công văn")
         {
-            Stands = Centre,
-            Size = Small,
+            Alignment = Centre,
+            Size = SmallFontSize,
             Italic = true,
             Height = 300,
-            Right = SheetLayout.Across - SheetLayout.Head,
+            Right = PaperLayout.TextWidth - PaperLayout.LetterheadLeftWidth,
             After = 240,
         },
         new(Ground, "Căn cứ")
         {
             Italic = true,
             FirstLine = Indent,
-            After = SheetLayout.Between,
+            After = PaperLayout.ParagraphSpacing,
         },
         new(Act, "Quyết nghị")
         {
-            Stands = Centre,
+            Alignment = Centre,
             Bold = true,
             Capitals = true,
-            Before = SheetLayout.Between,
+            Before = PaperLayout.ParagraphSpacing,
             After = 240,
             StaysWithNext = true,
         },
         new(Section, "Đề mục")
         {
-            Stands = W.JustificationValues.Left,
+            Alignment = W.JustificationValues.Left,
             Bold = true,
-            Before = SheetLayout.Between,
-            After = SheetLayout.Between,
+            Before = PaperLayout.ParagraphSpacing,
+            After = PaperLayout.ParagraphSpacing,
             StaysWithNext = true,
         },
         new(Restricted, "Dấu hạn chế")
         {
-            Stands = W.JustificationValues.Right,
+            Alignment = W.JustificationValues.Right,
             Bold = true,
-            After = SheetLayout.Between,
+            After = PaperLayout.ParagraphSpacing,
         },
         new(Void, "Hết hiệu lực")
         {
-            Stands = Centre,
+            Alignment = Centre,
             Bold = true,
             Capitals = true,
             After = 240,
         },
         new(Footer, "Ghi chú cuối trang")
         {
-            Stands = Centre,
-            Size = FooterLetters,
+            Alignment = Centre,
+            Size = FooterFontSize,
             Bold = true,
             Height = FooterLine,
             After = FooterAt - Edge,
         },
-        new(Recipients, "Nơi nhận") { Stands = W.JustificationValues.Left, Underlined = true },
+        new(Recipients, "Nơi nhận") { Alignment = W.JustificationValues.Left, Underlined = true },
         new(Recipient, "Dòng nơi nhận")
         {
-            Stands = W.JustificationValues.Left,
-            Size = Small,
+            Alignment = W.JustificationValues.Left,
+            Size = SmallFontSize,
             Height = 300,
         },
-        new(Sign, "Người ký") { Stands = Centre },
+        new(Sign, "Người ký") { Alignment = Centre },
         new(SignRoom, "Chỗ ký")
         {
-            Stands = Centre,
+            Alignment = Centre,
             Italic = true,
-            After = Signing,
+            After = SignatureHeight,
         },
         new(Room, "Chỗ ghi tay")
         {
             Italic = true,
             FirstLine = Indent,
-            After = Signing,
+            After = SignatureHeight,
         },
-        new(Item, "Danh sách") { Left = 2 * Indent, After = SheetLayout.Between },
+        new(Item, "Danh sách") { Left = 2 * Indent, After = PaperLayout.ParagraphSpacing },
         new(Rule, "Đường kẻ") { Height = 120, After = 240 },
         new(WordStyles.Between, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
-        new(Cell, "Ô của bảng") { Stands = W.JustificationValues.Left },
-        new(CellHead, "Đầu bảng") { Stands = Centre, Bold = true },
+        new(Cell, "Ô của bảng") { Alignment = W.JustificationValues.Left },
+        new(CellHead, "Đầu bảng") { Alignment = Centre, Bold = true },
         new(SmallCell, "Ô của bảng nhiều cột")
         {
-            Stands = W.JustificationValues.Left,
-            Size = Small,
+            Alignment = W.JustificationValues.Left,
+            Size = SmallFontSize,
             Height = 300,
         },
         new(SmallCellHead, "Đầu bảng nhiều cột")
         {
-            Stands = Centre,
+            Alignment = Centre,
             Bold = true,
-            Size = Small,
+            Size = SmallFontSize,
             Height = 300,
         },
     ];
@@ -192,8 +192,8 @@ internal static class WordStyles
                             ComplexScript = Typeface,
                             EastAsia = Typeface,
                         },
-                        new W.FontSize { Val = $"{Letters}" },
-                        new W.FontSizeComplexScript { Val = $"{Letters}" },
+                        new W.FontSize { Val = $"{BodyFontSize}" },
+                        new W.FontSizeComplexScript { Val = $"{BodyFontSize}" },
                         new W.Languages { Val = "vi-VN" }
                     )
                 ),
@@ -208,7 +208,7 @@ internal static class WordStyles
                 new W.StyleParagraphProperties(
                     new W.SpacingBetweenLines
                     {
-                        Before = $"{NumberAt - SheetLayout.Edge}",
+                        Before = $"{NumberAt - PaperLayout.Edge}",
                         After = "0",
                         Line = "240",
                         LineRule = W.LineSpacingRuleValues.Auto,
@@ -225,7 +225,7 @@ internal static class WordStyles
                 new W.StyleName { Val = "Tiêu đề trên cùng" },
                 new W.StyleRunProperties(
                     new W.Bold(),
-                    new W.FontSize { Val = $"{SheetLayout.Nation}" },
+                    new W.FontSize { Val = $"{PaperLayout.PartyNameFontSize}" },
                     new W.Underline { Val = W.UnderlineValues.Single }
                 )
             )
@@ -269,7 +269,7 @@ internal static class WordStyles
             font.Append(new W.Italic());
         if (paragraph.Capitals)
             font.Append(new W.Caps());
-        if (paragraph.Size != Letters)
+        if (paragraph.Size != BodyFontSize)
             font.Append(
                 new W.FontSize { Val = $"{paragraph.Size}" },
                 new W.FontSizeComplexScript { Val = $"{paragraph.Size}" }
@@ -294,7 +294,7 @@ internal static class WordStyles
             paragraph.Id == Item
                 ? new W.Indentation { Left = $"{paragraph.Left}", Hanging = $"{Indent}" }
                 : new W.Indentation { FirstLine = $"{paragraph.FirstLine}", Right = $"{paragraph.Right}" },
-            new W.Justification { Val = paragraph.Stands }
+            new W.Justification { Val = paragraph.Alignment }
         );
 
         var isBody = paragraph.Id == Body;
@@ -339,7 +339,7 @@ internal static class WordStyles
         var properties = new W.StyleTableProperties();
         if (edges.Length > 0)
             properties.Append(new W.TableBorders(edges));
-        var above = padding == 0 ? "0" : $"{Above}";
+        var above = padding == 0 ? "0" : $"{VerticalPadding}";
         properties.Append(
             new W.TableCellMarginDefault(
                 new W.TopMargin { Width = above, Type = W.TableWidthUnitValues.Dxa },

@@ -36,8 +36,8 @@ internal sealed class WordTable
         var measured = new ColumnWidths(MostColumns);
         foreach (var row in Rows(table))
         foreach (var (cell, column, columnSpan, _) in row.Cells)
-            measured.Take(column, columnSpan, cell.TextContent);
-        widths = measured.Within(blocks.Across, SheetLayout.Padding);
+            measured.Measure(column, columnSpan, cell.TextContent);
+        widths = measured.FitTo(blocks.LineWidth, PaperLayout.Padding);
     }
 
     public static Block Of(IHtmlTableElement table, WordBlocks blocks)

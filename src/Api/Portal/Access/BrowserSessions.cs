@@ -23,7 +23,7 @@ public sealed class BrowserSessions(Sessions sessions)
     }
 
     /// <summary>Keeps this browser signed in after an act that has ended all sessions. Its earlier cookie is no longer valid.</summary>
-    public async Task KeepAsync(HttpContext http, Viewer viewer, Account account)
+    public async Task RenewAsync(HttpContext http, Viewer viewer, Account account)
     {
         if (viewer.Session is not { } session)
             return;

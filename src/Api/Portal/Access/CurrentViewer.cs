@@ -22,7 +22,7 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     public Language Language => accessor.HttpContext?.Language() ?? Language.Vietnamese;
 
     /// <summary>The page is fetched to be stored on a device.</summary>
-    public bool AsksForCopy =>
+    public bool IsOfflineCopy =>
         accessor.HttpContext?.Request is { Method: "GET" } request && request.Headers.ContainsKey("Offline-Copy");
 
     public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
@@ -36,8 +36,8 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
         if (viewer is not null)
             viewer = viewer with
             {
-                OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime),
-                ReadsCopy = AsksForCopy,
+                HasOneTimePassword = user.HasClaim(claim => claim.Type == AccountClaims.OneTime),
+                IsOfflineCopy = IsOfflineCopy,
             };
         cache = (id, viewer);
         return viewer;
@@ -45,17 +45,17 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 }
 
 /// <summary>The viewer and the request, as a parameter of an endpoint. <see cref="Policies.SignedIn"/> has already found the viewer.</summary>
-public sealed record Asking(Viewer Viewer, HttpContext Http)
+public sealed record Caller(Viewer Viewer, HttpContext Http)
 {
     public Language Language { get; } = Http.Language();
     public CancellationToken Aborted => Http.RequestAborted;
 
     public ProblemHttpResult Refuse(Refusal refusal) => Problems.Of(refusal, Http);
 
-    public static async ValueTask<Asking?> BindAsync(HttpContext http, ParameterInfo parameter)
+    public static async ValueTask<Caller?> BindAsync(HttpContext http, ParameterInfo parameter)
     {
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().GetAsync();
-        return new Asking(
+        return new Caller(
             viewer ?? throw new BadHttpRequestException("signed out", StatusCodes.Status401Unauthorized),
             http
         );

@@ -74,9 +74,11 @@ public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : Authoriz
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().OfAsync(context.User);
         if (
             viewer is not null
-            && (viewer is { OneTime: false, LacksSecondFactor: false } || requirement.AllowsUnfinishedAccount)
+            && (
+                viewer is { HasOneTimePassword: false, LacksSecondFactor: false } || requirement.AllowsUnfinishedAccount
+            )
             && (!requirement.Administrator || viewer.Administrator)
-            && (!requirement.KeepsRules || viewer.KeepsRules())
+            && (!requirement.KeepsRules || viewer.MayEditRules())
             && (!requirement.ClosesCases || viewer.MayCloseInBulk())
         )
             context.Succeed(requirement);

@@ -17,7 +17,7 @@ public sealed record ProvenCode(Account Account, string Address);
 public sealed class SentCodes(
     IDataProtectionProvider protection,
     Logins logins,
-    Guesses guesses,
+    SignInThrottle guesses,
     CodeSender sender,
     TimeProvider clock
 )

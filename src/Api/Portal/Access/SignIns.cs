@@ -21,7 +21,7 @@ public sealed record SignInResult(Account? Account, Refusal? Refusal = null)
 /// </summary>
 public sealed class SignIns(
     Logins logins,
-    Guesses guesses,
+    SignInThrottle guesses,
     KnownBrowsers browsers,
     SecondFactors factors,
     PasswordProofs proofs,
@@ -51,8 +51,8 @@ public sealed class SignIns(
     );
     private static readonly Refusal TooManyCodes = new(
         TooManyFailures.Code,
-        $"Đã nhập sai mã {Guesses.MostCodes} lần. Đề nghị thử lại sau một giờ.",
-        $"{Guesses.MostCodes} codes were wrong. Try again in an hour."
+        $"Đã nhập sai mã {SignInThrottle.MostCodes} lần. Đề nghị thử lại sau một giờ.",
+        $"{SignInThrottle.MostCodes} codes were wrong. Try again in an hour."
     );
 
     /// <summary>This refusal is shown only after a correct password.</summary>
@@ -127,27 +127,27 @@ public sealed class SignIns(
         if (userName.Length is 0 or > 100 || password.Length is 0 or > 1000)
             return new(null, WrongPassword);
         var place = knownPlace ?? browsers.PlaceOf(http, userName);
-        if (guesses.AreSpent(userName, place))
+        if (guesses.IsLockedOut(userName, place))
             return new(null, TooManyFailures);
         var account = await logins.FindAsync(userName, http.RequestAborted);
         // a fast answer must not reveal whether the account exists, so the slow hash is computed for everybody
         if (account is not { Enabled: true, PasswordHash: not null } || OneTimePasswords.IsHash(account.PasswordHash))
-            PasswordHashes.CheckAgainstNobody(password);
+            PasswordHashes.CheckAgainstDummy(password);
         var form = account is { Enabled: true, PasswordHash: { } hash }
-            ? PasswordHashes.FormThatFits(hash, password)
+            ? PasswordHashes.MatchingForm(hash, password)
             : null;
         // check again, so that parallel guesses get no more answers than sequential ones
-        if (guesses.AreSpent(userName, place))
+        if (guesses.IsLockedOut(userName, place))
             return new(null, TooManyFailures);
         if (account is null || form is null)
         {
-            guesses.Count(userName, place);
-            await RecordAsync(http, SignInWords.Failed, account, locksOut: guesses.AreSpent(userName, place));
+            guesses.RecordFailure(userName, place);
+            await RecordAsync(http, SignInAudit.Failed, account, locksOut: guesses.IsLockedOut(userName, place));
             return new(null, WrongPassword);
         }
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
         {
-            await RecordAsync(http, SignInWords.Failed, account, locksOut: false);
+            await RecordAsync(http, SignInAudit.Failed, account, locksOut: false);
             return new(null, OneTimeExpired(until));
         }
         if (!OneTimePasswords.IsHash(account.PasswordHash) && form != Credentials.Normalized(password))
@@ -162,17 +162,17 @@ public sealed class SignIns(
         if (string.IsNullOrWhiteSpace(code))
             return new(null, CodeNeeded);
         var place = browsers.PlaceOf(http, account.UserName);
-        if (guesses.AreCodesSpent(account.UserName, place))
+        if (guesses.AreCodesLockedOut(account.UserName, place))
             return new(null, TooManyCodes);
         // A wrong code is counted before anything is awaited, so that many guesses at once gain nothing.
         if (!factors.Accepts(factor, code) || !await factors.UseAsync(account, code, http.Origin()))
         {
-            guesses.CountCode(account.UserName, place);
+            guesses.RecordCodeFailure(account.UserName, place);
             await RecordAsync(
                 http,
-                SignInWords.CodeFailed,
+                SignInAudit.CodeFailed,
                 account,
-                locksOut: guesses.AreCodesSpent(account.UserName, place)
+                locksOut: guesses.AreCodesLockedOut(account.UserName, place)
             );
             return new(null, SecondFactors.WrongCode);
         }
@@ -190,6 +190,6 @@ public sealed class SignIns(
     {
         await log.RecordFailureAsync(failure, account, http.Origin());
         if (locksOut)
-            await log.RecordFailureAsync(SignInWords.LockedOut, account, http.Origin());
+            await log.RecordFailureAsync(SignInAudit.LockedOut, account, http.Origin());
     }
 }

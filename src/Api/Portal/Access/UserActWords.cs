@@ -4,8 +4,8 @@ namespace Procedures.Api.Portal.Access;
 public sealed record UserActWords(string Name, Text Title, Text Consequence, Text Button, Text Done)
 {
     /// <summary>The act is shown for confirmation first, because it cannot be undone or takes something away.</summary>
-    public bool Checked { get; init; } = true;
-    public bool Grave { get; init; }
+    public bool NeedsConfirmation { get; init; } = true;
+    public bool IsSerious { get; init; }
     public bool NeedsReason { get; init; }
 
     private static readonly UserActWords[] All =
@@ -31,7 +31,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã cấp mật khẩu.", "The password was given.")
         )
         {
-            Grave = true,
+            IsSerious = true,
         },
         new(
             "subject",
@@ -44,7 +44,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã lưu.", "Saved.")
         )
         {
-            Checked = false,
+            NeedsConfirmation = false,
         },
         new(
             "unlink",
@@ -57,7 +57,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã bỏ gắn.", "The link is gone.")
         )
         {
-            Grave = true,
+            IsSerious = true,
         },
         new(
             "disable",
@@ -70,7 +70,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã khóa tài khoản.", "The account was disabled.")
         )
         {
-            Grave = true,
+            IsSerious = true,
             NeedsReason = true,
         },
         new(
@@ -81,7 +81,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã mở lại tài khoản.", "The account was enabled again.")
         )
         {
-            Checked = false,
+            NeedsConfirmation = false,
             NeedsReason = true,
         },
         new(
@@ -105,7 +105,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã kết thúc chức danh. Việc đang mở được chuyển theo.", "The post was ended. Open work follows.")
         )
         {
-            Grave = true,
+            IsSerious = true,
         },
         new(
             "absence",
@@ -128,17 +128,17 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
             new("Đã lưu ngày cuối của lần vắng mặt.", "The last day was saved.")
         )
         {
-            Checked = false,
+            NeedsConfirmation = false,
         },
     ];
 
-    public static UserActWords? Named(string name) => All.FirstOrDefault(act => act.Name == name);
+    public static UserActWords? Find(string name) => All.FirstOrDefault(act => act.Name == name);
 
     public static Text? DoneWords(string? name) =>
         name switch
         {
             null => null,
             "contact" => new Text("Đã lưu thư điện tử, số di động.", "The contact details are saved."),
-            _ => Named(name)?.Done,
+            _ => Find(name)?.Done,
         };
 }

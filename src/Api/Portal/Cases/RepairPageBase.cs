@@ -35,7 +35,7 @@ public abstract class RepairPageBase : PortalPage
             || await Cases.CaseAsync(Viewer, new CaseId(guid), Language) is not { } found
         )
         {
-            NotThere();
+            ShowNotFound();
             return;
         }
         Fault = IsOffered(found) ? found.Faults.FirstOrDefault(fault => fault.Token == Token) : null;
@@ -45,13 +45,13 @@ public abstract class RepairPageBase : PortalPage
             return;
         }
         View = found;
-        Steps = (await Procedures.OneAsync(Viewer, found.Procedure.Id, Language))?.Steps ?? [];
+        Steps = (await Procedures.FindAsync(Viewer, found.Procedure.Id, Language))?.Steps ?? [];
     }
 
     /// <summary>Returns the posted repair. If none was chosen, it refuses the form and returns null.</summary>
     protected RepairAct? ChosenAct()
     {
-        if (Enum.TryParse<RepairAct>(PostedWord("repair"), out var act))
+        if (Enum.TryParse<RepairAct>(PostedText("repair"), out var act))
             return act;
         Refuse(FormErrors.At("act", T("Đề nghị chọn cách xử lý.", "Choose what to do.")));
         return null;

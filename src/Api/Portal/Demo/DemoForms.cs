@@ -43,7 +43,7 @@ public static class DemoForms
     private static async Task<IResult> ContinueAsync(
         HttpContext http,
         [FromForm] Guid id,
-        Asking caller,
+        Caller caller,
         DemoBarQueries bars
     )
     {
@@ -55,7 +55,7 @@ public static class DemoForms
     }
 
     /// <summary>It is an ordinary sign-in with the demo's password. An account with another password or a second factor asks for it.</summary>
-    private static async Task<IResult> SignInAsync(HttpContext http, DemoSeat seat)
+    private static async Task<IResult> SignInAsync(HttpContext http, DemoLogin seat)
     {
         var signIns = http.RequestServices.GetRequiredService<SignIns>();
         if (

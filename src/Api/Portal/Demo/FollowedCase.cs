@@ -15,7 +15,7 @@ internal static class FollowedCase
             ? new CaseId(followed)
             : null;
 
-    public static void Keep(HttpContext http, DemoSeat seat)
+    public static void Keep(HttpContext http, DemoLogin seat)
     {
         var options = new CookieOptions
         {

@@ -55,7 +55,7 @@ internal static class DeviceEndpoints
         }
     }
 
-    private static async Task<OfferedCopies> ListPages(Asking caller, DeviceQueries devices, DeviceTickets tickets)
+    private static async Task<OfferedCopies> ListPages(Caller caller, DeviceQueries devices, DeviceTickets tickets)
     {
         var pages = await devices.PagesAsync(caller.Viewer, caller.Language);
         var leftOut = Math.Max(0, pages.Count - MostCopies);

@@ -11,7 +11,7 @@ public abstract class StatisticsPageBase : PortalPage
     internal StepStatistics Statistics { get; set; } = default!;
 
     [Inject]
-    internal ProcedureQueries Drawings { get; set; } = default!;
+    internal ProcedureQueries Catalogue { get; set; } = default!;
 
     [SupplyParameterFromQuery]
     internal string? Procedure { get; set; }
@@ -30,7 +30,7 @@ public abstract class StatisticsPageBase : PortalPage
     /// <summary>Without a procedure in the address, the first is meant.</summary>
     private protected Task<StepStatisticsView?> ReadAsync()
     {
-        var procedure = Procedure ?? Drawings.List(Viewer, Language).Select(row => row.Id).FirstOrDefault("");
+        var procedure = Procedure ?? Catalogue.List(Viewer, Language).Select(row => row.Id).FirstOrDefault("");
         Query = new(
             procedure,
             Version ?? StatisticsQuery.AllVersions,

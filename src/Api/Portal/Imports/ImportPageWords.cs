@@ -21,7 +21,7 @@ internal static class ImportPageWords
                 (import.Counts.Error, Say("lỗi", "errors")),
             }
                 .Where(entry => entry.Item1 > 0)
-                .Select(entry => $"{Written.Number(entry.Item1)} {entry.Item2}")
+                .Select(entry => $"{DisplayFormat.Number(entry.Item1)} {entry.Item2}")
         );
         return import.State switch
         {

@@ -39,7 +39,7 @@ public abstract class LatePageBase : PortalPage
     {
         if (Late.FilterFor(Viewer, Organisation) is not { } filter)
         {
-            NotThere();
+            ShowNotFound();
             return;
         }
         Filter = filter with

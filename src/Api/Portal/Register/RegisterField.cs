@@ -14,7 +14,7 @@ public sealed record RegisterField(string Id, string Label, string? Value = null
     public bool IsDay { get; init; }
 
     /// <summary>The value is the register's current one, so leaving it is no change. In other fields the value is only a suggestion.</summary>
-    public bool Stands { get; init; }
+    public bool IsStoredValue { get; init; }
 
     /// <summary>Another entry of the register is chosen in it.</summary>
     public bool IsMember { get; init; }

@@ -12,13 +12,13 @@ public abstract class SeatPageBase : PortalPage
     [Inject]
     internal SeatCommands Commands { get; set; } = default!;
 
-    private protected DateOnly? TypedFrom => PostedForm.ParseDate(PostedWord("from"));
+    private protected DateOnly? TypedFrom => PostedForm.ParseDate(PostedText("from"));
 
-    private protected DateOnly? TypedTo => PostedForm.ParseDate(PostedWord("to"));
+    private protected DateOnly? TypedTo => PostedForm.ParseDate(PostedText("to"));
 
     /// <summary>What was typed into a field, or the day with which the form begins.</summary>
     private protected string? DayIn(string name, DateOnly? initial) =>
-        Posted.Count > 0 ? PostedWord(name) : Date(initial);
+        Posted.Count > 0 ? PostedText(name) : Date(initial);
 
     private protected async Task SaveAsync(SeatChange change, string nextPage)
     {
@@ -35,5 +35,5 @@ public abstract class SeatPageBase : PortalPage
             Go($"{nextPage}?done=saved");
     }
 
-    private bool IsInvalidDate(string name) => PostedWord(name) is { } typed && PostedForm.ParseDate(typed) is null;
+    private bool IsInvalidDate(string name) => PostedText(name) is { } typed && PostedForm.ParseDate(typed) is null;
 }

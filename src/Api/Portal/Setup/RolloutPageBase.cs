@@ -14,7 +14,7 @@ public sealed record RolloutForm(string To, string? Day, bool WithRunningPeriod)
     public RolloutPreviewView? Preview { get; init; }
 
     /// <summary>A hash of the change that was previewed. The button that applies it sends this back.</summary>
-    public string? Seen { get; init; }
+    public string? ChangeHash { get; init; }
 }
 
 /// <summary>A page that changes the switchboard. It applies only the very change whose preview the administrator has seen.</summary>
@@ -35,10 +35,10 @@ public abstract class RolloutPageBase : PortalPage
     internal RolloutCommands Commands { get; set; } = default!;
 
     private protected RolloutForm Form =>
-        new(PostedWord("to") ?? RolloutStates.On, PostedWord("day"), PostedWord("running") is not null)
+        new(PostedText("to") ?? RolloutStates.On, PostedText("day"), PostedText("running") is not null)
         {
             Preview = preview,
-            Seen = changeHash,
+            ChangeHash = changeHash,
         };
 
     internal static string WithUnits(string path, IEnumerable<int> units) =>
@@ -49,7 +49,7 @@ public abstract class RolloutPageBase : PortalPage
         var day = PostedForm.ParseDate(Form.Day);
         var change = new RolloutChange(cells, Form.To, day, FromNextPeriod: !Form.WithRunningPeriod, restOff);
         changeHash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(change))));
-        if (PostedWord("seen") == changeHash)
+        if (PostedText("seen") == changeHash)
             await ApplyAsync(change);
         else
             await PreviewAsync(change);

@@ -164,7 +164,10 @@ public static class AuditLog
         );
 
     /// <summary>Reads the entry that an earlier identical request wrote: the hash of its content, and whom it was about.</summary>
-    public static Query Answered(Idempotency idempotency, Action<string?, PersonId, OrganisationId?> onEntry) =>
+    public static Query ReadingEarlierRequest(
+        Idempotency idempotency,
+        Action<string?, PersonId, OrganisationId?> onEntry
+    ) =>
         new(ReadKey.With(idempotency.User, idempotency.Route, idempotency.Key), row =>
             onEntry(row.TextOrNull(0), row.Person(1), row.OrganisationOrNull(2))
         );

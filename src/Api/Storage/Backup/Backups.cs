@@ -42,10 +42,10 @@ public sealed class Backups
     /// <returns>advice about the key, for whoever keeps the file</returns>
     public async Task<Text> WriteAsync(string file, bool forTests = false, CancellationToken cancel = default)
     {
-        if (store is SqliteStore { IsThere: true } stopped && await LacksRoomToOpenAsync(stopped, cancel))
+        if (store is SqliteStore { FileExists: true } stopped && await LacksRoomToOpenAsync(stopped, cancel))
             return await WriteFromCopyAsync(stopped, file, forTests, cancel);
         if (!await store.ExistsAsync(cancel))
-            throw Absent();
+            throw MissingDatabase();
         if (File.Exists(file))
             throw new ConfigurationFaultException(
                 $"Đã có tệp {file}; đề nghị ghi tên khác.",
@@ -87,7 +87,7 @@ public sealed class Backups
     private async Task WriteThroughAsync(string plainFile, string part, bool forTests, CancellationToken cancel)
     {
         // only its owner may read the file: it holds all the office's data and the keys of its sessions
-        await using (File.Open(plainFile, Private(FileMode.Create))) { }
+        await using (File.Open(plainFile, OwnerOnly(FileMode.Create))) { }
         progress.Begin("Đang chép cơ sở dữ liệu", "Copying the database");
         if (store is SqliteStore sqlite)
             await sqlite.SaveAsync(plainFile, cancel);
@@ -99,7 +99,7 @@ public sealed class Backups
         if (key.Value is { } secret)
         {
             await using var from = File.OpenRead(plainFile);
-            await using var to = File.Open(part, Private(FileMode.Create));
+            await using var to = File.Open(part, OwnerOnly(FileMode.Create));
             EncryptedFile.Write(from, to, secret);
         }
         else if (plainFile != part)
@@ -128,7 +128,7 @@ public sealed class Backups
         CancellationToken cancel
     )
     {
-        await database.OwnAsync(cancel);
+        await database.ClaimAsync(cancel);
         Text? advice = null;
         await WorkFolders.WithFileAsync(database, async copy =>
         {
@@ -174,7 +174,7 @@ public sealed class Backups
     {
         try
         {
-            return EncryptedFile.Is(file) && !EncryptedFile.Opens(file, secret);
+            return EncryptedFile.IsEncrypted(file) && !EncryptedFile.CanOpen(file, secret);
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
@@ -187,7 +187,7 @@ public sealed class Backups
     {
         if (!File.Exists(file))
             throw new ConfigurationFaultException($"Không có tệp {file}.", $"There is no file {file}.");
-        await store.OwnAsync(cancel);
+        await store.ClaimAsync(cancel);
         if (await IsUsedAsync(cancel))
             throw new ConfigurationFaultException(
                 "Nơi khôi phục đã có dữ liệu. Đề nghị dừng máy chủ rồi chuyển tệp cũ đi nơi khác (SQLite), hoặc tạo cơ sở dữ liệu mới (PostgreSQL).",
@@ -198,7 +198,7 @@ public sealed class Backups
         try
         {
             progress.Begin("Đang đọc tệp", "Reading the file");
-            if (EncryptedFile.Is(file))
+            if (EncryptedFile.IsEncrypted(file))
                 await DecryptAsync(file, copy);
             else
                 await CopyFileAsync(file, copy, cancel);
@@ -262,7 +262,7 @@ public sealed class Backups
                 $"{file} is encrypted. Write the Backup:Key of the day on which it was made into the settings."
             );
         await using var from = File.OpenRead(file);
-        await using var to = File.Open(copy, Private(FileMode.Create));
+        await using var to = File.Open(copy, OwnerOnly(FileMode.Create));
         try
         {
             EncryptedFile.Read(from, to, secret);
@@ -277,7 +277,7 @@ public sealed class Backups
         }
     }
 
-    public static ConfigurationFaultException Absent() =>
+    public static ConfigurationFaultException MissingDatabase() =>
         new(
             "Chưa có cơ sở dữ liệu ở nơi đã ghi. Đề nghị kiểm tra Database:Sqlite (--data) hoặc Database:Postgres (--postgres).",
             "There is no database of this program there. Check Database:Sqlite (--data) or Database:Postgres (--postgres)."
@@ -370,7 +370,7 @@ public sealed class Backups
     private async Task<bool> IsUsedAsync(CancellationToken cancel)
     {
         if (store is SqliteStore sqliteStore)
-            return sqliteStore.IsThere;
+            return sqliteStore.FileExists;
         if (!await store.ExistsAsync(cancel))
             return false;
         return await store.AnyAsync(AnySetting.With(), cancel);
@@ -379,12 +379,12 @@ public sealed class Backups
     private static async Task CopyFileAsync(string file, string copy, CancellationToken cancel)
     {
         await using var from = File.OpenRead(file);
-        await using var to = File.Open(copy, Private(FileMode.Create));
+        await using var to = File.Open(copy, OwnerOnly(FileMode.Create));
         await from.CopyToAsync(to, cancel);
     }
 
     /// <summary>Returns options for a file that only its owner can read and write.</summary>
-    internal static FileStreamOptions Private(FileMode mode)
+    internal static FileStreamOptions OwnerOnly(FileMode mode)
     {
         var options = new FileStreamOptions { Mode = mode, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())

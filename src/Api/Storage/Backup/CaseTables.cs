@@ -39,11 +39,11 @@ internal sealed class CaseTables
             Put(row);
         foreach (var row in rows.Assignees)
             Put(row);
-        foreach (var left in rows.Left)
+        foreach (var left in rows.FormerAssignees)
             assignees.Remove(left);
         foreach (var row in rows.Knowers)
             Put(row);
-        if (rows.DrawsCircle)
+        if (rows.CreatesCircle)
         {
             foreach (var past in assignees.Where(pair => pair.Value.Box == WorkItemAssigneeRow.Past).ToArray())
                 assignees.Remove(past.Key);

@@ -15,7 +15,7 @@ internal static class EncryptedFile
     private const int HashCountCode = 0xC0;
 
     /// <summary>Checks whether the file begins like an OpenPGP message. A database file begins with letters.</summary>
-    public static bool Is(string file)
+    public static bool IsEncrypted(string file)
     {
         using var stream = File.OpenRead(file);
         // the packet of a passphrase-encrypted session key, in the old or the new header format
@@ -38,7 +38,7 @@ internal static class EncryptedFile
     }
 
     /// <summary>Checks whether the key fits the file, without reading the rest of it.</summary>
-    public static bool Opens(string file, string key)
+    public static bool CanOpen(string file, string key)
     {
         using var stream = File.OpenRead(file);
         return Open(stream, key) is not null;

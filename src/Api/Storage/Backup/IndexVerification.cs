@@ -31,7 +31,7 @@ internal sealed class IndexVerification(IDatabase database)
     public async Task BeginAsync(CancellationToken cancel) =>
         waiting = (await SearchQueue.AllAsync(database, cancel))?.Values.ToHashSet();
 
-    public async Task<bool> AgreesAsync(CaseAsStored stored, CaseState state, DefinitionBook definitions)
+    public async Task<bool> AgreesAsync(CaseAsStored stored, CaseState state, DefinitionCatalogue definitions)
     {
         var key = new IndexKey(stored.Id, Person: null);
         if (waiting?.Contains(key) != false || stored.AlteredPapers.Count > 0)

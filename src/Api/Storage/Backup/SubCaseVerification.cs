@@ -70,7 +70,7 @@ internal static class SubCaseVerification
     /// <summary>Lists the sums that do not match their rows.</summary>
     public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel) =>
         await database.ListAsync(
-            SubCaseStatements.ReadWrong.With(),
+            SubCaseStatements.ReadMismatches.With(),
             row =>
                 $"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say",
             cancel

@@ -72,7 +72,7 @@ internal static class TestCopy
             await copy.WriteAsync([.. HistoryRedactions.Select(sql => new Statement(sql).With())], cancel);
             // the index may lag behind a case that has become restricted
             await copy.WriteAsync(SearchQueue.Clearing(copy), cancel);
-            await using (File.Open(file, Backups.Private(FileMode.Create))) { }
+            await using (File.Open(file, Backups.OwnerOnly(FileMode.Create))) { }
             await copy.SaveAsync(file, cancel);
         }
         finally
@@ -90,7 +90,7 @@ internal static class TestCopy
         yield return $"delete from settings where name like '{RestrictedFaultStore.Key}%'";
         yield return $"""
             delete from case_numbers where exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
-            and not exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.Open} and c.number like case_numbers.prefix || '%')
+            and not exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.Unrestricted} and c.number like case_numbers.prefix || '%')
             """;
         yield return $"delete from outbox where case_id is null and {ByClass.NeedToKnow}";
         using var db = copy.Open();

@@ -156,7 +156,7 @@ public sealed class Verification(
     {
         var found = await CheckAsync(ids, cancel);
         for (var at = 0; at < found.Length; at++)
-        for (var retry = 0; found[at].Found.IsWrong && retry < 2; retry++)
+        for (var retry = 0; found[at].Found.HasFaults && retry < 2; retry++)
             found[at] = (await CheckAsync([found[at].Id], cancel)).Single();
         return found;
     }
@@ -242,7 +242,7 @@ public sealed class Verification(
         if (state!.Version != stored.Version || CaseStatusNames.NameOf(state.Status) != stored.Status)
             count.Add(id, "version or status is not that of the state");
         stored.Tables.Compare(replayed, id, count);
-        if (!count.IsWrong && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
+        if (!count.HasFaults && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
             count.Add(id, $"the search index has other words; {IndexVerification.Advice}");
         return state;
     }

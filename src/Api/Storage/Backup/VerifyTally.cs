@@ -17,7 +17,7 @@ internal sealed class VerifyTally
         MemberRows,
         Anchors;
 
-    public bool IsWrong => faultCount > 0;
+    public bool HasFaults => faultCount > 0;
 
     public void Add(CaseId id, string fault) => Add($"{id}: {fault}");
 

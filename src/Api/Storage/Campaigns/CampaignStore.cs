@@ -83,7 +83,7 @@ public sealed class CampaignStore(IDatabase database)
     );
     private static readonly Statement ReadRunningWithin = new(
         $"""
-        select {Columns} from campaigns p where state = 'running' and {ByClass.Open}
+        select {Columns} from campaigns p where state = 'running' and {ByClass.Unrestricted}
         and exists (select 1 from {CaseRows.ForSystem} c where c.id = p.case_id and {CaseRows.NotMistaken})
         and exists (select 1 from sub_cases s where s.parent = p.case_id and s.unit_path >= $1:text and s.unit_path < $2:text)
         order by launched_at desc, case_id desc
@@ -212,7 +212,7 @@ public sealed class CampaignStore(IDatabase database)
         );
 
     /// <summary>Checks whether any campaign is not over yet.</summary>
-    public async Task<bool> IsAnyAsync(CancellationToken cancel) => await database.AnyAsync(ReadAny.With(), cancel);
+    public async Task<bool> AnyActiveAsync(CancellationToken cancel) => await database.AnyAsync(ReadAny.With(), cancel);
 
     /// <summary>The steps of a case that have been launched.</summary>
     public Task<ImmutableArray<StoredCampaign>> OfAsync(CaseId @case, CancellationToken cancel = default) =>
@@ -222,7 +222,7 @@ public sealed class CampaignStore(IDatabase database)
     /// Returns the campaigns that the reader may open or that count somebody in the reader's units, the latest first. Restricted
     /// campaigns are included, so the caller must check who may know each.
     /// </summary>
-    public async Task<List<CampaignHead>> BeforeAsync(
+    public async Task<List<CampaignHead>> LaunchedBeforeAsync(
         ReadScope scope,
         Instant launched,
         CaseId after,
@@ -277,9 +277,9 @@ public sealed class CampaignStore(IDatabase database)
             cancel
         );
 
-    public Task LayAsync(
+    public Task AddToScopeAsync(
         StoredCampaign campaign,
-        IEnumerable<InScope> block,
+        IEnumerable<ScopeSubject> block,
         OrganisationDirectory directory,
         DateOnly today,
         CancellationToken cancel
@@ -309,7 +309,7 @@ public sealed class CampaignStore(IDatabase database)
             async transaction =>
             {
                 await transaction.CommitAsync(calls);
-                ValueList.GiveBack(calls);
+                ValueList.ReturnToPool(calls);
                 return true;
             },
             cancel
@@ -325,11 +325,11 @@ public sealed class CampaignStore(IDatabase database)
     }
 
     /// <summary>Marks the scope as complete. After this, it changes only through logged rows.</summary>
-    public Task LaidAsync(StoredCampaign campaign, CancellationToken cancel) =>
+    public Task CompleteScopeAsync(StoredCampaign campaign, CancellationToken cancel) =>
         database.WriteAsync(
             [
-                SubCaseStatements.HoldCampaign.With(campaign.Id, campaign.Step),
-                SubCaseStatements.CountLaid.With(campaign.Id, campaign.Step),
+                SubCaseStatements.LockCampaign.With(campaign.Id, campaign.Step),
+                SubCaseStatements.CountNewScope.With(campaign.Id, campaign.Step),
                 .. ExclusionRecordsOf(campaign),
                 MarkScopeComplete.With(campaign.Id, campaign.Step),
             ],
@@ -346,7 +346,7 @@ public sealed class CampaignStore(IDatabase database)
             $"{values[..^1]}{(values.Length > 2 ? "," : "")}{JsonSerializer.Serialize(exclusionRecord.Reason)}:\"";
         return
         [
-            SubCaseStatements.NoteExcluded.With(
+            SubCaseStatements.RecordExcluded.With(
                 campaign.Id,
                 campaign.Step,
                 exclusionRecord.Record,
@@ -360,11 +360,11 @@ public sealed class CampaignStore(IDatabase database)
     }
 
     /// <summary>Marks all cases as opened. Returns false if somebody entered the scope in the meantime.</summary>
-    public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) =>
+    public async Task<bool> TryMarkRunningAsync(StoredCampaign campaign, CancellationToken cancel) =>
         (await database.WriteAsync([MarkRunning.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
 
     /// <returns>false when it is in another state by now</returns>
-    public async Task<bool> MoveAsync(
+    public async Task<bool> TryChangeStateAsync(
         StoredCampaign campaign,
         string from,
         string to,
@@ -598,7 +598,7 @@ public sealed class CampaignStore(IDatabase database)
         );
 
     /// <summary>Returns how many sub-cases the campaign still waits for.</summary>
-    public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel) =>
+    public async Task<int> CountOpenAsync(StoredCampaign campaign, CancellationToken cancel) =>
         await database.OneAsync(ReadOpen.With(campaign.Id, campaign.Step), row => (int)row.Long(0), cancel);
 
     /// <summary>Returns those of the campaigns that still wait for a sub-case.</summary>
@@ -641,11 +641,14 @@ public sealed class CampaignStore(IDatabase database)
         ListAsync(ReadRunningWithin.With(path, UnitPaths.EndOf(path)), default);
 
     /// <summary>Whether the launching step is this person's work.</summary>
-    public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
+    public Task<bool> IsAssigneeAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
         database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
 
     /// <summary>Returns everybody who is assigned to the launching step.</summary>
-    public Task<List<(PersonId Person, string Name)>> KeepersAsync(StoredCampaign campaign, CancellationToken cancel) =>
+    public Task<List<(PersonId Person, string Name)>> AssigneesAsync(
+        StoredCampaign campaign,
+        CancellationToken cancel
+    ) =>
         database.ListAsync(ReadAssignees.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
 
     /// <summary>Returns the launching cases whose campaigns count somebody in one of these units.</summary>

@@ -47,7 +47,7 @@ public sealed class OrganisationSnapshot
         return snapshot;
     }
 
-    public Value Noted(OrganisationId organisation, string name) =>
+    public Value RecordedValue(OrganisationId organisation, string name) =>
         recordValues.GetValueOrDefault((organisation, name), Value.Empty);
 
     public int CountOf(OrganisationId organisation, bool officials) =>

@@ -14,7 +14,7 @@ internal static class RelatedCases
         $"""
         select s.case_id, coalesce(p.name, o.name), s.state, m.definition_version, s.step, s."row", {SubCaseStatements.Days}
         from sub_cases s join campaigns m on m.case_id = s.parent and m.step = s.step join organisations o on o.id = s.organisation left join persons p on p.id = s.person left join {CaseRows.ForSystem} c on c.id = s.case_id
-        where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and s.state in ('planned', 'open', 'done', 'ended') and (s.case_id is null or (s.case_id <> $4:case and c.procedure = $5:text and c.{ByClass.Open}))
+        where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and s.state in ('planned', 'open', 'done', 'ended') and (s.case_id is null or (s.case_id <> $4:case and c.procedure = $5:text and c.{ByClass.Unrestricted}))
         order by s.unit_path, s."row"
         """
     );

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>A subject in the scope of a launch.</summary>
 /// <param name="Excluded">why the subject gets no case: an id from the workflow</param>
-public sealed record InScope(
+public sealed record ScopeSubject(
     ScopeKey Key,
     OrganisationId Organisation,
     PersonId? Person,

@@ -69,7 +69,7 @@ internal static class SubCaseCalls
             ? []
             :
             [
-                SubCaseStatements.HoldCase.With(after.Id),
+                SubCaseStatements.LockCase.With(after.Id),
                 SubCaseStatements.UncountCase.With(after.Id),
                 put,
                 SubCaseStatements.CountCase.With(after.Id),
@@ -78,7 +78,7 @@ internal static class SubCaseCalls
 
     /// <summary>Whether it is one of the calls by which <see cref="OfSubCase"/> counts a case again.</summary>
     public static bool IsRecount(Call call) =>
-        call.Statement == SubCaseStatements.HoldCase
+        call.Statement == SubCaseStatements.LockCase
         || call.Statement == SubCaseStatements.UncountCase
         || call.Statement == SubCaseStatements.Put
         || call.Statement == SubCaseStatements.CountCase;
@@ -87,10 +87,10 @@ internal static class SubCaseCalls
     public static IEnumerable<Call> RecountTogether(IEnumerable<Call> calls)
     {
         var byStatement = calls.ToLookup(call => call.Statement);
-        var cases = byStatement[SubCaseStatements.HoldCase].Select(call => call.Values[0]);
+        var cases = byStatement[SubCaseStatements.LockCase].Select(call => call.Values[0]);
         return
         [
-            .. SubCaseStatements.HoldCases.Calls(cases),
+            .. SubCaseStatements.LockCases.Calls(cases),
             .. SubCaseStatements.UncountCases.Calls(cases),
             .. byStatement[SubCaseStatements.Put],
             .. SubCaseStatements.CountCases.Calls(cases),
@@ -130,11 +130,15 @@ internal static class SubCaseCalls
                     );
                     break;
                 case AskingEnded { Discarded: true } discarded:
-                    yield return SubCaseStatements.EndAsking.With(after.Id, discarded.Step, CampaignStates.Discarded);
+                    yield return SubCaseStatements.EndWithSubCases.With(
+                        after.Id,
+                        discarded.Step,
+                        CampaignStates.Discarded
+                    );
                     yield return SubCaseStatements.AnnulExcluded.With($"{after.Id}/{discarded.Step}", entry.At);
                     break;
                 case AskingEnded ended:
-                    yield return SubCaseStatements.EndAsking.With(
+                    yield return SubCaseStatements.EndWithSubCases.With(
                         after.Id,
                         ended.Step,
                         ended.Answered ? CampaignStates.Answered : CampaignStates.Withdrawn
@@ -177,7 +181,7 @@ internal static class SubCaseCalls
         foreach (var change in adjusted.Changes)
         {
             object?[] row = [after.Id, adjusted.Step, change.Row, change.Row];
-            yield return SubCaseStatements.HoldRows.With(row);
+            yield return SubCaseStatements.LockRows.With(row);
             yield return SubCaseStatements.UncountRows.With(row);
             yield return change.Added
                 ? SubCaseStatements.Plan.With(

@@ -101,7 +101,7 @@ internal static class SubCaseStatements
     /// Counts a newly stored scope, in which each subject is planned or has a reason for getting no case. Similar rows are grouped first,
     /// because all other writers wait for this.
     /// </summary>
-    public static readonly Statement CountLaid = new(
+    public static readonly Statement CountNewScope = new(
         $"""
         insert into sub_case_counts (parent, step, organisation, counted, n)
         select $1:case, $2:text, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {PrefixedKey} from
@@ -160,7 +160,7 @@ internal static class SubCaseStatements
     /// one consistent moment, even during writes. A campaign that is still preparing is left out: its rows are counted when the last of
     /// them is written.
     /// </summary>
-    public static readonly Statement ReadWrong = new(
+    public static readonly Statement ReadMismatches = new(
         $"""
         select parent, step, grassroots, counted, cast(sum(n) as integer) from
         (select parent, step, grassroots, counted, 1 as n from (select parent, step, grassroots, {PrefixedKey} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k) two) one where counted is not null
@@ -171,17 +171,17 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Locks a sub-case's row before it is recounted.</summary>
-    public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1:case");
-    public static readonly ManyStatement HoldCases = new(
+    public static readonly Statement LockCase = new("update sub_cases set state = state where case_id = $1:case");
+    public static readonly ManyStatement LockCases = new(
         "update sub_cases set state = state where case_id in ($keys:case)"
     )
     {
         KeepsPlan = true,
     };
-    public static readonly Statement HoldRows = new(
+    public static readonly Statement LockRows = new(
         "update sub_cases set state = state where parent = $1:case and step = $2:text and \"row\" >= $3:long and \"row\" <= $4:long"
     );
-    public static readonly Statement HoldUnit = new(
+    public static readonly Statement LockUnit = new(
         "update sub_cases set state = state where parent = $1:case and unit_path = $2:text"
     );
 
@@ -313,7 +313,7 @@ internal static class SubCaseStatements
         "update sub_cases set state = 'excluded', reason = $4:text where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
-    public static readonly Statement ReadStanding = new(
+    public static readonly Statement ReadScopeState = new(
         $"select s.state, s.done_on, c.number from sub_cases s left join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1:case and s.step = $2:text and s.\"row\" = $3:long"
     );
 
@@ -356,7 +356,7 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Writes a record in the register for everybody who gets no case, with the reason.</summary>
-    public static readonly Statement NoteExcluded = new(
+    public static readonly Statement RecordExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
         select $3:text, person, case when person is null then organisation end, unit_path, $4:day, $5:long, $6:text, $7:text || reason || $8:text from sub_cases where parent = $1:case and step = $2:text and state = 'excluded' and reason is not null
@@ -365,7 +365,7 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Locks the campaign before its scope is closed.</summary>
-    public static readonly Statement HoldCampaign = new(
+    public static readonly Statement LockCampaign = new(
         "update campaigns set state = state where case_id = $1:case and step = $2:text"
     );
 
@@ -374,7 +374,7 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Ends a campaign with a state that makes its cases end too.</summary>
-    public static readonly Statement EndAsking = new(
+    public static readonly Statement EndWithSubCases = new(
         "update campaigns set state = $3:text where case_id = $1:case and step = $2:text"
     );
 

@@ -38,15 +38,15 @@ public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name)
 /// <summary>Who has the open work of a case.</summary>
 /// <param name="IsOwn">it waits for the viewer</param>
 /// <param name="Sheet">its place on a shared sheet; restricted work has its own page</param>
-/// <param name="IsVeiled">it is somebody else's restricted step, so only its neutral name is shown</param>
+/// <param name="IsMasked">it is somebody else's restricted step, so only its neutral name is shown</param>
 public sealed record OpenWork(
     WorkItemKey Key,
     string Step,
-    PersonId? Holder,
+    PersonId? Assignee,
     DateOnly? Due,
     bool IsOwn,
     string? Sheet,
-    bool IsVeiled
+    bool IsMasked
 );
 
 /// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
@@ -102,7 +102,7 @@ public sealed class SubCaseStore(IDatabase database)
         Statements.GetOrAdd((filter, byDue), key => new Statement(
             $"""
             select {Columns} from sub_cases s left join {CaseRows.ForViewer} c on c.id = s.case_id left join persons p on p.id = s.person
-            where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text and (c.class is null or c.{ByClass.Open} or $10:flag) and $9:day is not null and ({key.Filter}) and ($14:long is null or s."row" >> 32 = $14)
+            where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text and (c.class is null or c.{ByClass.Unrestricted} or $10:flag) and $9:day is not null and ({key.Filter}) and ($14:long is null or s."row" >> 32 = $14)
             and ($11:text is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12:text is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
             and ($13:text is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))
             and {(

@@ -29,7 +29,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
         init => field = NullIfEmpty(value);
     }
 
-    public bool Holds(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
+    public bool Matches(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
         directory.Get(id) is var organisation
         && (Kind is null || organisation.Kind == Kind)
         && (Area is null || organisation.Area == Area)

@@ -13,6 +13,6 @@ internal readonly record struct AssignedWork(bool IsSecret, string Role, Organis
         new(((Confidentiality)row.Int(0)).IsNeedToKnow(), row.Text(1), row.Organisation(2), row.Text(3));
 
     /// <summary>Work that came through a post ends with that post.</summary>
-    public bool IsKeptIn(ReadScope scope) =>
-        How == WorkItemAssigneeRow.ByName || !scope.Lost.Contains((Role, Organisation));
+    public bool GivesAccessIn(ReadScope scope) =>
+        How == WorkItemAssigneeRow.ByName || !scope.LostPosts.Contains((Role, Organisation));
 }

@@ -52,7 +52,7 @@ internal static class CaseFilters
     }
 
     /// <summary>Applies the search, except for its words: see <see cref="RestrictedWords"/>.</summary>
-    public static IQueryable<CaseRow> Found(
+    public static IQueryable<CaseRow> MatchingSearch(
         this IQueryable<CaseRow> rows,
         CaseSearch search,
         ProceduresDb db,

@@ -69,8 +69,10 @@ internal sealed class CaseForReader
         {
             var found = new CaseForReader();
             object[] forReader = [id, scope.Person, CircleStatements.PostsOf(scope), scope.Now];
-            var ofCase = scope.IsHost ? ReadAny.With(id) : ReadCase.With(forReader);
-            var ofEntries = scope.IsHost ? StoredCases.ReadEntries.With(id, int.MaxValue) : ReadEntries.With(forReader);
+            var ofCase = scope.IsSystem ? ReadAny.With(id) : ReadCase.With(forReader);
+            var ofEntries = scope.IsSystem
+                ? StoredCases.ReadEntries.With(id, int.MaxValue)
+                : ReadEntries.With(forReader);
             await database.ReadAsync(
                 cancel,
                 new Query(ofCase, found.SetCase),
@@ -111,6 +113,6 @@ internal sealed class CaseForReader
     private sealed record Key(CaseId Case, PersonId Reader, string Posts, bool IsHost)
     {
         public static Key Of(ReadScope scope, CaseId id) =>
-            new(id, scope.Person, CircleStatements.PostsOf(scope), scope.IsHost);
+            new(id, scope.Person, CircleStatements.PostsOf(scope), scope.IsSystem);
     }
 }

@@ -102,25 +102,27 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             scope = scope with { Now = clock.Now };
         if (await CaseForReader.ReadAsync(database, scope, id, cancel) is not { UnitPath: { } unitPath } stored)
             return null;
-        var ownWork = stored.OwnWork.FindAll(work => work.IsKeptIn(scope) && !(work.IsSecret && scope.IsOpenOnly));
-        var hasWork = scope.IsHost || ownWork.Count > 0;
-        var knowsSecret = scope.IsHost || ownWork.Exists(work => work.IsSecret);
+        var ownWork = stored.OwnWork.FindAll(work =>
+            work.GivesAccessIn(scope) && !(work.IsSecret && scope.HidesRestricted)
+        );
+        var hasWork = scope.IsSystem || ownWork.Count > 0;
+        var knowsSecret = scope.IsSystem || ownWork.Exists(work => work.IsSecret);
         var entries = stored.Entries.ToImmutableArray();
         var state = stored.State
             ?? StoredCases.Fold(entries)
             ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
-        if (scope.IsOpenOnly && state.Class.IsNeedToKnow())
+        if (scope.HidesRestricted && state.Class.IsNeedToKnow())
             return null;
-        if (!scope.IsHost)
+        if (!scope.IsSystem)
             entries = entries.RemoveAll(entry => IsQuestionOfOthers(entry, scope.Person));
-        if (state.Circle is not null && !scope.IsHost)
+        if (state.Circle is not null && !scope.IsSystem)
             return await InCircleAsync(
                 scope,
                 new FoundCase(
                     state,
                     entries,
                     unitPath,
-                    new SeenDrawings(referenceData.Current.Definitions, Whole: true, state.Disclosed)
+                    new VisibleDefinitions(referenceData.Current.Definitions, ShowsSecrets: true, state.Disclosed)
                 ),
                 cancel
             );
@@ -130,7 +132,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             state,
             entries,
             unitPath,
-            new SeenDrawings(referenceData.Current.Definitions, knowsSecret, state.Disclosed)
+            new VisibleDefinitions(referenceData.Current.Definitions, knowsSecret, state.Disclosed)
         );
         return knowsSecret ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
     }
@@ -148,7 +150,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             new Query(ReadWork.With(id), row =>
             {
                 var assignee = row.Person(4);
-                if (AssignedWork.Read(row).IsKeptIn(ReadScope.Of(assignee, current.Directory, clock.Today)))
+                if (AssignedWork.Read(row).GivesAccessIn(ReadScope.Of(assignee, current.Directory, clock.Today)))
                     work.Add((assignee, (Confidentiality)row.Int(0)));
             })
         );
@@ -167,7 +169,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 whole with
                 {
                     Entries = whole.Entries.RemoveAll(entry => IsQuestionOfOthers(entry, reader: default)),
-                    Drawings = whole.Drawings with { Whole = false },
+                    Definitions = whole.Definitions with { ShowsSecrets = false },
                 },
                 VersionsOf(whole.State),
                 reader: default
@@ -185,7 +187,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             found with
             {
                 State = found.State with { Class = Confidentiality.B },
-                Drawings = found.Drawings with { Whole = false, Only = steps },
+                Definitions = found.Definitions with { ShowsSecrets = false, Only = steps },
             },
             Circles.VersionsOf(found.State, steps, referenceData.Current.Definitions),
             scope.Person
@@ -212,7 +214,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
     {
         if (ids.Count == 0)
             return ImmutableDictionary<CaseId, CaseState>.Empty;
-        var (visible, known) = await SeenAsync(scope, ids, cancel);
+        var (visible, known) = await VisibilityAsync(scope, ids, cancel);
         var states = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), visible);
         return states
             .Select(pair =>
@@ -231,7 +233,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
     }
 
     /// <summary>Returns which of these cases the reader may see, and in which the reader knows the secret steps.</summary>
-    public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> SeenAsync(
+    public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> VisibilityAsync(
         ReadScope scope,
         IReadOnlyCollection<CaseId> ids,
         CancellationToken cancel = default
@@ -245,7 +247,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         return (
             visible,
             (
-                scope.IsHost
+                scope.IsSystem
                     ? visible
                     : await Gate.SecretCircle(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)
             ).ToHashSet()
@@ -256,7 +258,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
 
     /// <summary>Returns the redacted case if the command names something that its sender may not know of; otherwise null.</summary>
     /// <param name="read">reads inside the transaction that would run the command</param>
-    internal static async Task<CaseState?> WithoutAsync(
+    internal static async Task<CaseState?> RedactForCommandAsync(
         CaseState @case,
         Command command,
         ReferenceData current,
@@ -281,7 +283,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         var hasSecretWork = false;
         await read([
             new Query(CaseForReader.ReadOwnWork.With(@case.Id, person), row =>
-                hasSecretWork |= AssignedWork.Read(row) is { IsSecret: true } work && work.IsKeptIn(scope)
+                hasSecretWork |= AssignedWork.Read(row) is { IsSecret: true } work && work.GivesAccessIn(scope)
             ),
             AccountStore.IfUnconfirmed(person, () => hasSecretWork = false),
         ]);
@@ -398,7 +400,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         bool isOfWholeProvince
     )
     {
-        rows = rows.OpenedWithin(filter.From, filter.To).Found(filter.Search, db, isOfWholeProvince);
+        rows = rows.OpenedWithin(filter.From, filter.To).MatchingSearch(filter.Search, db, isOfWholeProvince);
         if (filter.Procedure is { } procedure)
             rows = rows.Where(row => row.Procedure == procedure)
                 .InAnyStatus(db is SqliteDb && isOfWholeProvince && filter.Search.Period is null);

@@ -68,7 +68,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             .Deadlines.Where(row =>
                 !row.IsWait
                 && !row.IsReminder
-                && (row.Class < NeedToKnow.From || scope.IsHost || secretCases.Contains(row.CaseId))
+                && (row.Class < NeedToKnow.From || scope.IsSystem || secretCases.Contains(row.CaseId))
             )
             .Join(cases, row => row.CaseId, row => row.Id, (deadline, @case) => new { deadline, @case });
         // the few cases of a unit are found first, not every deadline of the province

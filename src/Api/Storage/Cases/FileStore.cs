@@ -10,19 +10,19 @@ namespace Procedures.Api.Storage.Cases;
 public sealed record StoredFile(string Id, string Name, long Size, string Sha256, string Type);
 
 /// <summary>The result of an upload.</summary>
-public abstract record FileSaving
+public abstract record UploadResult
 {
-    private FileSaving() { }
+    private UploadResult() { }
 
-    public sealed record Saved(StoredFile File) : FileSaving;
+    public sealed record Saved(StoredFile File) : UploadResult;
 
-    public sealed record TooLarge : FileSaving;
+    public sealed record TooLarge : UploadResult;
 
     /// <summary>The sender has uploaded too much recently.</summary>
-    public sealed record TooMuch : FileSaving;
+    public sealed record TooMuch : UploadResult;
 
     /// <summary>The content is not of an accepted type. The file's name is ignored.</summary>
-    public sealed record WrongType : FileSaving;
+    public sealed record WrongType : UploadResult;
 }
 
 /// <summary>
@@ -58,7 +58,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
 
     /// <summary>Stores an upload as a stream, without holding all of it in memory.</summary>
     /// <param name="anyType">accept any type, because the code that reads the file checks the format</param>
-    public async Task<FileSaving> SaveAsync(
+    public async Task<UploadResult> SaveAsync(
         Stream content,
         string name,
         PersonId by,
@@ -77,7 +77,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                 cancel
             );
             if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
-                return new FileSaving.WrongType();
+                return new UploadResult.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
             name = anyType ? FileTypes.CleanName(name) : FileTypes.WithEnding(name, type);
             await database.WriteAsync(
@@ -93,7 +93,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                 if (isTooLarge || !allowances.TryTake(by, read))
                 {
                     await database.WriteAsync(Dropping(id), cancel);
-                    return isTooLarge ? new FileSaving.TooLarge() : new FileSaving.TooMuch();
+                    return isTooLarge ? new UploadResult.TooLarge() : new UploadResult.TooMuch();
                 }
                 hash.AppendData(buffer, 0, read);
                 var part = database.Cipher.Encrypt(buffer[..read]);
@@ -107,7 +107,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             }
             var sha256 = Convert.ToHexStringLower(hash.GetHashAndReset());
             await database.WriteAsync([Finish.With(id, size, sha256)], cancel);
-            return new FileSaving.Saved(new StoredFile(id, name, size, sha256, type));
+            return new UploadResult.Saved(new StoredFile(id, name, size, sha256, type));
         }
         finally
         {

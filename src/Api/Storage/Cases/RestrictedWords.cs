@@ -79,7 +79,7 @@ internal static class RestrictedWords
     private static IQueryable<CaseRow> AccessibleRestrictedCases(ProceduresDb db, ReadScope scope)
     {
         var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
-        if (scope.IsHost)
+        if (scope.IsSystem)
             return restricted;
         var circle = Gate.Circle(db, scope);
         return restricted.Where(row => circle.Contains(row.Id));

@@ -25,11 +25,11 @@ public sealed class StaleCaseStore(IDatabase database)
     private const string IsOpen = "c.status in ('running', 'suspended')";
 
     private static readonly string Timers =
-        $"select 1 from deadlines d where d.case_id = c.id and not d.resting and d.{ByClass.Open}";
+        $"select 1 from deadlines d where d.case_id = c.id and not d.resting and d.{ByClass.Unrestricted}";
 
     private static readonly string IsStale = $"""
         ($1:int = 0 or c.opened_at < $2:long
-            and not exists (select 1 from work_items w where w.case_id = c.id and w.done_by > 0 and w.done_at >= $2 and w.{ByClass.Open})
+            and not exists (select 1 from work_items w where w.case_id = c.id and w.done_by > 0 and w.done_at >= $2 and w.{ByClass.Unrestricted})
             and not exists ({Timers} and d."of" = '{Deadline.Closing}' and d.is_reminder and d.due >= $3)
             and (exists ({Timers} and d.due < $3:day and not d.is_wait and not d.is_reminder) or not exists ({Timers} and d.due >= $3)))
         """;
@@ -58,7 +58,7 @@ public sealed class StaleCaseStore(IDatabase database)
 
     private static readonly ManyStatement ReadLaunching = new(
         $"""
-        select case_id from campaigns where case_id in ($keys:case) and {ByClass.Open}
+        select case_id from campaigns where case_id in ($keys:case) and {ByClass.Unrestricted}
         and state in ('{CampaignStates.Preparing}', '{CampaignStates.Opening}', '{CampaignStates.Stopped}')
         """
     );

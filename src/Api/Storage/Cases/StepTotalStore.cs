@@ -18,7 +18,7 @@ public sealed class StepTotalStore(IDatabase database)
         select w.step, (w.opened_at - $2:long) / $3:long, case when w.state = 'done' then (w.done_at - $2) / $3 else -1 end,
             count(*), count(case when w.state = 'open' and c.status = 'running' and w.due < $4:day then 1 end)
         from {CaseRows.ForAnybody} c join work_items w on w.case_id = c.id
-        where c.procedure = $1:text and w.state in ('open', 'done') and w.{ByClass.Open}
+        where c.procedure = $1:text and w.state in ('open', 'done') and w.{ByClass.Unrestricted}
         group by 1, 2, 3
         """
     );

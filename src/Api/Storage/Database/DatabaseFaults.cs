@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Database;
 public static class DatabaseFaults
 {
     /// <summary>Whether an exception says that the database did not answer, or refused to work.</summary>
-    public static bool IsAway(Exception exception) =>
+    public static bool IsUnavailable(Exception exception) =>
         exception is DbException or DbUpdateException or TimeoutException
         || exception.InnerException is DbException or TimeoutException;
 
@@ -34,5 +34,5 @@ public static class DatabaseFaults
 
     /// <summary>Whether reading a case failed because of what is stored, so that another try would fail too.</summary>
     internal static bool IsDamage(Exception exception) =>
-        exception is not OperationCanceledException && !IsAway(exception);
+        exception is not OperationCanceledException && !IsUnavailable(exception);
 }

@@ -43,19 +43,19 @@ public interface IDatabase
     /// Lets commits skip the flush to disk while a movable clock runs through its days, because nobody waits for a single commit then. A
     /// power cut loses the latest commits, but never half of one. The first commit after switching off flushes them all.
     /// </summary>
-    void Hurry(bool on) { }
+    void SkipDiskFlush(bool on) { }
 
     /// <summary>Encrypts what a stolen copy of this database must not show.</summary>
     DataCipher Cipher { get; }
 
     /// <summary>Counts the callers that have had to share the database with others. While it grows, bulk writers write less at a time.</summary>
-    long Waited => 0;
+    long WaitCount => 0;
 
     /// <summary>Checks whether a retry may succeed soon: the connection was lost, or the database is starting or busy.</summary>
-    bool IsPassing(Exception exception);
+    bool IsTransient(Exception exception);
 
-    /// <summary>Runs the work while no other host runs work under the same name. See <see cref="Turns"/>.</summary>
-    Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => work();
+    /// <summary>Runs the work while no other host runs work under the same name. See <see cref="NamedLocks"/>.</summary>
+    Task<T> WithLockAsync<T>(string name, Func<Task<T>> work) => work();
 
     /// <summary>
     /// Takes a connection for reading before the work begins. Work that holds a lock for which steps wait needs this:
@@ -71,13 +71,13 @@ public interface IDatabase
     /// Updates the database's table statistics. Call it after writing very many rows: a query plan made for a few rows takes seconds on a
     /// whole province.
     /// </summary>
-    Task MeasureAsync(CancellationToken cancel);
+    Task UpdateStatisticsAsync(CancellationToken cancel);
 
     /// <summary>Updates the statistics of only those tables that have doubled in size since their last update.</summary>
-    Task MeasureGrownAsync(CancellationToken cancel);
+    Task UpdateStaleStatisticsAsync(CancellationToken cancel);
 
     /// <summary>Does the periodic maintenance that the database does not do by itself.</summary>
-    Task TidyAsync(CancellationToken cancel = default) => Task.CompletedTask;
+    Task MaintainAsync(CancellationToken cancel = default) => Task.CompletedTask;
 
     /// <summary>The most blocks of new cases that share one commit while no other writer waits.</summary>
     internal int BlocksInCommit => 1;

@@ -4,7 +4,7 @@ namespace Procedures.Api.Storage.Database;
 internal interface IStore : IDatabase, IAsyncDisposable
 {
     /// <summary>Claims the database for this host until the store is disposed. Fails if only one host is allowed and another has it.</summary>
-    Task OwnAsync(CancellationToken cancel = default) => Task.CompletedTask;
+    Task ClaimAsync(CancellationToken cancel = default) => Task.CompletedTask;
 
     /// <summary>Whether there is a database of this product, of whatever version.</summary>
     async Task<bool> ExistsAsync(CancellationToken cancel = default) =>

@@ -59,7 +59,7 @@ public sealed class Lease<TKey> : IAsyncDisposable
             held = [.. held.Where((_, index) => moved[index] == 1)];
             Until = next;
         }
-        catch (Exception passing) when (database.IsPassing(passing))
+        catch (Exception passing) when (database.IsTransient(passing))
         {
             // the claim holds until its time is up
         }

@@ -14,7 +14,7 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDisposable
 {
     /// <summary>That is 20 to 25 seconds, so a waiting statement gets its lock before its own time is up.</summary>
-    internal const int SilentLooks = 5;
+    internal const int SilentCheckLimit = 5;
 
     private const string Ours = "activity.datname = current_database() and activity.usename = current_user";
 
@@ -49,14 +49,14 @@ internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDi
     }
 
     /// <summary>Counts checks and not time, because a pause of this host or of the server says nothing about the holder.</summary>
-    internal async Task LookAsync()
+    internal async Task CheckAsync()
     {
         var before = silentChecks;
         silentChecks = [];
         foreach (var (silence, blocks) in await ReadSilentAsync())
         {
             silentChecks[silence] = before.GetValueOrDefault(silence) + 1;
-            if (blocks && silentChecks[silence] >= SilentLooks)
+            if (blocks && silentChecks[silence] >= SilentCheckLimit)
                 await EndAsync(silence);
         }
     }
@@ -65,7 +65,7 @@ internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDi
     {
         try
         {
-            await LookAsync();
+            await CheckAsync();
         }
         catch (PostgresException refused) when (!refused.IsTransient)
         {

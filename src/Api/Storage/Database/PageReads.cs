@@ -30,7 +30,7 @@ public static class PageReads
         }
     }
 
-    /// <summary>The stores call this before every write, and <see cref="Turns"/> before every lock.</summary>
+    /// <summary>The stores call this before every write, and <see cref="NamedLocks"/> before every lock.</summary>
     internal static void StopCaching() => Current.Value?.Caches = null;
 
     /// <summary>Writes without stopping the caches. The caller removes from them whatever it changes.</summary>

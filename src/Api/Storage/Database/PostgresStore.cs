@@ -37,7 +37,7 @@ internal sealed class PostgresStore : IStore
     private readonly string connectionString;
     private readonly NpgsqlDataSource source;
     private readonly Lazy<PooledDbContextFactory<PostgresDb>> contexts;
-    private readonly PostgresTurns locks;
+    private readonly PostgresLocks locks;
     private readonly ICommandWatch? watch;
     private readonly StatementOrder ordinarySteps;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
@@ -72,7 +72,7 @@ internal sealed class PostgresStore : IStore
     public string SkipLocked => " for update skip locked";
 
     // there is no queue here, so every committed step counts: it shares processor and disk with the others
-    public long Waited => Interlocked.Read(ref steps);
+    public long WaitCount => Interlocked.Read(ref steps);
 
     public ProceduresDb Open() => contexts.Value.CreateDbContext().With(Cipher);
 
@@ -159,15 +159,15 @@ internal sealed class PostgresStore : IStore
     {
         PageReads.StopCaching();
         await using var connection = await source.OpenConnectionAsync(cancel);
-        var touched = await CommitAsync(connection, locks.Checking(calls), cancel);
+        var touched = await CommitAsync(connection, locks.WithLockCheck(calls), cancel);
         if (Array.Exists(touched, rows => rows > 0))
             RecordCommit();
         return touched[..calls.Count];
     }
 
-    public Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => locks.TakeAsync(name, work);
+    public Task<T> WithLockAsync<T>(string name, Func<Task<T>> work) => locks.WithLockAsync(name, work);
 
-    public bool IsPassing(Exception exception) => exception is TimeoutException || DatabaseFaults.IsOutage(exception);
+    public bool IsTransient(Exception exception) => exception is TimeoutException || DatabaseFaults.IsOutage(exception);
 
     public Task<bool> IsCurrentAsync(CancellationToken cancel) =>
         SchemaVersion.IsCurrentAsync(this, SqlMigrations.Postgres, cancel);
@@ -216,8 +216,8 @@ internal sealed class PostgresStore : IStore
             }
             await copy.CompleteAsync(cancel);
         }
-        if (locks.IsInTurn)
-            await WriteAsync(connection, locks.Checking([]), cancel);
+        if (locks.HoldsLock)
+            await WriteAsync(connection, locks.WithLockCheck([]), cancel);
         using var commit = new CommitWatch(connection);
         await transaction.CommitAsync(cancel);
         commit.ThrowIfUnconfirmed();
@@ -225,9 +225,9 @@ internal sealed class PostgresStore : IStore
 
     // PostgreSQL also analyses by itself, but a minute or more after rows arrive, and plans for a few rows until then. Empty tables are
     // skipped: a table known to be empty gets full scans, and prepared statements keep that plan when it is large.
-    public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0", cancel);
+    public Task UpdateStatisticsAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0", cancel);
 
-    public Task MeasureGrownAsync(CancellationToken cancel) =>
+    public Task UpdateStaleStatisticsAsync(CancellationToken cancel) =>
         MeasureAsync(
             "pg_relation_size(oid) > 0 and pg_relation_size(oid) >= 2 * relpages::bigint * current_setting('block_size')::bigint",
             cancel
@@ -267,7 +267,7 @@ internal sealed class PostgresStore : IStore
         {
             while (await reader.ReadAsync(cancel))
             {
-                query.Each(new Row(reader, Cipher));
+                query.OnRow(new Row(reader, Cipher));
                 watch?.AfterRow();
             }
             await reader.NextResultAsync(cancel);
@@ -310,7 +310,7 @@ internal sealed class PostgresStore : IStore
         }
         catch (PostgresException e) when (locks.IsLost(e))
         {
-            throw PostgresTurns.Lost();
+            throw PostgresLocks.Lost();
         }
         return [.. OfCalls(batch).Select(command => command.RecordsAffected)];
     }
@@ -405,13 +405,13 @@ internal sealed class PostgresStore : IStore
                 Interlocked.Increment(ref store.steps);
             HasCommitted =
                 !hasBegun
-                && !store.locks.IsInTurn
+                && !store.locks.HoldsLock
                 && calls is IReadOnlyList<Call> step
                 && store.ordinarySteps.CanMerge(step)
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync);
             if (HasCommitted)
                 return;
-            var joined = store.locks.Checking(JoinedCalls.Of(calls));
+            var joined = store.locks.WithLockCheck(JoinedCalls.Of(calls));
             await store.CommitAsync(connection, hasBegun ? joined.Append(Commit) : joined, cancel);
             hasBegun = false;
             HasCommitted = true;

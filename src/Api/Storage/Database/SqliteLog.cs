@@ -37,7 +37,7 @@ internal sealed class SqliteLog : IDisposable
     }
 
     /// <summary>Records that the writer has committed this many pages.</summary>
-    public void Grew(int pages, SqliteSession writer)
+    public void AddPages(int pages, SqliteSession writer)
     {
         pagesSinceRestart += pages;
         if (pagesSinceRestart >= RestartPages)

@@ -55,7 +55,7 @@ internal sealed class SqliteSession : IDisposable
         {
             using var reader = Bind(query.Call).ExecuteReader();
             while (reader.Read())
-                query.Each(new Row(reader, Cipher));
+                query.OnRow(new Row(reader, Cipher));
         }
     }
 

@@ -58,7 +58,7 @@ internal sealed class SqliteStore : IStore
     internal long Commits => writer.Value.Commits;
     internal int Waiting => writer.Value.Waiting;
 
-    public long Waited => writer.Value.Waited;
+    public long WaitCount => writer.Value.WaitCount;
 
     // a block changes pages all over the indexes, and the next block changes many of the same pages
     public int BlocksInCommit => 16;
@@ -115,20 +115,20 @@ internal sealed class SqliteStore : IStore
         return writer.Value.WriteAsync(calls);
     }
 
-    public void Hurry(bool on) => writer.Value.Hurries = on;
+    public void SkipDiskFlush(bool on) => writer.Value.SkipsDiskFlush = on;
 
-    public bool IsPassing(Exception exception) => exception is SqliteException { SqliteErrorCode: 5 or 6 };
+    public bool IsTransient(Exception exception) => exception is SqliteException { SqliteErrorCode: 5 or 6 };
 
-    public async Task OwnAsync(CancellationToken cancel) => hostLock ??= await HostLock.TakeAsync(File, cancel);
+    public async Task ClaimAsync(CancellationToken cancel) => hostLock ??= await HostLock.TakeAsync(File, cancel);
 
     /// <summary>Checks for the file without opening it. Opening would create a missing file and write to an empty one.</summary>
-    public bool IsThere => new FileInfo(File) is { Exists: true, Length: > 0 };
+    public bool FileExists => new FileInfo(File) is { Exists: true, Length: > 0 };
 
     public async Task<bool> ExistsAsync(CancellationToken cancel) =>
-        IsThere && await SchemaVersion.ReadAsync(this, cancel) is not null;
+        FileExists && await SchemaVersion.ReadAsync(this, cancel) is not null;
 
     public async Task<bool> IsCurrentAsync(CancellationToken cancel) =>
-        IsThere && await SchemaVersion.IsCurrentAsync(this, SqlMigrations.Sqlite, cancel);
+        FileExists && await SchemaVersion.IsCurrentAsync(this, SqlMigrations.Sqlite, cancel);
 
     /// <summary>Writes a snapshot of the database into an empty file. Steps continue meanwhile.</summary>
     public async Task SaveAsync(string into, CancellationToken cancel)
@@ -159,9 +159,9 @@ internal sealed class SqliteStore : IStore
         writer.Value.ImportAsync(tables);
 
     // read every row of each index: with a limit, SQLite takes a state that half the people have for a rare one
-    public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("analyze");
+    public Task UpdateStatisticsAsync(CancellationToken cancel) => MeasureAsync("analyze");
 
-    public async Task MeasureGrownAsync(CancellationToken cancel)
+    public async Task UpdateStaleStatisticsAsync(CancellationToken cancel)
     {
         // the tables of the full-text index need no statistics, and some have no rowid
         var analysedRows = new Dictionary<string, long>();
@@ -220,12 +220,12 @@ internal sealed class SqliteStore : IStore
     }
 
     /// <summary>Updates the statistics of tables that have grown tenfold.</summary>
-    public Task TidyAsync(CancellationToken cancel) => MeasureAsync("pragma optimize = 0x10002");
+    public Task MaintainAsync(CancellationToken cancel) => MeasureAsync("pragma optimize = 0x10002");
 
     private async Task MeasureAsync(params IEnumerable<string> statements)
     {
         foreach (var statement in statements)
-            await writer.Value.MeasureAsync(statement);
+            await writer.Value.UpdateStatisticsAsync(statement);
         // open connections keep using the statistics that they read first
         CloseIdle();
     }

@@ -23,7 +23,7 @@ internal static class SqliteValues
 
     /// <summary>A value of a <see cref="ValueList"/>.</summary>
     public static int Bind(sqlite3_stmt statement, int at, Column column, ReadOnlySpan<byte> entry) =>
-        !ValueList.Holds(entry, out var value)
+        !ValueList.TryGetValue(entry, out var value)
             ? raw.sqlite3_bind_null(statement, at)
             : column switch
             {

@@ -42,13 +42,13 @@ internal sealed class SqliteWriter : IAsyncDisposable
     public long Commits { get; private set; }
 
     /// <summary>Whether commits may skip the flush to disk. It takes effect at the next commit.</summary>
-    public bool Hurries
+    public bool SkipsDiskFlush
     {
         set => skipsFlush = value;
     }
 
     /// <summary>How many callers have had to wait for others so far.</summary>
-    public long Waited { get; private set; }
+    public long WaitCount { get; private set; }
 
     /// <summary>How many writes wait for the next commit.</summary>
     public int Waiting
@@ -104,7 +104,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             return (0, true);
         });
 
-    public Task MeasureAsync(string statement) =>
+    public Task UpdateStatisticsAsync(string statement) =>
         EnqueueAsync(session =>
         {
             session.Execute(statement);
@@ -136,7 +136,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             queue.Enqueue(write);
             if (busy)
             {
-                Waited++;
+                WaitCount++;
                 return write.Task;
             }
             busy = true;
@@ -229,7 +229,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         }
         foreach (var write in batch)
             write.Answer();
-        log.Grew(session.TakeWritten(), session);
+        log.AddPages(session.TakeWritten(), session);
     }
 
     /// <param name="isFirst">it is the first write of this transaction, so a full rollback undoes only this write</param>

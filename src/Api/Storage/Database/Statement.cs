@@ -144,8 +144,8 @@ public sealed class Call
 /// <summary>A statement that returns rows, with the handler for each row.</summary>
 public sealed class Query
 {
-    internal Query(Call call, Action<Row> onRow) => (Call, Each) = (call, onRow);
+    internal Query(Call call, Action<Row> onRow) => (Call, OnRow) = (call, onRow);
 
     internal Call Call { get; }
-    internal Action<Row> Each { get; }
+    internal Action<Row> OnRow { get; }
 }

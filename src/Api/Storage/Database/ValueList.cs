@@ -84,7 +84,7 @@ internal sealed class ValueList(Column column)
     /// Returns the arrays of written calls to the pool. Their lists must not be read again. If this is not called, the garbage collector
     /// frees them.
     /// </summary>
-    public static void GiveBack(IEnumerable<Call> calls)
+    public static void ReturnToPool(IEnumerable<Call> calls)
     {
         foreach (var call in calls.Where(call => call.Statement.ListsOf is not null))
         {
@@ -104,7 +104,7 @@ internal sealed class ValueList(Column column)
 
     /// <param name="entry">what <see cref="At"/> gives</param>
     /// <returns>false: it is missing</returns>
-    public static bool Holds(ReadOnlySpan<byte> entry, out ReadOnlySpan<byte> value)
+    public static bool TryGetValue(ReadOnlySpan<byte> entry, out ReadOnlySpan<byte> value)
     {
         value = entry[sizeof(int)..];
         return BinaryPrimitives.ReadInt32BigEndian(entry) != Missing;

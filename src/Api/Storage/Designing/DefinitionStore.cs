@@ -51,7 +51,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         if (publish && DefinitionChecks.Errors(document, referenceData.CheckFacts()) is { IsEmpty: false } errors)
             throw new DefinitionRefusedException(errors);
         var touched = await database.WriteAsync(
-            [.. Adding(document.ToDefinition(), json, publish), ReferenceDataCache.MoveVersion.With()],
+            [.. Adding(document.ToDefinition(), json, publish), ReferenceDataCache.IncrementVersion.With()],
             cancel
         );
         if (touched[0] == 0)
@@ -77,7 +77,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         );
         // An office's rewording must not stop the start, so the shipped text of each template is checked in its place.
         var templates = facts.Templates!.ToDictionary();
-        foreach (var reworded in referenceData.Current.Own.Keys(TemplateKind.Kind))
+        foreach (var reworded in referenceData.Current.Overrides.Keys(TemplateKind.Kind))
             if (referenceData.Current.Shipped.Templates.TryGetValue(reworded, out var shipped))
                 templates[reworded] = PaperTemplate.Read(shipped);
         facts = facts with { Templates = templates };
@@ -89,7 +89,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         await database.WriteAsync(
             [
                 .. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)),
-                ReferenceDataCache.MoveVersion.With(),
+                ReferenceDataCache.IncrementVersion.With(),
             ],
             cancel
         );

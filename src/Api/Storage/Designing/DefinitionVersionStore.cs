@@ -43,10 +43,10 @@ public sealed record DefinitionVersion(
 
 /// <summary>A workflow to save, with the version and revision on which it is based.</summary>
 /// <param name="Revision">null if the version's id alone identifies the base</param>
-/// <param name="OnTop">the version that was edited; null if the revision alone identifies the base, or the procedure is new</param>
-public sealed record DefinitionSaving(
+/// <param name="BaseVersion">the version that was edited; null if the revision alone identifies the base, or the procedure is new</param>
+public sealed record DefinitionToSave(
     string Procedure,
-    string? OnTop,
+    string? BaseVersion,
     int? Revision,
     string Name,
     Func<string, int, string> Json,
@@ -136,7 +136,7 @@ public sealed class DefinitionVersionStore(
     /// Saves a draft over the one that was edited, or as a new version after a published one. The workflow gets the version's id and number.
     /// </summary>
     /// <returns>the version as saved; null when somebody has saved since, or the version seen is not the latest</returns>
-    public async Task<DefinitionVersion?> SaveAsync(DefinitionSaving saving, CancellationToken cancel = default)
+    public async Task<DefinitionVersion?> SaveAsync(DefinitionToSave saving, CancellationToken cancel = default)
     {
         var versions = await OfAsync(saving.Procedure, cancel);
         var latest = versions.FirstOrDefault();
@@ -170,13 +170,13 @@ public sealed class DefinitionVersionStore(
             : (await OfAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
     }
 
-    private static bool IsBasedOn(DefinitionSaving saving, DefinitionVersion? latest)
+    private static bool IsBasedOn(DefinitionToSave saving, DefinitionVersion? latest)
     {
         if (latest is null)
             return saving.Revision is null;
-        if (saving is { OnTop: null, Revision: null })
+        if (saving is { BaseVersion: null, Revision: null })
             return false;
-        return (saving.OnTop is null || saving.OnTop == latest.Id)
+        return (saving.BaseVersion is null || saving.BaseVersion == latest.Id)
             && (saving.Revision is null || saving.Revision == latest.Revision);
     }
 
@@ -226,7 +226,7 @@ public sealed class DefinitionVersionStore(
                 await writeAudit(transaction);
                 if (await transaction.WriteAsync([first]) is [0])
                     return false;
-                await transaction.CommitAsync([.. rest, ReferenceDataCache.MoveVersion.With()]);
+                await transaction.CommitAsync([.. rest, ReferenceDataCache.IncrementVersion.With()]);
                 return true;
             },
             alone: true
@@ -242,7 +242,7 @@ public sealed class DefinitionVersionStore(
     public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default)
     {
         var touched = await database.WriteAsync(
-            [Delete.With(versionId), ReferenceDataCache.MoveVersion.With()],
+            [Delete.With(versionId), ReferenceDataCache.IncrementVersion.With()],
             cancel
         );
         await referenceData.RefreshAsync(cancel);

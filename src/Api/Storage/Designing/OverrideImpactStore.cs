@@ -15,7 +15,7 @@ namespace Procedures.Api.Storage.Designing;
 
 /// <summary>An open case that an override affects.</summary>
 /// <param name="Step">the waiting step that uses the override; null if that step comes later or is already done</param>
-public sealed record ReachedCase(
+public sealed record AffectedCase(
     CaseId Id,
     string Number,
     string Procedure,
@@ -36,7 +36,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
     )
     {
         await using var db = database.Open();
-        if (!scope.SeesEverywhere || scope.IsHost)
+        if (!scope.SeesEverywhere || scope.IsSystem)
             return await CountAsync(db.CasesVisibleTo(scope));
         var ordinary = db.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From);
         var forAll = await sums.GetAsync("running cases", () => CountAsync(ordinary));
@@ -58,7 +58,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
 
     /// <summary>Returns the open cases of some procedures. Those that wait at one of the steps come first.</summary>
     /// <param name="steps">as "procedure/step"</param>
-    public async Task<(ImmutableArray<ReachedCase> Cases, int There)> CasesAsync(
+    public async Task<(ImmutableArray<AffectedCase> Cases, int There)> CasesAsync(
         ReadScope scope,
         string[] procedures,
         string[] steps,
@@ -114,7 +114,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
             [
                 .. first
                     .DistinctBy(row => row.Id)
-                    .Select(row => new ReachedCase(
+                    .Select(row => new AffectedCase(
                         row.Id,
                         row.Number,
                         row.Procedure,
@@ -122,7 +122,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                         row.Organisation,
                         row.Step
                     )),
-                .. others.Select(row => new ReachedCase(
+                .. others.Select(row => new AffectedCase(
                     row.Id,
                     row.Number,
                     row.Procedure,

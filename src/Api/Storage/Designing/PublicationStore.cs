@@ -14,7 +14,7 @@ public sealed record CaseGroup(string Version, string? Step);
 /// <param name="Move">the groups that migrate to the new version</param>
 /// <param name="Mapping">steps that vanished, each with the step that takes its place</param>
 /// <param name="Total">how many cases were to move when it was asked</param>
-public sealed record AskedMove(
+public sealed record RequestedMigration(
     ImmutableArray<CaseGroup> Move,
     ImmutableSortedDictionary<string, string> Mapping,
     string Reason,
@@ -30,7 +30,7 @@ public sealed record Publication(
     string? Previous,
     Instant At,
     PersonId Person,
-    AskedMove Asked,
+    RequestedMigration Asked,
     int Moved,
     ImmutableArray<StayedCase> Failed,
     Instant? UndoneAt
@@ -74,7 +74,7 @@ public sealed class PublicationStore(IDatabase database)
                     row.TextOrNull(2),
                     row.Instant(3),
                     row.Person(4),
-                    Read<AskedMove>(row.Text(5)),
+                    Read<RequestedMigration>(row.Text(5)),
                     row.Int(6),
                     Read<ImmutableArray<StayedCase>>(row.Text(7)),
                     row.InstantOrNull(8)
@@ -92,13 +92,13 @@ public sealed class PublicationStore(IDatabase database)
             JsonSerializer.Serialize(publication.Asked, CaseJson.Options)
         );
 
-    public Task NoteAsync(string versionId, int moved, ImmutableArray<StayedCase> failed) =>
+    public Task RecordProgressAsync(string versionId, int moved, ImmutableArray<StayedCase> failed) =>
         database.WriteAsync([Progress.With(versionId, moved, JsonSerializer.Serialize(failed, CaseJson.Options))]);
 
     public static Call MarkUndone(string versionId, Instant at) => Undone.With(versionId, at);
 
     /// <summary>The open cases of a procedure that are on another version than this one.</summary>
-    public async Task<IReadOnlyList<OpenCaseRow>> OpenAsync(
+    public async Task<IReadOnlyList<OpenCaseRow>> OpenCasesAsync(
         string procedure,
         string? notOn,
         ReadScope scope,

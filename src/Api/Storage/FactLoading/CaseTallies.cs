@@ -20,7 +20,7 @@ internal static class CaseTallies
     private static readonly Statement CountOverdue = new(
         $"""
         select count(*) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        where d.due < $1:day and d.unit_path >= $2:text and d.unit_path < $3:text and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Open} and c.status = 'running'
+        where d.due < $1:day and d.unit_path >= $2:text and d.unit_path < $3:text and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Unrestricted} and c.status = 'running'
         """
     );
 

@@ -22,7 +22,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     internal Instant Now => now;
 
     /// <summary>What the engine had to ask for, in its order.</summary>
-    public IReadOnlyList<FactKey> Asked => requestedKeys;
+    public IReadOnlyList<FactKey> RequestedKeys => requestedKeys;
 
     /// <summary>Takes numbers of new cases; only a step that runs alone can.</summary>
     public Func<string, int, Task<int>>? TakeNumber { get; init; }
@@ -32,21 +32,21 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     /// <summary>
     /// The scope of the person who views the form. Data of another case is returned only if that person may know of that case.
     /// </summary>
-    public ReadScope? Eyes { get; init; }
+    public ReadScope? Viewer { get; init; }
 
     /// <summary>A cache of facts that several steps of one commit share: people's records, rolls and accounts.</summary>
-    public Dictionary<FactKey, object?>? Known { get; init; }
+    public Dictionary<FactKey, object?>? SharedFacts { get; init; }
 
     /// <summary>Register facts that were read in advance, for many commits.</summary>
-    public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
+    public IReadOnlyDictionary<FactKey, object?>? PreloadedFacts { get; init; }
 
     /// <summary>What the same commit has changed already.</summary>
-    public Unwritten? Unwritten { get; init; }
+    public UnwrittenChanges? Unwritten { get; init; }
 
     /// <summary>Adds the facts that other steps have already loaded, so the engine need not restart for each of them.</summary>
-    public Facts Knowing(Facts facts)
+    public Facts WithSharedFacts(Facts facts)
     {
-        foreach (var (key, value) in Known ?? [])
+        foreach (var (key, value) in SharedFacts ?? [])
             if (Unwritten?.Changes(key) != true)
                 facts.Add(key, value);
         return facts;
@@ -57,21 +57,21 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         var allKeys = keys.ToArray();
         // many keys, such as those of a whole commune, are read at once
         var batch =
-            allKeys.Length > 1 && Known is null && Unwritten is null
+            allKeys.Length > 1 && SharedFacts is null && Unwritten is null
                 ? await FactQueries.ReadAsync(read, allKeys, now)
                 : null;
         foreach (var key in allKeys)
         {
             if (Unwritten?.Changes(key) == true)
-                throw new AskedTooEarly();
+                throw new FactNotWrittenException();
             requestedKeys.Add(key);
-            if (Known is { } known && key is (MemberFact or RollFact or AccountFact or RecordsFact))
+            if (SharedFacts is { } known && key is (MemberFact or RollFact or AccountFact or RecordsFact))
             {
                 if (!known.TryGetValue(key, out var value))
                     known.Add(
                         key,
                         value =
-                            Noted is { } preloaded && preloaded.TryGetValue(key, out var preloadedValue)
+                            PreloadedFacts is { } preloaded && preloaded.TryGetValue(key, out var preloadedValue)
                                 ? preloadedValue
                                 : await LoadAsync(key)
                     );
@@ -101,7 +101,9 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             CaseNumberFact number => TakeNumber is { } take
                 ? await take(number.Prefix, number.Year)
                 : throw new InvalidOperationException("Only opening a case takes a number."),
-            PaperBookFact book => (await PaperBookStore.OpenAsync(read, book.Issuer, book.Series, book.On, book.Term))
+            PaperBookFact book => (
+                await PaperBookStore.CurrentBookAsync(read, book.Issuer, book.Series, book.On, book.Term)
+            )
                 .Book
                 .Begins,
             PaperNumberFact paper => await NumberStatusAsync(paper),
@@ -198,12 +200,12 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     /// <summary>Returns the most recently entered meeting that the reader may know of.</summary>
     private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
     {
-        if (Eyes is not { } viewer)
+        if (Viewer is not { } viewer)
             return null;
         SharedMeeting? found = null;
         var since = fact.OrEarlier ? fact.On.AddYears(-1) : fact.On;
         await read([
-            AccountStore.IfUnconfirmed(viewer.Person, () => viewer = viewer with { IsOpenOnly = true }),
+            AccountStore.IfUnconfirmed(viewer.Person, () => viewer = viewer with { HidesRestricted = true }),
             new Query(
                 StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, viewer.Person, Case, since),
                 row =>
@@ -250,7 +252,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     {
         ScopeStanding? status = null;
         await read([
-            new Query(SubCaseStatements.ReadStanding.With(scope.Campaign, scope.Step, scope.Row), row =>
+            new Query(SubCaseStatements.ReadScopeState.With(scope.Campaign, scope.Step, scope.Row), row =>
                 status = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
             ),
         ]);

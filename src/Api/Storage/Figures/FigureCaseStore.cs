@@ -27,7 +27,7 @@ public readonly record struct FigureCaseName(string Number, string Name, string?
 public sealed class FigureCaseStore(
     IDatabase database,
     CampaignStore campaigns,
-    LateWorkStore overdueTasks,
+    OverdueTaskStore overdueTasks,
     ReferenceDataCache referenceData
 )
 {
@@ -57,7 +57,7 @@ public sealed class FigureCaseStore(
     );
 
     private static readonly string OfCampaigns =
-        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1:text and {OpenedAt} >= $2:long and {OpenedAt} < $3:long and s.unit_path >= $4:text and s.unit_path < $5:text and p.{ByClass.Open} and {InScope}";
+        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1:text and {OpenedAt} >= $2:long and {OpenedAt} < $3:long and s.unit_path >= $4:text and s.unit_path < $5:text and p.{ByClass.Unrestricted} and {InScope}";
 
     private static readonly Statement ReadTasks = new(
         $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}"
@@ -270,7 +270,9 @@ public sealed class FigureCaseStore(
     {
         var congresses = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
         var end = Instant.StartOf(period.Last.AddDays(1));
-        foreach (var head in await campaigns.BeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel))
+        foreach (
+            var head in await campaigns.LaunchedBeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel)
+        )
         {
             if (
                 referenceData.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign

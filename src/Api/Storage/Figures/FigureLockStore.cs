@@ -61,7 +61,9 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         return below.Count == 0
             ? (0, 0)
             : (
-                (await WhoAsync(period, queries => database.ReadAsync(cancel, queries))).Count(below.Contains),
+                (await LockedOrganisationsAsync(period, queries => database.ReadAsync(cancel, queries))).Count(
+                    below.Contains
+                ),
                 below.Count
             );
     }
@@ -105,7 +107,10 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     }
 
     /// <summary>Who has locked a period.</summary>
-    public static async Task<HashSet<OrganisationId>> WhoAsync(FigurePeriod period, Func<Query[], Task> read)
+    public static async Task<HashSet<OrganisationId>> LockedOrganisationsAsync(
+        FigurePeriod period,
+        Func<Query[], Task> read
+    )
     {
         var organisations = new HashSet<OrganisationId>();
         await read([

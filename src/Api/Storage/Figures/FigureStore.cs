@@ -36,7 +36,7 @@ public sealed record OwedMeeting(string CellPath, Period Month, string? Outcome)
 }
 
 /// <summary>The organisations' profiles on a date, and the number of seats that their congresses had set.</summary>
-public sealed record SaidByOrganisations(
+public sealed record OrganisationProfiles(
     IReadOnlyDictionary<OrganisationId, CellProfile> Profiles,
     IReadOnlyDictionary<OrganisationId, int> Seats
 );
@@ -60,7 +60,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         select unit_path, outcome, definition_version,
             case when status = 'running' then (
                 select min(d."of") from deadlines d
-                where d.case_id = c.id and d.due < $5:day and d.{ByClass.Open}
+                where d.case_id = c.id and d.due < $5:day and d.{ByClass.Unrestricted}
                     and not d.is_span and not d.is_wait and not d.is_reminder and not d.resting
             ) end
         from {CaseRows.ForAnybody} c
@@ -81,7 +81,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         """
     );
 
-    public async Task<SaidByOrganisations> SaidAsync(DateOnly on, CancellationToken cancel)
+    public async Task<OrganisationProfiles> ProfilesAsync(DateOnly on, CancellationToken cancel)
     {
         var profiles = new Dictionary<OrganisationId, CellProfile>();
         var seats = new Dictionary<OrganisationId, int>();

@@ -31,14 +31,14 @@ public sealed class ProvinceSums(
 
     private readonly Lock gate = new();
 
-    public bool AreKept => referenceData.Current.Directory.All.Count() >= LeastOrganisations;
+    public bool AreCached => referenceData.Current.Directory.All.Count() >= LeastOrganisations;
 
     /// <param name="key">everything else that the sum depends on. A sum must not depend on who asks</param>
     /// <param name="version">a sum of another version is replaced</param>
     public async Task<T> GetAsync<T>(object key, Func<Task<T>> count, object? version = null)
     {
         var current = referenceData.Current;
-        if (!AreKept)
+        if (!AreCached)
             return await count();
         var lastRows = await database.SingleAsync(ReadLastRows.With(), row => (row.Long(0), row.Long(1)));
         return await GetOrCountAsync(key, (current, clock.Today, lastRows, version), Lifetime, count);
@@ -46,7 +46,7 @@ public sealed class ProvinceSums(
 
     /// <summary>For the pages of leaders. In a busy hour the register changes every second, so that does not expire the sum here.</summary>
     public Task<T> ForLeadersAsync<T>(object key, Func<Task<T>> count, object? version = null) =>
-        AreKept ? GetOrCountAsync(key, (referenceData.Current, clock.Today, version), Lifetime, count) : count();
+        AreCached ? GetOrCountAsync(key, (referenceData.Current, clock.Today, version), Lifetime, count) : count();
 
     /// <summary>The same for the province only. A commune is counted again each time.</summary>
     public Task<T> ForLeadersOfAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
@@ -56,7 +56,7 @@ public sealed class ProvinceSums(
     public Task<T> OfPastAsync<T>(OrganisationId unit, Func<Task<T>> count)
     {
         var current = referenceData.Current;
-        var isCached = unit == current.Directory.Root && AreKept;
+        var isCached = unit == current.Directory.Root && AreCached;
         return isCached ? GetOrCountAsync(nameof(OfPastAsync), (current, clock.Today), LifetimeOfPast, count) : count();
     }
 

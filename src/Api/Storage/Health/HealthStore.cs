@@ -16,7 +16,7 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
     private static readonly Statement CountStuck = new(
         $"""
         select count(*) from outbox
-        where state = 'queued' and (kind = '{MailKinds.Message}') = $1:flag and {ByClass.Open}
+        where state = 'queued' and (kind = '{MailKinds.Message}') = $1:flag and {ByClass.Unrestricted}
         and (queued_at < $2:long or ($3:flag and last_answer is not null))
         """
     );
@@ -26,7 +26,7 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
         $"""
         select count(case when person in (select person from accounts where enabled) then 1 end), count(*) from outbox
         where id between (select max(id) - 50000 from outbox) and (select max(id) from outbox)
-        and state = 'no-address' and queued_at >= $1:long and {ByClass.Open}
+        and state = 'no-address' and queued_at >= $1:long and {ByClass.Unrestricted}
         """
     );
 
@@ -34,7 +34,7 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
     public Task<(long ToUsers, long All)> CountUnaddressedAsync(Instant since) =>
         database.SingleAsync(CountUnaddressed.With(since), row => (row.Long(0), row.Long(1)));
 
-    public Task NoteAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
+    public Task RecordAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
 
     /// <summary>Null if it has never happened.</summary>
     public async Task<TimeSpan?> SinceAsync(string @event) =>

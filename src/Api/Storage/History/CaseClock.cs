@@ -53,7 +53,7 @@ public sealed class CaseClock(TimeProvider time, Instant? start)
     /// <summary>
     /// Sets an earlier time before the host accepts requests, so a demo's initial data gets past dates. <see cref="BeginAsync"/> ends this.
     /// </summary>
-    public void LiveAt(Instant earlier) => Interlocked.Exchange(ref offset, earlier.Milliseconds - Real.Milliseconds);
+    public void Backdate(Instant earlier) => Interlocked.Exchange(ref offset, earlier.Milliseconds - Real.Milliseconds);
 
     /// <summary>Sets the clock to the start, or to the real time if no start is set.</summary>
     public async Task BeginAsync(SettingStore settings, CancellationToken cancel)

@@ -3,5 +3,5 @@ namespace Procedures.Api.Storage.History;
 /// <summary>Re-routes open work after a step has changed posts or the tree.</summary>
 public interface IWorkRouter
 {
-    Task SoonAsync();
+    Task RerouteSoonAsync();
 }

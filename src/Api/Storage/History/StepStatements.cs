@@ -42,7 +42,7 @@ internal static class StepStatements
     );
 
     /// <summary>The number of persons in one statement that reads many persons.</summary>
-    public const int Many = 50;
+    public const int PeopleAtOnce = 50;
 
     public static readonly ManyStatement ReadHistories = new(
         "select record, valid_from, valid_to, recorded_at, cause, person from member_rows where person in ($keys:int) order by id"
@@ -275,7 +275,7 @@ internal static class StepStatements
     };
 
     // the user has said that this person is not one of those with the same name and birthday
-    public static readonly Statement OpenAnother = new(
+    public static readonly Statement OpenNamesake = new(
         "insert into open_subjects (procedure, subject_key, another, case_id) select $1:text, $2:bytes, coalesce(max(another) + 1, 0), $3:case from open_subjects where procedure = $1 and subject_key = $2"
     );
 
@@ -317,7 +317,7 @@ internal static class StepStatements
     public static readonly Statement ReadWaiting = new(
         $"""
         select c.id, c.number, c.subject_name, c.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
-        where a.person = $1:int and a.box in ('mine', 'queue') and w.state = 'open' and w.step = $3:text and w.{ByClass.Open} and c.procedure = $2:text and c.status = 'running' and c.id <> $4:case
+        where a.person = $1:int and a.box in ('mine', 'queue') and w.state = 'open' and w.step = $3:text and w.{ByClass.Unrestricted} and c.procedure = $2:text and c.status = 'running' and c.id <> $4:case
         order by c.opened_at, c.number limit 200
         """
     );

@@ -12,22 +12,22 @@ internal static class ImportStatements
     public static readonly Statement LastMemberRow = new("select coalesce(max(id), 0) from member_rows");
 
     // the people who were changed after the preview
-    public static readonly Statement Overtaken = new(
+    public static readonly Statement ChangedSincePreview = new(
         """
         select number, name from import_rows r where import = $1:int and state in ('new', 'changed') and seen is not null
         and exists (select 1 from member_rows m where m.person = r.person and m.id > r.seen)
         """
     );
-    public static readonly Statement FreshPeople = new(
+    public static readonly Statement NewPeople = new(
         $"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {IsNewPerson}"
     );
     public static readonly Statement Cells = new(
         "select distinct organisation from import_rows where import = $1:int and state in ('new', 'changed')"
     );
-    public static readonly Statement LateCell = new(
+    public static readonly Statement MarkCellConflict = new(
         "update import_rows set state = 'conflict', told = $3:text where import = $1:int and organisation = $2:int and state in ('new', 'changed')"
     );
-    public static readonly Statement Late = new(
+    public static readonly Statement MarkConflict = new(
         "update import_rows set state = 'conflict', told = $3:text where import = $1:int and number = $2:int"
     );
 

@@ -116,7 +116,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         [.. await database.ListAsync(Latest.With(IdOf(kind)), Read, cancel)];
 
     /// <summary>Claims the next import that this host may read. Returns null if there is none.</summary>
-    public async Task<Import?> TakeAsync(CancellationToken cancel)
+    public async Task<Import?> ClaimAsync(CancellationToken cancel)
     {
         var waiting = await database.ListAsync(Waiting.With(), row => row.Int(0), cancel);
         foreach (var number in waiting)
@@ -196,7 +196,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     }
 
     /// <summary>Abandons an import. Nothing was written to the register, and nothing of the file is kept.</summary>
-    public async Task<bool> LeaveAsync(Import import, CancellationToken cancel = default)
+    public async Task<bool> AbandonAsync(Import import, CancellationToken cancel = default)
     {
         if ((await database.WriteAsync([Abandon.With(import.Number)], cancel))[0] == 0)
             return false;

@@ -58,7 +58,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                 moved.Add(row.Person);
             written++;
         }
-        await NewAddresses.FollowAsync(transaction, clock);
+        await NewAddresses.UpdateOutboxAsync(transaction, clock);
         var ended = EndedPosts(import, directory, moved);
         await transaction.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
         var after =
@@ -107,7 +107,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
             ]);
             undoneCount++;
         }
-        await NewAddresses.FollowAsync(transaction, clock);
+        await NewAddresses.UpdateOutboxAsync(transaction, clock);
         // restore the posts that ended because somebody moved, unless they were changed since
         var posts = import.Outcome!.Posts.IsDefaultOrEmpty
             ? []
@@ -186,12 +186,12 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         if (last > import.Seen)
         {
             await transaction.ReadAsync(
-                new Query(ImportStatements.Overtaken.With(import.Number), row =>
+                new Query(ImportStatements.ChangedSincePreview.With(import.Number), row =>
                     conflicts[row.Int(0)] = ChangedSincePreview
                 )
             );
             var (newcomers, _, _) = await RegisterPeople.SinceAsync(import.Seen, import.AsOf, transaction.ReadAsync);
-            await transaction.ReadAsync(new Query(ImportStatements.FreshPeople.With(import.Number), row =>
+            await transaction.ReadAsync(new Query(ImportStatements.NewPeople.With(import.Number), row =>
                 {
                     KnownDay? born = row.DayOrNull(2) is { } day ? new KnownDay(day, (KnownPart)row.Int(3)) : null;
                     var keys = PersonNumbers.Keys(
@@ -208,10 +208,10 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         var dissolvedCells = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
         var touched = await transaction.WriteAsync([
             .. conflicts.Select(pair =>
-                ImportStatements.Late.With(import.Number, pair.Key, ImportJson.Write(pair.Value))
+                ImportStatements.MarkConflict.With(import.Number, pair.Key, ImportJson.Write(pair.Value))
             ),
             .. dissolvedCells.Select(cell =>
-                ImportStatements.LateCell.With(import.Number, cell, ImportJson.Write(CellGone))
+                ImportStatements.MarkCellConflict.With(import.Number, cell, ImportJson.Write(CellGone))
             ),
         ]);
         return touched.Sum();

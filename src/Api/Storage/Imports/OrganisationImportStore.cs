@@ -68,7 +68,7 @@ public static class OrganisationImportStore
             if (hasConflict[index])
             {
                 calls.Add(
-                    ImportStatements.Late.With(
+                    ImportStatements.MarkConflict.With(
                         import.Number,
                         rows[index].Number,
                         ImportJson.Write(

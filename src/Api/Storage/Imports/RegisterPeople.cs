@@ -23,7 +23,7 @@ public sealed record FoundInRegister(
 /// <summary>Reads people for matching: the keys of everybody once, then the details of the matched people in blocks.</summary>
 public sealed class RegisterPeople(IDatabase database, Func<string, string> procedureName)
 {
-    private const int BlockSize = StepStatements.Many;
+    private const int BlockSize = StepStatements.PeopleAtOnce;
 
     private static readonly string IdParameters = string.Join(
         ", ",

@@ -137,7 +137,7 @@ public sealed class DigestStore(IDatabase database)
         return collector.Found;
     }
 
-    public async Task<Dictionary<CaseId, CaseSummary>> HeadsAsync(
+    public async Task<Dictionary<CaseId, CaseSummary>> SummariesAsync(
         IEnumerable<CaseId> cases,
         CancellationToken cancel = default
     )

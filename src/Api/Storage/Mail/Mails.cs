@@ -13,7 +13,7 @@ public static class MailKinds
         Digest = "digest",
         Morning = "morning",
         Brief = "brief",
-        Urging = "urging",
+        FollowUp = "urging",
         Question = "question",
         Message = "message",
         Restricted = "restricted",
@@ -124,7 +124,7 @@ public sealed record MorningMail(
 public sealed record MorningCause(CaseId Case, Text News);
 
 /// <summary>A leader follows up with the receiver about some overdue work.</summary>
-public sealed record UrgingMail(Urging Urging, int Count) : MailModel;
+public sealed record FollowUpMail(Urging Urging, int Count) : MailModel;
 
 /// <param name="News">whether the task is new or returned; null if the receiver already knows of it</param>
 public sealed record MorningTask(
@@ -247,7 +247,7 @@ public static class MailJson
             MailKinds.Reminder => JsonSerializer.Deserialize<ReminderMail>(json, CaseJson.Options),
             MailKinds.Notice => JsonSerializer.Deserialize<NoticeMail>(json, CaseJson.Options),
             MailKinds.Digest => JsonSerializer.Deserialize<DigestMail>(json, CaseJson.Options),
-            MailKinds.Urging => JsonSerializer.Deserialize<UrgingMail>(json, CaseJson.Options),
+            MailKinds.FollowUp => JsonSerializer.Deserialize<FollowUpMail>(json, CaseJson.Options),
             MailKinds.Message => JsonSerializer.Deserialize<ShortMessage>(json, CaseJson.Options),
             MailKinds.Morning or MailKinds.Brief => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
             MailKinds.AccessRequest => JsonSerializer.Deserialize<AccessRequestMail>(json, CaseJson.Options),

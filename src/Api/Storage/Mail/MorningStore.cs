@@ -232,7 +232,7 @@ public sealed class MorningStore(
 
     /// <summary>Writes it in one transaction. For the same keys, only the first writer succeeds.</summary>
     /// <returns>false if the email already existed; then nothing was written</returns>
-    public async Task<bool> WriteAsync(MorningWriting writing, Instant now, CancellationToken cancel = default)
+    public async Task<bool> WriteAsync(MorningBatch writing, Instant now, CancellationToken cancel = default)
     {
         Call[] calls = [.. CallsOf(writing, now)];
         try
@@ -247,7 +247,7 @@ public sealed class MorningStore(
         }
     }
 
-    private IEnumerable<Call> CallsOf(MorningWriting writing, Instant now)
+    private IEnumerable<Call> CallsOf(MorningBatch writing, Instant now)
     {
         var person = writing.Person;
         var realNow = Instant.From(time.GetUtcNow());
@@ -259,7 +259,7 @@ public sealed class MorningStore(
                 mail.Class,
                 person,
                 writing.Name,
-                MailJson.Write(mail.Says),
+                MailJson.Write(mail.Content),
                 now,
                 realNow
             );

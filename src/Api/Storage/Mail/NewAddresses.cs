@@ -40,7 +40,7 @@ public static class NewAddresses
             when kind = '{MailKinds.AccessRequest}' and {RequestWaits} then 'queued'
             when kind = '{MailKinds.Question}' and {QuestionWaits} then 'queued'
             when kind = '{MailKinds.Invitation}' and {IsLatestInvitation} then 'queued'
-            when kind in ('{MailKinds.Urging}', '{MailKinds.Campaign}') and queued_at >= $1:long then 'queued'
+            when kind in ('{MailKinds.FollowUp}', '{MailKinds.Campaign}') and queued_at >= $1:long then 'queued'
             when kind = '{MailKinds.Notice}' and queued_at >= $1 then 'gathering'
             else 'outdated' end
         where state = 'no-address' and {PresentAddress} is not null
@@ -63,7 +63,7 @@ public static class NewAddresses
         """
     );
 
-    internal static async Task FollowAsync(ITransaction transaction, CaseClock clock)
+    internal static async Task UpdateOutboxAsync(ITransaction transaction, CaseClock clock)
     {
         var since = clock.Now + TimeSpan.FromDays(-RecentDays);
         var addressed = await transaction.ListAsync(Address.With(since), row =>

@@ -71,7 +71,7 @@ public sealed class Outbox
 
     // What somebody waits for goes first, and summaries go last.
     private const string Urgency = $"""
-        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}', '{MailKinds.Urging}', '{MailKinds.Question}') then 0
+        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}', '{MailKinds.FollowUp}', '{MailKinds.Question}') then 0
              when kind in ('{MailKinds.Reminder}', '{MailKinds.Restricted}', '{MailKinds.Morning}') then 1
              when kind in ('{MailKinds.Digest}', '{MailKinds.CampaignWeek}') then 3
              else 2 end
@@ -92,7 +92,7 @@ public sealed class Outbox
         "update outbox set due_at = $3:long where id = $1:long and state = 'queued' and due_at = $2:long"
     );
     private static readonly Statement AnyOrdinaryWaiting = new(
-        $"select 1 from outbox where state = 'queued' and kind <> '{MailKinds.Message}' and {ByClass.Open} limit 1"
+        $"select 1 from outbox where state = 'queued' and kind <> '{MailKinds.Message}' and {ByClass.Unrestricted} limit 1"
     );
     private static readonly Statement End = new(
         "update outbox set state = $2:text, last_answer = $3:text where id = $1:long and state = 'queued'"
@@ -177,7 +177,7 @@ public sealed class Outbox
     /// <summary>Records that the server has accepted the email.</summary>
     public Task AcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
     {
-        Measures.MailSent();
+        StorageMetrics.MailSent();
         return database.WriteAsync([Accepted.With(id, messageId, Truncate(answer), Now)], cancel);
     }
 
@@ -193,13 +193,13 @@ public sealed class Outbox
     )
     {
         if (counts)
-            Measures.MailPostponed();
+            StorageMetrics.MailPostponed();
         return database.WriteAsync([Retry.With(id, messageId, Truncate(answer), nextAt, counts ? 0 : 1)], cancel);
     }
 
     /// <summary>Ends a lease, and releases its emails that were not offered to the server. No try is counted.</summary>
     /// <param name="why">the answer to store for emails that have none yet</param>
-    public async Task GiveBackAsync(IEnumerable<OutboxMail> mails, Lease<long> lease, string? why)
+    public async Task ReleaseAsync(IEnumerable<OutboxMail> mails, Lease<long> lease, string? why)
     {
         await lease.DisposeAsync();
         var now = Now;
@@ -212,7 +212,7 @@ public sealed class Outbox
     /// <summary>Records that the server has rejected the email permanently.</summary>
     public Task BouncedAsync(long id, string answer, CancellationToken cancel = default)
     {
-        Measures.MailFailed();
+        StorageMetrics.MailFailed();
         return database.WriteAsync([End.With(id, OutboxRow.Bounced, Truncate(answer))], cancel);
     }
 
@@ -223,12 +223,12 @@ public sealed class Outbox
     /// <summary>Gives up on an email that has been tried long enough.</summary>
     public Task GivenUpAsync(long id, string answer, CancellationToken cancel = default)
     {
-        Measures.MailFailed();
+        StorageMetrics.MailFailed();
         return database.WriteAsync([End.With(id, OutboxRow.GivenUp, Truncate(answer))], cancel);
     }
 
     /// <summary>Keeps the waiting emails readable on the outbox page, when there is no mail server. Returns their count.</summary>
-    public async Task<int> KeepAllAsync(CancellationToken cancel = default) =>
+    public async Task<int> MarkNotConfiguredAsync(CancellationToken cancel = default) =>
         (await database.WriteAsync([MarkNotConfigured.With()], cancel))[0];
 
     /// <summary>Returns the call that queues an email about no case, for the commit of the act that causes it.</summary>
@@ -266,7 +266,7 @@ public sealed class Outbox
         await using var db = database.Open();
         // only the number of a case is read, and only for an email that is listed
         var cases = db.CasesVisibleTo(ReadScope.ForSystem);
-        var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost);
+        var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsSystem);
         if (state is not null)
             rows = rows.Where(row => row.State == state);
         if (search?.Kind is { } kind)
@@ -312,7 +312,7 @@ public sealed class Outbox
         if (!scope.Administrator)
             return null;
         var mail = await database.OneAsync<OutboxMail?>(ById.With(id), Read, cancel);
-        return mail?.Class.IsNeedToKnow() == true && !scope.IsHost ? null : mail;
+        return mail?.Class.IsNeedToKnow() == true && !scope.IsSystem ? null : mail;
     }
 
     private static string? Truncate(string? answer) => answer is { Length: > 500 } ? answer[..500] : answer;

@@ -43,10 +43,10 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
             select case_id from outbox where kind = 'invitation' and person = $1:int and queued_at >= $2:long
             union
             select w.case_id from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
-            where a.person = $1 and a.box in ('mine', 'queue') and w.part is not null and w.{ByClass.Open}
+            where a.person = $1 and a.box in ('mine', 'queue') and w.part is not null and w.{ByClass.Unrestricted}
             union
             select w.case_id from work_items w
-            where w.done_by = $1 and w.done_at >= $2 and w.{ByClass.Open} and exists (
+            where w.done_by = $1 and w.done_at >= $2 and w.{ByClass.Unrestricted} and exists (
                 select 1 from work_items later
                 where later.case_id = w.case_id and later.step = w.step and later.item > w.item and later.part is not null))
         """

@@ -21,7 +21,7 @@ public sealed class PaperBookStore(IDatabase database)
 
     /// <summary>The book of a series that is open on a date, and the last number used in it.</summary>
     /// <param name="term">first day of the committee's term, as the register has it</param>
-    public static async Task<(PaperBook Book, int Last)> OpenAsync(
+    public static async Task<(PaperBook Book, int Last)> CurrentBookAsync(
         Func<Query[], Task> read,
         OrganisationId issuer,
         string series,

@@ -164,7 +164,7 @@ public static class PaperLedgerStore
         );
 
     /// <summary>Records a number that no case has issued. Any hold on that number is released.</summary>
-    public static IEnumerable<Call> Noting(PaperRow row) =>
+    public static IEnumerable<Call> Recording(PaperRow row) =>
         [
             StepStatements.EndHold.With(row.Issuer, row.Series, row.Book, row.Serial),
             Add.With(

@@ -57,7 +57,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     );
     private static readonly Statement ReadUnsummarised = new(
         $"""
-        select p.number, p.case_id, p.code, p.step, p.serial, p.paper_date from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Open}
+        select p.number, p.case_id, p.code, p.step, p.serial, p.paper_date from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Unrestricted}
         where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int and p.paper is null order by p.serial desc limit $5:int
         """
     );

@@ -16,7 +16,7 @@ internal static class CircleStatements
     /// nothing of a hidden case, so it takes no longer than for an unknown id. A case that passes may still be shown only in part.
     /// </summary>
     public static readonly string Exists = $"""
-        exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Open} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
+        exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Unrestricted} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
         or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.part || k.organisation || '|%')))))
         """;
 
@@ -61,9 +61,9 @@ internal static class CircleStatements
                 cipher.Encrypt(row.Why),
                 row.By
             );
-        foreach (var (item, person) in rows.Left)
+        foreach (var (item, person) in rows.FormerAssignees)
             yield return DropAssignee.With(@case, item, person);
-        if (!rows.DrawsCircle)
+        if (!rows.CreatesCircle)
             yield break;
         yield return DropPast.With(@case);
         yield return ClearDoneBy.With(@case);
@@ -89,7 +89,7 @@ internal static class CircleStatements
     /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="Exists"/>.</summary>
     public static string PostsOf(ReadScope scope) =>
         string.Concat([
-            .. scope.Inspects.Select(at => $"|{Knower.Inspects}{at}|"),
-            .. scope.Keeps.Select(at => $"|{Knower.Keeps}{at}|"),
+            .. scope.InspectionUnits.Select(at => $"|{Knower.Inspects}{at}|"),
+            .. scope.BoardUnits.Select(at => $"|{Knower.Keeps}{at}|"),
         ]);
 }

@@ -25,13 +25,13 @@ internal sealed record ProjectedRows(
     public ImmutableArray<KnowerRow> Knowers { get; init; } = [];
 
     /// <summary>The former assignees of work in a case with a circle. They keep no link to that work.</summary>
-    public ImmutableArray<(int Item, PersonId Person)> Left { get; init; } = [];
+    public ImmutableArray<(int Item, PersonId Person)> FormerAssignees { get; init; } = [];
 
     /// <summary>The lapsed paper whose line in the book goes to the only one of <see cref="Papers"/>.</summary>
     public IssuedPaper? ReplacedPaper { get; init; }
 
     /// <summary>The entry gives the case its first list of people with access.</summary>
-    public bool DrawsCircle { get; init; }
+    public bool CreatesCircle { get; init; }
 
     /// <summary>The first entry that was undone, and all after it.</summary>
     public int? TakenBack { get; init; }
@@ -41,7 +41,7 @@ internal sealed record ProjectedRows(
 }
 
 /// <summary>An email that an entry causes. Its address comes from the register.</summary>
-/// <param name="Says">the content; it is not stored, because the entry holds it</param>
+/// <param name="Content">the content; it is not stored, because the entry holds it</param>
 public sealed record MailRow(
     string Key,
     string Kind,
@@ -49,7 +49,7 @@ public sealed record MailRow(
     Confidentiality Class,
     PersonId Person,
     string Name,
-    MailModel Says
+    MailModel Content
 );
 
 /// <summary>
@@ -128,9 +128,9 @@ public static class Projection
         )
         {
             Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)],
-            Left = [.. formerAssignees],
+            FormerAssignees = [.. formerAssignees],
             ReplacedPaper = entry.Events.Only<PaperIssued>() is [var only] ? only.Replaces : null,
-            DrawsCircle = before is { Circle: null } && after.Circle is not null,
+            CreatesCircle = before is { Circle: null } && after.Circle is not null,
             TakenBack = firstUndone,
             Moved = [.. Moved(before, after, firstUndone is not null)],
         };

@@ -23,7 +23,7 @@ public sealed record StoredRating(
 /// <summary>A row about somebody's rating, whether or not it still counts.</summary>
 /// <param name="Grade">the grade, or the reason why there is none</param>
 /// <param name="Cause">what wrote it: a case with its entry, an act, an import</param>
-public sealed record NotedRating(
+public sealed record RatingHistoryRow(
     int Year,
     string Object,
     string Grade,
@@ -253,9 +253,9 @@ public sealed class RatingStore(IDatabase database)
     }
 
     /// <summary>Returns every rating row of a person, the latest year first. Within a year the rows are in writing order.</summary>
-    public async Task<List<NotedRating>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
+    public async Task<List<RatingHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
     {
-        var history = new List<NotedRating>();
+        var history = new List<RatingHistoryRow>();
         await database.ReadAsync(cancel, new Query(ReadPerson.With(person), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(3));

@@ -64,8 +64,8 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             ],
             cancel
         );
-        await database.MeasureAsync(cancel);
-        await database.WriteAsync([ReferenceDataCache.MoveVersion.With()], cancel);
+        await database.UpdateStatisticsAsync(cancel);
+        await database.WriteAsync([ReferenceDataCache.IncrementVersion.With()], cancel);
         await referenceData.RefreshAsync(cancel);
     }
 

@@ -244,7 +244,7 @@ public sealed class MemberStore(
     /// <summary>With Database:Key, only the encrypted record tells an expelled member from others who are out.</summary>
     private async Task<PersonId[]> ExpelledAmongAsync(IQueryable<PersonRow> formerMembers, ReadScope scope)
     {
-        if (!scope.IsHost)
+        if (!scope.IsSystem)
         {
             var visibleCells = CellsWithVisibleSanctions(scope);
             formerMembers = formerMembers.Where(row => visibleCells.Contains(row.Cell));
@@ -290,9 +290,9 @@ public sealed class MemberStore(
                 .Concat(rows.Where(row => row.State == MemberStates.Expelled && visibleCells.Contains(row.Cell))),
             null => rows.Where(PersonRow.IsMember),
             // readers who may not see sanctions do not see expulsions: for them an expelled member is simply "out"
-            MemberStates.Expelled when !scope.IsHost && CellsWithVisibleSanctions(scope) is var visibleCells =>
+            MemberStates.Expelled when !scope.IsSystem && CellsWithVisibleSanctions(scope) is var visibleCells =>
                 rows.Where(row => row.State == MemberStates.Expelled && visibleCells.Contains(row.Cell)),
-            MemberStates.Out when !scope.IsHost && CellsWithVisibleSanctions(scope) is var visibleCells => rows.Where(
+            MemberStates.Out when !scope.IsSystem && CellsWithVisibleSanctions(scope) is var visibleCells => rows.Where(
                 row =>
                     row.State == MemberStates.Out
                     || (row.State == MemberStates.Expelled && !visibleCells.Contains(row.Cell))
@@ -340,7 +340,7 @@ public sealed class MemberStore(
             .Select(cause => (Cause: cause, Case: RegisterRows.CaseOf(cause)))
             .Where(entry => entry.Case is not null)
             .ToLookup(entry => entry.Case!.Value, entry => entry.Cause);
-        if (causes.Count == 0 || scope.IsHost)
+        if (causes.Count == 0 || scope.IsSystem)
             return [];
         CaseId[] ids = [.. causes.Select(ofCase => ofCase.Key)];
         await using var db = database.Open();
@@ -402,7 +402,7 @@ public sealed class MemberStore(
             return null;
         var directory = referenceData.Current.Directory;
         var path = directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, on);
-        return scope.IsHost || scope.Covers(path) || person == scope.Person
+        return scope.IsSystem || scope.Covers(path) || person == scope.Person
             ? new FoundMember(record, [.. history])
             : null;
     }
@@ -444,7 +444,7 @@ public sealed class MemberStore(
     {
         if (people.Count == 0)
             return ImmutableDictionary<PersonId, string>.Empty;
-        return await NamesWhereAsync(people, path => scope.IsHost || scope.Covers(path), cancel);
+        return await NamesWhereAsync(people, path => scope.IsSystem || scope.Covers(path), cancel);
     }
 
     private async Task<Dictionary<PersonId, string>> NamesWhereAsync(

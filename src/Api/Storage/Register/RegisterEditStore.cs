@@ -21,7 +21,7 @@ public sealed class RegisterEditStore(IDatabase database)
 
     // the number of restricted cases is never shown
     private static readonly Statement OpenCasesAt = new(
-        $"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1:int and status in ('running', 'suspended')"
+        $"select count(*), coalesce(sum(case when {ByClass.Unrestricted} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1:int and status in ('running', 'suspended')"
     );
     private static readonly Statement SameName = new(
         "select id, name, birth_date, birth_known, state from persons where search = $1:text order by id"

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Register;
 
 /// <summary>A row about somebody's discipline as it was written.</summary>
 /// <param name="Replaces">the row that this one replaces</param>
-public sealed record NotedSanction(RegisterRecord Record, long? Replaces);
+public sealed record SanctionHistoryRow(RegisterRecord Record, long? Replaces);
 
 /// <summary>Reads every record of a person's discipline. <see cref="SanctionRights"/> decides who may read which.</summary>
 public sealed class SanctionStore(IDatabase database)
@@ -28,10 +28,10 @@ public sealed class SanctionStore(IDatabase database)
         $"select id, valid_from, valid_to, data, state, replaces from records where person = $1:int and kind = '{RecordKinds.Sanction}' order by id"
     );
 
-    public async Task<List<NotedSanction>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
+    public async Task<List<SanctionHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
         await database.ListAsync(
             Read.With(Concealed.Alias(person)),
-            row => new NotedSanction(
+            row => new SanctionHistoryRow(
                 new(
                     row.Long(0),
                     RecordKinds.Sanction,

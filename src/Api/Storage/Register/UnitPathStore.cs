@@ -118,8 +118,8 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
             // some rows may already be at the new path; they are recounted with the others
             await database.WriteAsync(
                 [
-                    SubCaseStatements.HoldUnit.With(campaign, from),
-                    SubCaseStatements.HoldUnit.With(campaign, to),
+                    SubCaseStatements.LockUnit.With(campaign, from),
+                    SubCaseStatements.LockUnit.With(campaign, to),
                     SubCaseStatements.UncountUnit.With(campaign, from),
                     SubCaseStatements.UncountUnit.With(campaign, to),
                     SubCaseStatements.MoveUnit.With(

@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Rules;
 public sealed class ProcedureUse(
     Switchboard board,
     ImmutableDictionary<string, FirstDay> firstDays,
-    DefinitionBook definitions,
+    DefinitionCatalogue definitions,
     OrganisationDirectory directory
 )
 {
@@ -109,6 +109,6 @@ public sealed class ProcedureUse(
     private Definition? DefinitionOf(string procedure)
     {
         var outer = procedure.Split(ProcedureHead.Within)[0];
-        return definitions.LatestDrawn(outer) ?? definitions.AllOf(outer).MaxBy(definition => definition.Version);
+        return definitions.LatestEvenIfOff(outer) ?? definitions.AllOf(outer).MaxBy(definition => definition.Version);
     }
 }

@@ -16,7 +16,7 @@ public sealed record ReferenceData(
     Calendars Calendars,
     RuleBook Rules,
     CompetenceTable Competence,
-    DefinitionBook Definitions,
+    DefinitionCatalogue Definitions,
     string? Province
 )
 {
@@ -24,7 +24,7 @@ public sealed record ReferenceData(
     private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> Earlier = [];
 
     /// <summary>The office's overrides of the shipped content. <see cref="Rules"/> and <see cref="Competence"/> combine both.</summary>
-    public OwnLayer Own { get; init; } = OwnLayer.Empty;
+    public OwnLayer Overrides { get; init; } = OwnLayer.Empty;
 
     /// <summary>What comes with the program.</summary>
     public Shipped Shipped { get; init; } = Shipped.None;
@@ -40,10 +40,10 @@ public sealed record ReferenceData(
     /// <summary>This data as it would be with more overrides.</summary>
     public ReferenceData With(params IEnumerable<OwnEntry> entries)
     {
-        var own = Own.With(entries);
+        var own = Overrides.With(entries);
         return this with
         {
-            Own = own,
+            Overrides = own,
             Rules = Shipped.Rules.Over(own),
             Competence = Shipped.Competence.Over(own),
             Directory = Directory.Knowing(PostBook.Shipped.Over(own)),
@@ -53,21 +53,21 @@ public sealed record ReferenceData(
     /// <summary>Returns this data without the overrides entered after an instant, whatever day they are valid from.</summary>
     public ReferenceData AsEnteredUntil(Instant at)
     {
-        var known = Own.Entries.Where(entry => entry.At <= at).ToArray();
-        return known.Length == Own.Entries.Length
+        var known = Overrides.Entries.Where(entry => entry.At <= at).ToArray();
+        return known.Length == Overrides.Entries.Length
             ? this
             : Earlier
                 .GetOrCreateValue(this)
-                .GetOrAdd(known.Length, _ => (this with { Own = OwnLayer.Empty }).With(known));
+                .GetOrAdd(known.Length, _ => (this with { Overrides = OwnLayer.Empty }).With(known));
     }
 
     /// <summary>Returns the context that a kind of content reads.</summary>
     public OwnLook ContextOn(DateOnly today) =>
-        new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
+        new(Shipped, Overrides, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 
     /// <summary>What a template of papers is called; null: there is none.</summary>
     internal Text? TemplateName(string name) =>
-        OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Own) is { } thing
+        OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Overrides) is { } thing
             ? kind.NameOf(name, thing.Laid[^1].Content)
             : null;
 

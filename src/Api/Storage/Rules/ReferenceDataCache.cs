@@ -40,11 +40,11 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     }
 
     /// <summary>Reads the reference data after this host has stored these definitions. They are not parsed a second time.</summary>
-    internal Task ReloadAsync(DefinitionBook stored, CancellationToken cancel) =>
+    internal Task ReloadAsync(DefinitionCatalogue stored, CancellationToken cancel) =>
         database.WithReaderAsync(read => ReloadAsync(stored, read, cancel), cancel);
 
     private async Task<ReferenceData> ReloadAsync(
-        DefinitionBook stored,
+        DefinitionCatalogue stored,
         Func<Query[], Task> read,
         CancellationToken cancel
     )
@@ -96,7 +96,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
 
     /// <summary>Returns the check facts for data that is not in force, to preview what an override would cause.</summary>
     public static CheckFacts CheckFacts(ReferenceData data, DateOnly? today) =>
-        CheckFacts(data, today, TemplateTexts.On(data.Shipped, data.Own, today ?? DateOnly.MaxValue));
+        CheckFacts(data, today, TemplateTexts.On(data.Shipped, data.Overrides, today ?? DateOnly.MaxValue));
 
     private static CheckFacts CheckFacts(ReferenceData data, DateOnly? today, TemplateTexts templates) =>
         new(data.Rules, data.Competence, today is null ? null : data.Directory, today)
@@ -105,10 +105,10 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
             Templates = templates.ReadAll(),
             TemplateTexts = templates,
             TemplateName = data.TemplateName,
-            Procedures = data.Definitions.LatestDrawn,
+            Procedures = data.Definitions.LatestEvenIfOff,
             Sheets =
             [
-                .. data.Definitions.Drawn.SelectMany(definition =>
+                .. data.Definitions.PublishedOrSwitchedOff.SelectMany(definition =>
                     definition
                         .Nodes.Values.OfType<HumanStep>()
                         .Select(step => step.Together)
@@ -121,14 +121,14 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public void Dispose() => loading.Dispose();
 
     /// <summary>Part of every commit that changes reference data: all hosts then read it again.</summary>
-    public static Call Invalidating() => MoveVersion.With();
+    public static Call Invalidating() => IncrementVersion.With();
 
     /// <summary>Reads the version that <see cref="AtAsync"/> takes.</summary>
     public static Query ReadingVersion(Action<long> found) =>
         new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
 
     /// <summary>Makes every host load the reference data again.</summary>
-    internal static readonly Statement MoveVersion = new(
+    internal static readonly Statement IncrementVersion = new(
         "update register_version set version = version + 1 where id = 1"
     );
 }

@@ -99,7 +99,7 @@ internal static class ReferenceDataLoader
             SwitchStore.All(switches),
             Switchboard.Reading(found => switchboard = found),
             FirstDayStore.Reading(firstDays),
-            OverrideStore.After(previous?.Own.Last ?? 0, overrides.Add),
+            OverrideStore.After(previous?.Overrides.Last ?? 0, overrides.Add),
         ]);
         var catalogue = await DefinitionsAsync(definitions, switches, previous, read);
         var parentsOf = parents.ToLookup(row => row.Of, row => row.Row);
@@ -136,12 +136,12 @@ internal static class ReferenceDataLoader
             Shipped = files.Shipped,
             Switchboard = switchboard,
             FirstDays = firstDays.ToImmutableDictionary(),
-            Own = previous?.Own ?? OwnLayer.Empty,
+            Overrides = previous?.Overrides ?? OwnLayer.Empty,
         };
         return overrides.Count == 0 ? loaded : loaded.With(overrides);
     }
 
-    private static async Task<DefinitionBook> DefinitionsAsync(
+    private static async Task<DefinitionCatalogue> DefinitionsAsync(
         List<(string VersionId, string Procedure, int Version, bool Published)> definitions,
         Dictionary<string, SwitchOrder?> switches,
         ReferenceData? previous,
@@ -150,24 +150,24 @@ internal static class ReferenceDataLoader
     {
         var parsed = await ReadDefinitionsAsync(
             [.. definitions.Select(row => row.VersionId)],
-            previous?.Definitions ?? DefinitionBook.Empty,
+            previous?.Definitions ?? DefinitionCatalogue.Empty,
             read
         );
         // a version without cases may have been deleted between the two reads
         var versions = definitions
             .Where(row => parsed.ContainsKey(row.VersionId))
             .Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, parsed[row.VersionId]));
-        return new DefinitionBook(versions, switches.ToImmutableDictionary());
+        return new DefinitionCatalogue(versions, switches.ToImmutableDictionary());
     }
 
     /// <summary>A published version never changes, and all of them are megabytes: only the unknown ones are read.</summary>
     private static async Task<Dictionary<string, Lazy<Definition>>> ReadDefinitionsAsync(
         string[] versionIds,
-        DefinitionBook previous,
+        DefinitionCatalogue previous,
         Func<Query[], Task> read
     )
     {
-        var parsed = versionIds.Where(previous.Has).ToDictionary(id => id, id => previous.Known(id)!);
+        var parsed = versionIds.Where(previous.Has).ToDictionary(id => id, id => previous.FindLazy(id)!);
         string[] unknown = [.. versionIds.Where(id => !previous.Has(id))];
         if (unknown.Length > 0)
             await read([.. DefinitionJson.Of(unknown, row => parsed[row.Text(0)] = ParseLazily(row.Text(1)))]);

@@ -34,7 +34,7 @@ internal sealed class BlockOpener(
                 var openings = new List<OpenCase>(commands.Count);
                 foreach (var command in commands)
                     openings.Add((await Subjects.PrepareAsync(database, command, samePerson: true, cancel)).Command);
-                var plan = new RememberedPlan(openings) { Noted = knownFacts };
+                var plan = new RememberedPlan(openings) { PreloadedFacts = knownFacts };
                 await WriteAsync(
                     procedure,
                     null,
@@ -53,7 +53,7 @@ internal sealed class BlockOpener(
     public Task<OpeningBlock> DecideAheadAsync(
         string procedure,
         OpeningPlan plan,
-        Preceding preceding,
+        PrecedingBlocks preceding,
         bool checksExisting,
         CancellationToken cancel
     )
@@ -108,7 +108,7 @@ internal sealed class BlockOpener(
         database.RunRepeatableAsync(
             async transaction =>
             {
-                if (ahead is null || !await ahead.StandsAsync(transaction))
+                if (ahead is null || !await ahead.IsStillValidAsync(transaction))
                 {
                     // taking the procedure's numbers makes other openers wait
                     Task<int> NextFreeNumberAsync(string prefix, int year) =>
@@ -121,7 +121,7 @@ internal sealed class BlockOpener(
                         procedure,
                         await plan(transaction.ReadAsync),
                         clock.Now,
-                        Preceding.None,
+                        PrecedingBlocks.None,
                         checksExisting: true
                     );
                 }
@@ -137,26 +137,26 @@ internal sealed class BlockOpener(
         string procedure,
         OpeningPlan plan,
         Instant now,
-        Preceding preceding,
+        PrecedingBlocks preceding,
         bool checksExisting
     )
     {
         var block = await OpeningBlock.ReadAsync(read, nextFreeNumber, plan, settings.SubjectKey, now, preceding);
         if (checksExisting)
-            await block.AskWhoHasOneAsync(read, procedure);
+            await block.ReadExistingCasesAsync(read, procedure);
         // Runs in order on one thread: passing a case to another thread costs about as much as building its rows.
         var calls = new JoinedCalls();
         Func<string, int, Task<int>> takeNumber = block.TakeNumberAsync;
         foreach (var (index, opening) in plan.Openings.Index())
         {
             var (result, rows) = await planner.PlanAsync(read, takeNumber, procedure, opening, null, block);
-            await plan.NoteAsync(read, index, result);
+            await plan.RecordResultAsync(read, index, result);
             if (rows is null)
                 continue;
             foreach (var call in rows.Calls)
                 calls.Add(call);
-            block.Opened(opening);
+            block.MarkOpened(opening);
         }
-        return block.Decided([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);
+        return block.Finish([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);
     }
 }

@@ -7,15 +7,15 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>The changes of earlier blocks that cannot be read from the database yet.</summary>
 /// <param name="Numbers">the numbers that the last decided block has used. Holding the block itself would keep all earlier blocks in
 /// memory</param>
-/// <param name="Unread">what the earlier blocks change; null if there are none</param>
-/// <param name="Beside">how many more numbers count as used by a block that is still being decided</param>
-internal sealed record Preceding(
+/// <param name="Uncommitted">what the earlier blocks change; null if there are none</param>
+/// <param name="ReservedNumbers">how many more numbers count as used by a block that is still being decided</param>
+internal sealed record PrecedingBlocks(
     IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)>? Numbers,
-    Unwritten? Unread,
-    int Beside
+    UnwrittenChanges? Uncommitted,
+    int ReservedNumbers
 )
 {
-    public static readonly Preceding None = new(null, null, 0);
+    public static readonly PrecedingBlocks None = new(null, null, 0);
 }
 
 /// <summary>
@@ -31,7 +31,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
     private readonly Channel<OpeningBlock> decidedBlocks = Channel.CreateBounded<OpeningBlock>(MostBlocks);
     private readonly string procedure;
     private readonly Func<OpeningPlan?, Task<OpeningPlan>> plan;
-    private readonly Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide;
+    private readonly Func<OpeningPlan, PrecedingBlocks, Task<OpeningBlock>> decide;
     private readonly ILogger log;
     private readonly Task deciding;
     private int committed;
@@ -43,7 +43,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
         string procedure,
         OpeningPlan? after,
         Func<OpeningPlan?, Task<OpeningPlan>> plan,
-        Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide,
+        Func<OpeningPlan, PrecedingBlocks, Task<OpeningBlock>> decide,
         ILogger log
     )
     {
@@ -75,7 +75,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
     }
 
     /// <summary>Records that this many more blocks are committed and readable by everybody.</summary>
-    public void Committed(int blocks) => Interlocked.Add(ref committed, blocks);
+    public void MarkCommitted(int blocks) => Interlocked.Add(ref committed, blocks);
 
     public async ValueTask DisposeAsync()
     {
@@ -83,11 +83,11 @@ internal sealed class BlocksAhead : IAsyncDisposable
         await deciding;
     }
 
-    private static bool IsLast(OpeningPlan plan) => plan.Size == 0 || plan.LeavesRoom;
+    private static bool IsLast(OpeningPlan plan) => plan.Size == 0 || plan.YieldsToUsers;
 
     private async Task DecideAsync(OpeningPlan? after)
     {
-        var uncommitted = new List<Unwritten>();
+        var uncommitted = new List<UnwrittenChanges>();
         var last = default(OpeningBlock);
         PendingBlock? first = null,
             second = null;
@@ -112,7 +112,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
 #pragma warning restore CA1031
         {
             // these say that the block needs what is still being written, or that nobody wants more blocks
-            if (fault is not (AskedTooEarly or ChannelClosedException or OperationCanceledException))
+            if (fault is not (FactNotWrittenException or ChannelClosedException or OperationCanceledException))
                 log.LogWarning(fault, "Cases of {Procedure} could not be decided ahead of their commit.", procedure);
             await DiscardAsync(first);
             await DiscardAsync(second);
@@ -122,13 +122,19 @@ internal sealed class BlocksAhead : IAsyncDisposable
         PendingBlock Begin(OpeningPlan next, PendingBlock? parallelBlock)
         {
             uncommitted.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
-            Unwritten[] parts = parallelBlock is null ? [.. uncommitted] : [.. uncommitted, parallelBlock.IfPlain];
+            UnwrittenChanges[] parts = parallelBlock is null
+                ? [.. uncommitted]
+                : [.. uncommitted, parallelBlock.IfPlain];
             return new(
                 next,
-                Unwritten.Of(procedure, next.Openings),
+                UnwrittenChanges.Of(procedure, next.Openings),
                 decide(
                     next,
-                    new(last?.Numbers, parts.Length > 0 ? Unwritten.Of(parts) : null, parallelBlock?.Plan.Size ?? 0)
+                    new(
+                        last?.Numbers,
+                        parts.Length > 0 ? UnwrittenChanges.Of(parts) : null,
+                        parallelBlock?.Plan.Size ?? 0
+                    )
                 )
             );
         }
@@ -139,5 +145,5 @@ internal sealed class BlocksAhead : IAsyncDisposable
         await (pending?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <param name="IfPlain">what the block changes if it turns out to be plain</param>
-    private sealed record PendingBlock(OpeningPlan Plan, Unwritten IfPlain, Task<OpeningBlock> Block);
+    private sealed record PendingBlock(OpeningPlan Plan, UnwrittenChanges IfPlain, Task<OpeningBlock> Block);
 }

@@ -17,7 +17,7 @@ internal sealed class CaseBlocks(
 )
 {
     /// <summary>Runs commands for unrelated cases. If one case loses a race, all are decided again.</summary>
-    public Task<ImmutableArray<RunResult>> UnrelatedAsync(
+    public Task<ImmutableArray<RunResult>> RunUnrelatedAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel
     )
@@ -36,20 +36,21 @@ internal sealed class CaseBlocks(
     }
 
     /// <returns>the results of the leading commands and their paper numbers; empty if the first command cannot share a commit</returns>
-    public async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> InOrderAsync(
+    public async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> RunInOrderAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         IReadOnlySet<string> papers,
         CancellationToken cancel
     )
     {
-        var unwritten = new Unwritten(papers);
+        var unwritten = new UnwrittenChanges(papers);
         var sent = new SentCommit();
         try
         {
             var results = await database.RetryAsync(
                 () =>
                     database.RunAsync(
-                        transaction => RunBlockAsync(transaction, commands, unwritten = new Unwritten(papers), sent),
+                        transaction =>
+                            RunBlockAsync(transaction, commands, unwritten = new UnwrittenChanges(papers), sent),
                         alone: false,
                         cancel
                     ),
@@ -70,7 +71,7 @@ internal sealed class CaseBlocks(
     private async Task<ImmutableArray<RunResult>> RunBlockAsync(
         ITransaction transaction,
         IReadOnlyList<(CaseId Case, Command Command)> commands,
-        Unwritten? unwritten,
+        UnwrittenChanges? unwritten,
         SentCommit sent
     )
     {
@@ -80,13 +81,13 @@ internal sealed class CaseBlocks(
         var current = await referenceData.AtAsync(version, transaction.ReadAsync);
         var now = clock.Now;
         var knownFacts = new Dictionary<FactKey, object?>();
-        var prefetcher = new FactsAhead(transaction.ReadAsync, now, knownFacts);
+        var prefetcher = new FactPrefetcher(transaction.ReadAsync, now, knownFacts);
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
         var pendingRows = new List<Task<StepRows>>(commands.Count);
         Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, now.Day);
-        AskedAt? PointOf(int commandIndex) =>
+        EvaluationPoint? PointOf(int commandIndex) =>
             commands[commandIndex].Command is CompleteWorkItem done
-                ? AskedAt.Of(cases[commandIndex].State, done.WorkItem)
+                ? EvaluationPoint.Of(cases[commandIndex].State, done.WorkItem)
                 : null;
         for (var position = 0; position < commands.Count; position++)
         {
@@ -101,24 +102,24 @@ internal sealed class CaseBlocks(
                 results.Add(new RunResult.NotFound());
                 continue;
             }
-            var definition = Deciding.VersionOf(before, before.DefinitionVersion, current.Definitions);
+            var definition = EngineCalls.VersionOf(before, before.DefinitionVersion, current.Definitions);
             var loader = new FactLoader(transaction.ReadAsync, now)
             {
                 Case = id,
-                Known = knownFacts,
+                SharedFacts = knownFacts,
                 Unwritten = unwritten,
             };
 
             var facts = point is { } knownPoint
-                ? prefetcher.Give(knownPoint, AskerOf(before), current.Facts(), unwritten)
-                : loader.Knowing(current.Facts());
+                ? prefetcher.AddPrefetched(knownPoint, AskerOf(before), current.Facts(), unwritten)
+                : loader.WithSharedFacts(current.Facts());
             if (await TryDecideAsync(before, definition, facts, command, current, loader) is not { } decision)
                 break;
             if (point is { } currentPoint)
                 await prefetcher.LearnAsync(
                     currentPoint,
                     AskerOf(before),
-                    loader.Asked,
+                    loader.RequestedKeys,
                     Enumerable
                         .Range(position + 1, commands.Count - position - 1)
                         .Where(index => PointOf(index) == currentPoint)
@@ -195,16 +196,17 @@ internal sealed class CaseBlocks(
     {
         try
         {
-            return await Deciding.DecideAsync(@case, definition, facts, command, current, loader);
+            return await EngineCalls.DecideAsync(@case, definition, facts, command, current, loader);
         }
-        catch (AskedTooEarly)
+        catch (FactNotWrittenException)
         {
             return null;
         }
     }
 
     private bool NeedsOwnCommit(Accepted accepted, Definition definition) =>
-        StepPlanner.ReachesFurther(accepted) || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty;
+        StepPlanner.HasEffectsBeyondCase(accepted)
+        || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty;
 
     private readonly record struct StoredCase(CaseState? State, string UnitPath, byte[] Head);
 }

@@ -23,7 +23,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     public async Task<Decision> TryAsync(CaseState @case, Command command, CancellationToken cancel = default)
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
+        var definition = EngineCalls.DefinitionFor(command, @case, current.Definitions);
         return await TryAsync(@case, command, current, definition, cancel);
     }
 
@@ -39,7 +39,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var facts = PageFacts.AddTo(current.Facts());
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now) { Case = @case.Id };
-        return await Deciding.DecideAsync(@case, definition, facts, command, current, loader);
+        return await EngineCalls.DecideAsync(@case, definition, facts, command, current, loader);
     }
 
     /// <summary>What a task offers now.</summary>
@@ -87,17 +87,21 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var results = await EvaluateManyAsync(
             current,
             [
-                .. rows.Select(row => new OfferRequest(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
-                    OfferWork.Look(
-                        row.Case,
-                        VersionOf(row.Case, current),
-                        facts,
-                        row.Item.Id,
-                        row.By,
-                        clock.Now,
-                        row.Typed,
-                        row.IsLike
-                    )
+                .. rows.Select(row => new OfferRequest(
+                    row.Case,
+                    row.By,
+                    EvaluationPoint.Of(row.Case, row.Item.Id),
+                    facts =>
+                        OfferWork.Look(
+                            row.Case,
+                            VersionOf(row.Case, current),
+                            facts,
+                            row.Item.Id,
+                            row.By,
+                            clock.Now,
+                            row.Typed,
+                            row.SharesExamples
+                        )
                 )),
             ],
             cancel,
@@ -116,16 +120,20 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var results = await EvaluateManyAsync(
             current,
             [
-                .. rows.Select(row => new OfferRequest(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
-                    RowWork.Look(
-                        row.Case,
-                        VersionOf(row.Case, current),
-                        facts,
-                        row.Item.Id,
-                        row.By,
-                        clock.Now,
-                        row.Typed
-                    )
+                .. rows.Select(row => new OfferRequest(
+                    row.Case,
+                    row.By,
+                    EvaluationPoint.Of(row.Case, row.Item.Id),
+                    facts =>
+                        RowWork.Look(
+                            row.Case,
+                            VersionOf(row.Case, current),
+                            facts,
+                            row.Item.Id,
+                            row.By,
+                            clock.Now,
+                            row.Typed
+                        )
                 )),
             ],
             cancel
@@ -162,7 +170,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                 .. rows.Select(row => new OfferRequest(
                     row.State,
                     by,
-                    new AskedAt(row.State.DefinitionVersion, row.Step, false),
+                    new EvaluationPoint(row.State.DefinitionVersion, row.Step, false),
                     facts =>
                         RowWork.LookAtDecided(row.State, VersionOf(row.State, current), facts, row.Step, by, clock.Now)
                 )),
@@ -207,7 +215,11 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                 // the facts that the first row needed are already loaded
                 var knownFacts = requestedKeys.Distinct().ToDictionary(key => key, _ => (object?)null);
                 Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
-                await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, knownFacts).LearnAsync(
+                await new FactPrefetcher(
+                    queries => database.ReadAsync(cancel, queries),
+                    clock.Now,
+                    knownFacts
+                ).LearnAsync(
                     step,
                     AskerOf(first.Case),
                     requestedKeys,
@@ -255,10 +267,17 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var decisions = new List<Decision>(commands.Count);
         foreach (var (@case, command) in commands)
         {
-            var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
-            var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, Known = knownFacts };
+            var definition = EngineCalls.DefinitionFor(command, @case, current.Definitions);
+            var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, SharedFacts = knownFacts };
             decisions.Add(
-                await Deciding.DecideAsync(@case, definition, loader.Knowing(current.Facts()), command, current, loader)
+                await EngineCalls.DecideAsync(
+                    @case,
+                    definition,
+                    loader.WithSharedFacts(current.Facts()),
+                    command,
+                    current,
+                    loader
+                )
             );
         }
         return decisions;
@@ -299,7 +318,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return EvaluateManyAsync(current, [.. papers.Select(paper => RequestOf(paper.Case, paper.On))], default);
 
         OfferRequest RequestOf(CaseState @case, DateOnly on) =>
-            new(@case, Actor.Clock, new AskedAt(@case.DefinitionVersion, Step: "", Confirms: false), facts =>
+            new(@case, Actor.Clock, new EvaluationPoint(@case.DefinitionVersion, Step: "", Confirms: false), facts =>
                 OfferWork.LookAtCompetence(@case, VersionOf(@case, current), facts, on, clock.Now)
             );
     }
@@ -346,7 +365,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             loader ??= new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now)
             {
                 Case = @case,
-                Eyes = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null,
+                Viewer = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null,
             };
             await loader.AddAsync(facts, needs.Keys);
             requestedKeys?.AddRange(needs.Keys);
@@ -354,16 +373,21 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <param name="At">rows with the same value need the same kinds of facts</param>
-    private sealed record OfferRequest(CaseState Case, Actor By, AskedAt? At, Func<Facts, OfferResult> Evaluate);
+    private sealed record OfferRequest(
+        CaseState Case,
+        Actor By,
+        EvaluationPoint? At,
+        Func<Facts, OfferResult> Evaluate
+    );
 }
 
 /// <summary>A row of a sheet to evaluate.</summary>
 /// <param name="Typed">the content of its form; null for the initial content</param>
-/// <param name="IsLike">a similar row is evaluated too, and this row shares its examples and its choices for fields that are typed once</param>
+/// <param name="SharesExamples">a similar row is evaluated too, and this row shares its examples and its choices for fields that are typed once</param>
 public sealed record SheetDryRun(
     CaseState Case,
     WorkItem Item,
     Actor By,
     JsonElement? Typed = null,
-    bool IsLike = false
+    bool SharesExamples = false
 );

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Running;
 public sealed record ManyCommands(IReadOnlyList<(CaseId Case, Command Command)> Commands, IReadOnlyList<Call> Calls);
 
 /// <summary>Runs a command on a case, inside a transaction that is already open.</summary>
-public delegate Task<RunResult> GiveCommand(CaseId id, Command command);
+public delegate Task<RunResult> RunCommand(CaseId id, Command command);
 
 /// <summary>
 /// Runs commands on cases, and writes all their effects in one commit. After a lost race it decides again from the new state. After a lost
@@ -45,7 +45,7 @@ public sealed class CaseRunner
     internal Func<Task>? TreeChanged { get; init; }
 
     /// <summary>Runs a command on a case.</summary>
-    public async Task<RunResult> HandleAsync(
+    public async Task<RunResult> RunAsync(
         CaseId @case,
         Command command,
         Idempotency? idempotency = null,
@@ -53,7 +53,7 @@ public sealed class CaseRunner
     )
     {
         var results = await CommitAsync(
-            async act => await act.GiveAsync(@case, command, idempotency),
+            async act => await act.RunCommandAsync(@case, command, idempotency),
             new(),
             idempotency,
             cancel
@@ -66,7 +66,7 @@ public sealed class CaseRunner
     /// Nothing is written when the first is refused. A refused companion does not affect the others.
     /// </summary>
     /// <returns>the result of the first command and of each companion; no companion results if the first wrote nothing</returns>
-    public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> HandleWithAsync(
+    public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> RunUnlessFirstRefusedAsync(
         CaseId @case,
         Command command,
         IReadOnlyList<(CaseId Case, Command Command)> companions,
@@ -74,52 +74,52 @@ public sealed class CaseRunner
         CancellationToken cancel = default
     )
     {
-        var tries = new ActTries { IsAlone = companions.Count > 0 };
+        var tries = new RetryState { IsExclusive = companions.Count > 0 };
         var results = await CommitAsync(RunCommandsAsync, tries, idempotency, cancel);
         return (results[0], results[1..]);
 
-        async Task<RunResult?> RunCommandsAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseTransaction act)
         {
-            var first = await act.GiveAsync(@case, command, idempotency);
+            var first = await act.RunCommandAsync(@case, command, idempotency);
             foreach (var companion in first is RunResult.Done { Wrote: true } ? companions : [])
-                await act.GiveAsync(companion.Case, companion.Command);
+                await act.RunCommandAsync(companion.Case, companion.Command);
             return first;
         }
     }
 
     /// <summary>Runs earlier commands and then the last one, in one transaction. Nothing is written when the last is refused.</summary>
     /// <param name="before">runs the earlier commands, again after a lost race. It may refuse the whole act</param>
-    public async Task<RunResult> HandleAfterAsync(
-        Func<GiveCommand, Task<Refusal?>> before,
+    public async Task<RunResult> RunUnlessLastRefusedAsync(
+        Func<RunCommand, Task<Refusal?>> before,
         CaseId id,
         Command last,
         Idempotency? idempotency = null
     )
     {
-        var results = await CommitAsync(RunCommandsAsync, new() { IsAlone = true }, idempotency, default);
+        var results = await CommitAsync(RunCommandsAsync, new() { IsExclusive = true }, idempotency, default);
         return results[^1];
 
-        async Task<RunResult?> RunCommandsAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseTransaction act)
         {
-            if (await before((other, command) => act.GiveAsync(other, command)) is { } refusal)
+            if (await before((other, command) => act.RunCommandAsync(other, command)) is { } refusal)
                 return new RunResult.Refused(refusal);
-            return await act.GiveAsync(id, last, idempotency);
+            return await act.RunCommandAsync(id, last, idempotency);
         }
     }
 
     /// <summary>Runs commands on several cases and writes further rows: all of it, or nothing when a command is refused.</summary>
     /// <param name="plan">runs inside the transaction while no other such act runs, and again after a lost race</param>
-    public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
+    public async Task<Refusal?> RunUnlessAnyRefusedAsync(Func<ITransaction, Task<ManyCommands>> plan)
     {
-        var results = await CommitAsync(RunCommandsAsync, new() { IsAlone = true }, null, default);
+        var results = await CommitAsync(RunCommandsAsync, new() { IsExclusive = true }, null, default);
         return results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal;
 
-        async Task<RunResult?> RunCommandsAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseTransaction act)
         {
             var (commands, calls) = await plan(act.Transaction);
             foreach (var (@case, command) in commands)
             {
-                if (await act.GiveAsync(@case, command) is RunResult.Refused refused)
+                if (await act.RunCommandAsync(@case, command) is RunResult.Refused refused)
                     return refused;
             }
             act.Add(calls);
@@ -129,25 +129,25 @@ public sealed class CaseRunner
 
     /// <summary>Runs commands on several cases and writes further rows, in one transaction. A refused command does not affect the others.</summary>
     /// <param name="script">runs the commands and returns the further rows. It runs again after a lost race</param>
-    public Task HandleEachAsync(Func<ITransaction, GiveCommand, Task<IReadOnlyList<Call>>> script)
+    public Task RunSkippingRefusedAsync(Func<ITransaction, RunCommand, Task<IReadOnlyList<Call>>> script)
     {
-        return CommitAsync(RunCommandsAsync, new() { IsAlone = true }, null, default);
+        return CommitAsync(RunCommandsAsync, new() { IsExclusive = true }, null, default);
 
-        async Task<RunResult?> RunCommandsAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseTransaction act)
         {
-            act.Add(await script(act.Transaction, (id, command) => act.GiveAsync(id, command)));
+            act.Add(await script(act.Transaction, (id, command) => act.RunCommandAsync(id, command)));
             return null;
         }
     }
 
     /// <summary>Runs one command each on many unrelated cases in one commit. A refusal does not affect the other cases.</summary>
-    public async Task<ImmutableArray<RunResult>> HandleManyAsync(
+    public async Task<ImmutableArray<RunResult>> RunUnrelatedSkippingRefusedAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
-    ) => await FollowUpAsync(await blocks.UnrelatedAsync(commands, cancel), cancel);
+    ) => await FollowUpAsync(await blocks.RunUnrelatedAsync(commands, cancel), cancel);
 
     /// <summary>Runs any number of commands in order. Each sees the changes of the earlier ones, as if it had its own commit. A refusal does not affect the others.</summary>
-    public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(
+    public async Task<ImmutableArray<RunResult>> RunInOrderSkippingRefusedAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
     )
@@ -158,10 +158,10 @@ public sealed class CaseRunner
         while (results.Count < commands.Count)
         {
             var next = commands.Skip(results.Count).Take(size).ToArray();
-            var (done, writtenPapers) = await blocks.InOrderAsync(next, papers, cancel);
+            var (done, writtenPapers) = await blocks.RunInOrderAsync(next, papers, cancel);
             // a command that cannot share a commit gets its own
             if (done.IsEmpty)
-                results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
+                results.Add(await RunAsync(next[0].Case, next[0].Command, cancel: cancel));
             else
                 results.AddRange(await FollowUpAsync(done, cancel));
             papers.UnionWith(writtenPapers);
@@ -240,19 +240,19 @@ public sealed class CaseRunner
             cancel
         );
         foreach (var @case in open)
-            await HandleAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
+            await RunAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
     }
 
     /// <summary>Tries, commits and follows up an act on existing cases. This is the only path for such acts.</summary>
     private async Task<ImmutableArray<RunResult>> CommitAsync(
-        Func<CaseAct, Task<RunResult?>> script,
-        ActTries tries,
+        Func<CaseTransaction, Task<RunResult?>> script,
+        RetryState tries,
         Idempotency? idempotency,
         CancellationToken cancel
     )
     {
         var results = await database.RetryAsync(TryAsync, cancel, lost: tries.LoseRace);
-        if (tries.IsAlone && TreeChanged is { } reroute)
+        if (tries.IsExclusive && TreeChanged is { } reroute)
             await reroute();
         return await FollowUpAsync(results, cancel);
 
@@ -261,12 +261,12 @@ public sealed class CaseRunner
             try
             {
                 return await database.RunAsync(
-                    transaction => new CaseAct(transaction, steps, tries).RunAsync(script, idempotency),
-                    tries.IsAlone,
+                    transaction => new CaseTransaction(transaction, steps, tries).RunAsync(script, idempotency),
+                    tries.IsExclusive,
                     cancel
                 );
             }
-            catch (CaseAct.RolledBack rolledBack)
+            catch (CaseTransaction.RolledBack rolledBack)
             {
                 return rolledBack.Results;
             }
@@ -288,7 +288,7 @@ public sealed class CaseRunner
         )
             await NotifyOfAttemptAsync(person, cancel);
         foreach (var (joined, sameAnswer) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
-            await HandleAsync(joined, sameAnswer, cancel: cancel);
+            await RunAsync(joined, sameAnswer, cancel: cancel);
         return results;
     }
 }

@@ -52,7 +52,7 @@ public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseC
         var facts = reference.Facts();
         var recount = new RecountDeadlines("") { By = Actor.Clock };
         var loader = new FactLoader(read, now) { Case = @case.Id };
-        var decision = await Deciding.DecideAsync(
+        var decision = await EngineCalls.DecideAsync(
             () => Engine.Decide(@case, definition, facts, recount, now),
             facts,
             loader

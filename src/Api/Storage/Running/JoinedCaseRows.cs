@@ -44,7 +44,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             return joined;
         var next = new Queue<(CaseId Case, AnswerAlike Command)>(joined);
         var later = ImmutableArray.CreateBuilder<(CaseId, AnswerAlike)>();
-        var unwritten = new Unwritten(new HashSet<string>());
+        var unwritten = new UnwrittenChanges(new HashSet<string>());
         unwritten.Add(answered);
         while (next.TryDequeue(out var entry))
         {
@@ -70,7 +70,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
                 foreach (var further in AnswerAlike.After(joinedDecision, joinedDefinition, by))
                     next.Enqueue(further);
             }
-            catch (AskedTooEarly)
+            catch (FactNotWrittenException)
             {
                 later.Add(entry);
             }
@@ -90,7 +90,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         Command command,
         ReferenceData current,
         Instant now,
-        Unwritten? unwritten
+        UnwrittenChanges? unwritten
     )
     {
         CaseState? before = null;
@@ -104,7 +104,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         if (before is null || current.Definitions.Find(before.DefinitionVersion) is not { } definition)
             return null;
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id, Unwritten = unwritten };
-        var decision = await Deciding.DecideAsync(before, definition, current.Facts(), command, current, loader);
+        var decision = await EngineCalls.DecideAsync(before, definition, current.Facts(), command, current, loader);
         return (
             decision,
             definition,

@@ -23,7 +23,7 @@ internal sealed class OpeningBlock
     private readonly Dictionary<PersonId, List<MemberRow>> histories = [];
     private readonly byte[] key;
     private IReadOnlyList<Call> calls = [];
-    private readonly Preceding preceding;
+    private readonly PrecedingBlocks preceding;
     private (string Prefix, int Year)? lastSeries;
 
     private OpeningBlock(
@@ -32,7 +32,7 @@ internal sealed class OpeningBlock
         Func<string, int, Task<int>> nextFreeNumber,
         byte[] key,
         Instant now,
-        Preceding preceding
+        PrecedingBlocks preceding
     )
     {
         Plan = plan;
@@ -40,7 +40,7 @@ internal sealed class OpeningBlock
         this.nextFreeNumber = nextFreeNumber;
         this.key = key;
         this.preceding = preceding;
-        Ahead = new FactsAhead(read, now, Facts, histories);
+        Prefetcher = new FactPrefetcher(read, now, Facts, histories);
     }
 
     public OpeningPlan Plan { get; }
@@ -49,22 +49,22 @@ internal sealed class OpeningBlock
     public Instant Now { get; }
 
     /// <summary>The changes of earlier blocks that cannot be read yet; null if there are none.</summary>
-    public Unwritten? Earlier => preceding.Unread;
+    public UnwrittenChanges? Earlier => preceding.Uncommitted;
     public long RegisterVersion { get; private set; }
     public Dictionary<FactKey, object?> Facts { get; } = [];
 
     /// <summary>Reads a fact that one opening needed for all the openings after it.</summary>
-    public FactsAhead Ahead { get; }
+    public FactPrefetcher Prefetcher { get; }
 
     /// <summary>What this block changes.</summary>
-    public Unwritten Unwritten { get; } = new(new HashSet<string>());
+    public UnwrittenChanges Unwritten { get; } = new(new HashSet<string>());
 
     /// <summary>How many cases it opens.</summary>
     public int Count { get; private set; }
     public IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)> Numbers => numbers;
 
     /// <summary>Whether every subject got a case and nothing else changed.</summary>
-    public bool IsPlain => Count == Plan.Size && Unwritten.IsOfCasesAlone;
+    public bool IsPlain => Count == Plan.Size && Unwritten.ChangesOnlyCases;
 
     /// <param name="nextFreeNumber">returns the next unused number of a year</param>
     public static async Task<OpeningBlock> ReadAsync(
@@ -73,7 +73,7 @@ internal sealed class OpeningBlock
         OpeningPlan plan,
         byte[] key,
         Instant now,
-        Preceding preceding
+        PrecedingBlocks preceding
     )
     {
         var block = new OpeningBlock(read, plan, nextFreeNumber, key, now, preceding);
@@ -97,7 +97,7 @@ internal sealed class OpeningBlock
     }
 
     // One query per key. For a list of keys, PostgreSQL scans the whole table if the table was empty when it made the plan.
-    public Task AskWhoHasOneAsync(Func<Query[], Task> read, string procedure) =>
+    public Task ReadExistingCasesAsync(Func<Query[], Task> read, string procedure) =>
         Plan.Openings.Count == 0
             ? Task.CompletedTask
             : read([
@@ -123,7 +123,7 @@ internal sealed class OpeningBlock
             .Select(next => Asker.Of(next, directory, today));
 
     /// <summary>Returns the subject's open case: an earlier one, or one of this block.</summary>
-    public CaseId? OtherThan(byte[] subjectKey) =>
+    public CaseId? OpenCaseOf(byte[] subjectKey) =>
         openCases.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
 
     public async Task<int> TakeNumberAsync(string prefix, int year)
@@ -132,7 +132,7 @@ internal sealed class OpeningBlock
         if (!numbers.TryGetValue((prefix, year), out var number))
         {
             var first =
-                preceding.Beside
+                preceding.ReservedNumbers
                 + (
                     preceding.Numbers?.TryGetValue((prefix, year), out var earlierRange) == true
                         ? earlierRange.Next
@@ -143,7 +143,7 @@ internal sealed class OpeningBlock
         return number.Next;
     }
 
-    public void Opened(OpenCase opening)
+    public void MarkOpened(OpenCase opening)
     {
         Count++;
         openCases[Convert.ToHexString(KeyOf(opening))] = opening.Id;
@@ -152,10 +152,10 @@ internal sealed class OpeningBlock
     }
 
     /// <param name="calls">the rows to write besides the numbers</param>
-    public OpeningBlock Decided(IEnumerable<Call> calls)
+    public OpeningBlock Finish(IEnumerable<Call> calls)
     {
         // while the block waits for its commit, it no longer needs the data that it was decided from
-        Plan.Forget();
+        Plan.ReleaseOpenings();
         Facts.Clear();
         histories.Clear();
         keys.Clear();
@@ -176,20 +176,20 @@ internal sealed class OpeningBlock
         var all = calls;
         calls = [];
         await write(all);
-        ValueList.GiveBack(all);
+        ValueList.ReturnToPool(all);
     }
 
     /// <summary>
     /// Checks, inside the commit, that nothing has changed that the block read when it was decided. This locks its numbers, so others who
     /// open cases of the procedure must wait.
     /// </summary>
-    public async Task<bool> StandsAsync(ITransaction transaction)
+    public async Task<bool> IsStillValidAsync(ITransaction transaction)
     {
         foreach (var ((prefix, year), (first, _)) in numbers)
             if (await transaction.TakeNumbersAsync(prefix, year, 0) != first)
                 return false;
         long version = 0;
         await transaction.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)));
-        return numbers.Count > 0 && version == RegisterVersion && await Plan.StandsAsync(transaction.ReadAsync);
+        return numbers.Count > 0 && version == RegisterVersion && await Plan.IsStillValidAsync(transaction.ReadAsync);
     }
 }

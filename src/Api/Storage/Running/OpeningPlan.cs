@@ -13,10 +13,10 @@ public abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
     public int Size { get; } = openings.Count;
 
     /// <summary>The register facts that were read for all subjects when they were found.</summary>
-    public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
+    public IReadOnlyDictionary<FactKey, object?>? PreloadedFacts { get; init; }
 
     /// <summary>Whether other users need the processor. If so, nothing is decided while these cases are written.</summary>
-    public bool LeavesRoom { get; init; }
+    public bool YieldsToUsers { get; init; }
 
     /// <summary>Other rows to write before the cases, once the result of each opening is known.</summary>
     public virtual IEnumerable<Call> Before => [];
@@ -25,13 +25,13 @@ public abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
     public virtual IEnumerable<Call> After => [];
 
     /// <summary>Checks, inside the commit, that the subjects are still the same.</summary>
-    public virtual Task<bool> StandsAsync(Func<Query[], Task> read) => Task.FromResult(true);
+    public virtual Task<bool> IsStillValidAsync(Func<Query[], Task> read) => Task.FromResult(true);
 
     /// <summary>Receives the result of one opening. Results arrive in the order of the openings.</summary>
-    public abstract Task NoteAsync(Func<Query[], Task> read, int index, RunResult result);
+    public abstract Task RecordResultAsync(Func<Query[], Task> read, int index, RunResult result);
 
     /// <summary>Releases the openings after all are decided.</summary>
-    public void Forget() => Openings = [];
+    public void ReleaseOpenings() => Openings = [];
 }
 
 /// <summary>A plan that keeps the result of each opening.</summary>
@@ -39,7 +39,7 @@ internal sealed class RememberedPlan(IReadOnlyList<OpenCase> openings) : Opening
 {
     public List<RunResult> Results { get; } = [];
 
-    public override Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
+    public override Task RecordResultAsync(Func<Query[], Task> read, int index, RunResult result)
     {
         Results.Add(result);
         return Task.CompletedTask;

@@ -36,7 +36,7 @@ internal sealed class OpeningPlanner(
             ?? SubjectKeys.Of(command.Subject, command.Occasion, settings.SubjectKey);
         var (version, openCase) = block is null
             ? await ReadVersionAndOpenCaseAsync(read, procedure, subjectKey, command)
-            : (block.RegisterVersion, block.OtherThan(subjectKey));
+            : (block.RegisterVersion, block.OpenCaseOf(subjectKey));
         var current = await referenceData.AtAsync(version, read);
         if (current.Definitions.Latest(procedure) is not { } definition)
             return (new RunResult.NotFound(), null);
@@ -64,8 +64,8 @@ internal sealed class OpeningPlanner(
         var loader = new FactLoader(read, now)
         {
             Case = command.Id,
-            Known = block?.Facts,
-            Noted = block?.Plan.Noted,
+            SharedFacts = block?.Facts,
+            PreloadedFacts = block?.Plan.PreloadedFacts,
             Unwritten = block?.Earlier,
             TakeNumber = number,
         };
@@ -146,7 +146,7 @@ internal sealed class OpeningPlanner(
         {
             Subject.Applicant => NamesakeHasOpenCase,
             Subject.Member => AlreadyOpen,
-            _ => AlreadyOpenThere,
+            _ => AlreadyOpenForOrganisation,
         };
         return new(refusal, openCase);
     }
@@ -165,20 +165,20 @@ internal sealed class OpeningPlanner(
         if (command.Subject is { Kind: Subject.Member, Person: { } member })
             await loader.AddAsync(facts, [new MemberFact(member, now.Day)]);
         await loader.AddAsync(facts, [new CaseNumberFact(definition.Prefix, now.Day.Year)]);
-        var preloadedCount = loader.Asked.Count;
-        var point = AskedAt.Opening(definition.VersionId);
+        var preloadedCount = loader.RequestedKeys.Count;
+        var point = EvaluationPoint.Opening(definition.VersionId);
         var asker = Asker.Of(command, current.Directory, now.Day);
-        block?.Ahead.Give(point, asker, facts, block.Earlier);
-        var decision = await Deciding.DecideAsync(
+        block?.Prefetcher.AddPrefetched(point, asker, facts, block.Earlier);
+        var decision = await EngineCalls.DecideAsync(
             () => Engine.Decide(null, definition, facts, command, now),
             facts,
             loader
         );
-        if (block is not null && loader.Asked.Count > preloadedCount)
-            await block.Ahead.LearnAsync(
+        if (block is not null && loader.RequestedKeys.Count > preloadedCount)
+            await block.Prefetcher.LearnAsync(
                 point,
                 asker,
-                [.. loader.Asked.Skip(preloadedCount)],
+                [.. loader.RequestedKeys.Skip(preloadedCount)],
                 block.AskersAfter(command, current.Directory, now.Day)
             );
         return decision;
@@ -209,7 +209,7 @@ internal sealed class OpeningPlanner(
     private static Refusal OpenedAlready(CaseState @case, string number)
     {
         if (@case.Occasion?.Period is not { } period)
-            return @case.Subject.Kind == Subject.Member ? AlreadyOpen : AlreadyOpenThere;
+            return @case.Subject.Kind == Subject.Member ? AlreadyOpen : AlreadyOpenForOrganisation;
         return new(
             AlreadyOpen.Code,
             $"Kỳ {period.Name.Vi} của {@case.Subject.Name} đã có hồ sơ {number}.",
@@ -223,7 +223,7 @@ internal sealed class OpeningPlanner(
         "This person already has an open case of this procedure. Go on with that one."
     );
 
-    public static readonly Refusal AlreadyOpenThere = new(
+    public static readonly Refusal AlreadyOpenForOrganisation = new(
         AlreadyOpen.Code,
         "Tổ chức này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.",
         "This organisation already has an open case of this procedure. Go on with that one."

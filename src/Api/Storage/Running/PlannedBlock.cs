@@ -31,12 +31,12 @@ public sealed class PlannedBlock(
     public override IEnumerable<Call> Before => counts.Calls.Concat(moved);
     public override IEnumerable<Call> After => excluded;
 
-    public override async Task<bool> StandsAsync(Func<Query[], Task> read) =>
+    public override async Task<bool> IsStillValidAsync(Func<Query[], Task> read) =>
         (
             await campaigns.PlannedAsync(read, campaign, procedureIndex, rows[0].Row - 1, rows.Count, hold: true)
         ).SequenceEqual(rows);
 
-    public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
+    public override async Task RecordResultAsync(Func<Query[], Task> read, int index, RunResult result)
     {
         var row = rows[index];
         var opening = Openings[index];

@@ -26,7 +26,7 @@ public static class Refusals
         "Hệ thống gặp sự cố, việc vừa làm chưa được ghi. Đề nghị thử lại sau ít phút.",
         "Something went wrong and nothing was written. Try again in a few minutes."
     );
-    public static readonly Refusal StoreAway = new(
+    public static readonly Refusal DatabaseUnavailable = new(
         "store-away",
         "Cơ sở dữ liệu đang tạm gián đoạn, việc vừa làm chưa được ghi. Đề nghị thử lại sau ít phút.",
         "The database is away for the moment and nothing was written. Try again in a few minutes."

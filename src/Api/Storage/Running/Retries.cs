@@ -25,7 +25,7 @@ internal static class Retries
             {
                 var result = await step();
                 if (!IsRefusal(result))
-                    Measures.Step(started);
+                    StorageMetrics.Step(started);
                 return result;
             }
             catch (LostRaceException) when (tries < MostTries)
@@ -34,12 +34,12 @@ internal static class Retries
                 await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
             }
             catch (Exception transient)
-                when (database.IsPassing(transient) && Stopwatch.GetElapsedTime(started) < LongestOutage)
+                when (database.IsTransient(transient) && Stopwatch.GetElapsedTime(started) < LongestOutage)
             {
                 mayHaveCommitted |= DatabaseFaults.IsOutcomeUnknown(transient);
                 await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
             }
-            catch (Exception outage) when (mayHaveCommitted && DatabaseFaults.IsAway(outage))
+            catch (Exception outage) when (mayHaveCommitted && DatabaseFaults.IsUnavailable(outage))
             {
                 throw UnknownOutcomeException.After(outage);
             }

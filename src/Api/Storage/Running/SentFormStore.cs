@@ -6,11 +6,11 @@ namespace Procedures.Api.Storage.Running;
 /// <param name="Key">a hash of the account, the address and the values</param>
 /// <param name="Page">a hash that tells this rendering of the form from every other</param>
 /// <param name="OpenedAt">the real time of that rendering</param>
-public sealed record FormSending(byte[] Key, string Page, Instant OpenedAt);
+public sealed record FormSubmission(byte[] Key, string Page, Instant OpenedAt);
 
 /// <summary>What became of the first sending of a form.</summary>
 /// <param name="Address">where it led; null: it has not ended, or its answer was a page that is shown only once</param>
-public sealed record FirstSending(bool HasEnded, string? Address);
+public sealed record FirstSubmission(bool HasEnded, string? Address);
 
 /// <summary>
 /// Remembers the forms that were sent, for all hosts. They are rows of the table "idempotency" that belong to no case:
@@ -37,24 +37,24 @@ public sealed class SentFormStore(IDatabase database, TimeProvider time)
     private static readonly Statement Read = new("select entry, body from idempotency where request = $1:bytes");
 
     /// <summary>False: the form repeats an earlier sending, and must not act.</summary>
-    public async Task<bool> TryBeginAsync(FormSending form)
+    public async Task<bool> TryBeginAsync(FormSubmission form)
     {
         var now = Instant.From(time.GetUtcNow());
         var row = Begin.With(form.Key, Encrypted(address: null), NoCase, form.Page, now, form.OpenedAt);
         return (await database.WriteAsync([row]))[0] > 0;
     }
 
-    public Task EndAsync(FormSending form, string? address) =>
+    public Task EndAsync(FormSubmission form, string? address) =>
         database.WriteAsync([End.With(form.Key, form.Page, Encrypted(address))]);
 
-    public Task ForgetAsync(FormSending form) => database.WriteAsync([Drop.With(form.Key, form.Page)]);
+    public Task ForgetAsync(FormSubmission form) => database.WriteAsync([Drop.With(form.Key, form.Page)]);
 
     /// <summary>Null: the first sending did nothing, and is forgotten.</summary>
-    public Task<FirstSending?> FindAsync(FormSending form) => database.OneAsync(Read.With(form.Key), row =>
+    public Task<FirstSubmission?> FindAsync(FormSubmission form) => database.OneAsync(Read.With(form.Key), row =>
         {
             var hasEnded = row.Int(0) == 1;
             var address = hasEnded ? JsonSerializer.Deserialize<string>(row.DecryptedBytes(1)) : null;
-            return new FirstSending(hasEnded, address);
+            return new FirstSubmission(hasEnded, address);
         });
 
     private byte[] Encrypted(string? address) => database.Cipher.Encrypt(JsonSerializer.SerializeToUtf8Bytes(address));

@@ -98,7 +98,7 @@ internal sealed class SingleOpener(
         {
             return await database.RunAsync(transaction => OpenAllAsync(transaction, procedure, unrelated), alone: true);
         }
-        catch (Exception failure) when (!database.IsPassing(failure))
+        catch (Exception failure) when (!database.IsTransient(failure))
         {
             // each opening is retried alone, and the one that caused the failure fails again
             return [];
@@ -118,7 +118,7 @@ internal sealed class SingleOpener(
             plan,
             settings.SubjectKey,
             clock.Now,
-            Preceding.None
+            PrecedingBlocks.None
         );
 
         // There is no check for an existing open case: its key makes the commit fail.
@@ -136,13 +136,13 @@ internal sealed class SingleOpener(
             );
             if (rows is null)
                 continue;
-            block.Opened(opening.Command);
+            block.MarkOpened(opening.Command);
             calls.AddRange(rows.Calls);
             opened.Add(opening, result);
         }
-        if (!block.Unwritten.IsOfCasesAlone)
+        if (!block.Unwritten.ChangesOnlyCases)
             return [];
-        await block.Decided(calls).WriteAsync(transaction.CommitAsync);
+        await block.Finish(calls).WriteAsync(transaction.CommitAsync);
         return opened;
     }
 

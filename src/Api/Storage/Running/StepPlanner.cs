@@ -29,7 +29,7 @@ internal sealed class StepPlanner(
         CaseId id,
         Command command,
         int position,
-        ActTries tries,
+        RetryState tries,
         ReferenceData? uncommittedData,
         Idempotency? idempotency
     )
@@ -39,14 +39,14 @@ internal sealed class StepPlanner(
 
         var now = clock.Now;
         var current = uncommittedData ?? await referenceData.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
-        var definition = Deciding.DefinitionFor(command, stored.State, current.Definitions);
+        var definition = EngineCalls.DefinitionFor(command, stored.State, current.Definitions);
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id };
         var step = new Step(transaction, stored, definition, current, loader, now);
         try
         {
             var (result, rows) = await DecideAsync(
                 step,
-                tries.HeldToSeenVersion(command, stored.State, position),
+                tries.PinVersion(command, stored.State, position),
                 tries,
                 idempotency
             );
@@ -83,12 +83,19 @@ internal sealed class StepPlanner(
     private async Task<(RunResult Result, StepRows? Rows)> DecideAsync(
         Step step,
         Command command,
-        ActTries tries,
+        RetryState tries,
         Idempotency? idempotency
     )
     {
         var (transaction, stored, definition, current, loader, now) = step;
-        var decision = await Deciding.DecideAsync(step.Before, definition, current.Facts(), command, current, loader);
+        var decision = await EngineCalls.DecideAsync(
+            step.Before,
+            definition,
+            current.Facts(),
+            command,
+            current,
+            loader
+        );
         if (decision is Refused refused)
         {
             if (await HasChangedAsync(transaction, step.Before))
@@ -99,9 +106,9 @@ internal sealed class StepPlanner(
         var accepted = (Accepted)decision;
         if (accepted.Events.IsEmpty)
             return (new RunResult.Done(step.Before, accepted.Answer, step.Before.Version) { Wrote = false }, null);
-        if (!tries.IsAlone && MustRunAlone(accepted))
+        if (!tries.IsExclusive && MustRunAlone(accepted))
         {
-            tries.IsAlone = true;
+            tries.IsExclusive = true;
             throw new LostRaceException();
         }
 
@@ -154,7 +161,7 @@ internal sealed class StepPlanner(
     }
 
     /// <summary>Checks for effects beyond the step's own case that only this planner writes.</summary>
-    public static bool ReachesFurther(Accepted accepted) =>
+    public static bool HasEffectsBeyondCase(Accepted accepted) =>
         MustRunAlone(accepted) || accepted.Events.Only<PapersHandedOver>().Any();
 
     /// <summary>Checks whether the step changes the tree or takes the number of a new case.</summary>
@@ -201,7 +208,7 @@ internal sealed class StepPlanner(
             return new(Refusal.SpeakFirst);
         return new(
             after.Subject.Kind == Subject.OrganisationKind
-                ? OpeningPlanner.AlreadyOpenThere
+                ? OpeningPlanner.AlreadyOpenForOrganisation
                 : OpeningPlanner.AlreadyOpen,
             other
         );

@@ -314,7 +314,7 @@ internal sealed class StepRows(DataCipher cipher)
         var storedKey = subjectKey is null ? null : Concealed.SubjectKey(after.Procedure, subjectKey).For(cipher);
         if (before is null && storedKey is not null)
             calls.Add(
-                (another ? StepStatements.OpenAnother : StepStatements.OpenSubject).With(
+                (another ? StepStatements.OpenNamesake : StepStatements.OpenSubject).With(
                     after.Procedure,
                     storedKey,
                     after.Id

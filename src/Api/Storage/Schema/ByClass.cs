@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Schema;
 internal static class ByClass
 {
     /// <summary>Rows that anybody who sees the organisation may know of.</summary>
-    public static readonly string Open = $"class < {(int)Procedures.Definitions.NeedToKnow.From}";
+    public static readonly string Unrestricted = $"class < {(int)Procedures.Definitions.NeedToKnow.From}";
 
     /// <summary>Rows that only their circle may know of.</summary>
     public static readonly string NeedToKnow = $"class >= {(int)Procedures.Definitions.NeedToKnow.From}";

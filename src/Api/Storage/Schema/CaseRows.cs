@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Schema;
 internal static class CaseRows
 {
     /// <summary>For counts, figures and lists that anybody with reach may see. Restricted cases and mistaken ones are not there.</summary>
-    public static readonly string ForAnybody = $"(select * from cases where {ByClass.Open} and {NotMistaken})";
+    public static readonly string ForAnybody = $"(select * from cases where {ByClass.Unrestricted} and {NotMistaken})";
 
     /// <summary>A case that was discarded, or closed in bulk as opened by mistake, counts nowhere.</summary>
     public const string NotMistaken =

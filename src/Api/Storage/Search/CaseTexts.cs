@@ -14,7 +14,11 @@ namespace Procedures.Api.Storage.Search;
 public sealed record CasePassage(TextKind Kind, Text Label, string Words);
 
 /// <summary>The texts of a case that everybody may read who sees the case. Nothing else enters the search index.</summary>
-internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry> history, DefinitionBook definitions)
+internal sealed partial class CaseTexts(
+    CaseState state,
+    IReadOnlyList<CaseEntry> history,
+    DefinitionCatalogue definitions
+)
 {
     private static readonly ConditionalWeakTable<HumanStep, StepFields> FieldsByStep = [];
 

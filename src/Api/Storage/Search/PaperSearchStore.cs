@@ -22,7 +22,7 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
         var numbered = db.Papers.Where(row => row.Serial == serial);
         var ofCases = await numbered
             .Join(
-                db.CasesVisibleTo(scope with { IsOpenOnly = true }),
+                db.CasesVisibleTo(scope with { HidesRestricted = true }),
                 paper => paper.CaseId,
                 @case => @case.Id,
                 (paper, @case) => new NumberedPaper(paper, @case.Procedure, cipher.Decrypt(@case.SubjectName))

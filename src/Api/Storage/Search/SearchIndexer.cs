@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Search;
 
 /// <summary>Processes the <see cref="SearchQueue"/>, one block in each commit. It may be stopped at any point. Hosts take turns.</summary>
-public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns locks, ILogger<SearchIndexer> log)
+public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, NamedLocks locks, ILogger<SearchIndexer> log)
 {
     private const string LockName = "search index";
 
@@ -23,17 +23,18 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns
     {
         if (await SearchQueue.FirstAsync(database, cancel) is { Count: 0 })
             return;
-        for (var blocks = 1; await locks.TakeAsync(LockName, () => IndexBlockAsync(cancel)); blocks++)
+        for (var blocks = 1; await locks.WithLockAsync(LockName, () => IndexBlockAsync(cancel)); blocks++)
         {
             cancel.ThrowIfCancellationRequested();
             // a plan that was made for a small table would read all of the grown one
             if (blocks >= 4 && int.IsPow2(blocks))
-                await database.MeasureGrownAsync(cancel);
+                await database.UpdateStaleStatisticsAsync(cancel);
         }
     }
 
     /// <summary>Throws the index away. The next run builds it again.</summary>
-    public Task ClearAsync() => locks.TakeAsync(LockName, () => database.WriteAsync(SearchQueue.Clearing(database)));
+    public Task ClearAsync() =>
+        locks.WithLockAsync(LockName, () => database.WriteAsync(SearchQueue.Clearing(database)));
 
     /// <returns>whether more may be waiting</returns>
     private async Task<bool> IndexBlockAsync(CancellationToken cancel)

@@ -43,7 +43,7 @@ internal static class SearchQueue
         WithoutTimeout(
             $"""
             insert into search_queue (case_id) select id from {CaseRows.ForSystem}
-            where {ByClass.Open} and (period is null or version > 1 or closed_at is not null) order by opened_at, number
+            where {ByClass.Unrestricted} and (period is null or version > 1 or closed_at is not null) order by opened_at, number
             """
         ),
     ];

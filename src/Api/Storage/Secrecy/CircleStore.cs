@@ -128,7 +128,7 @@ public sealed class CircleStore(IDatabase database)
     }
 
     /// <summary>Lists who opened the case, the latest hour first.</summary>
-    public async Task<AccessLogListing> LooksAsync(
+    public async Task<AccessLogListing> AccessLogAsync(
         CaseId id,
         string? cursor = null,
         int size = 50,

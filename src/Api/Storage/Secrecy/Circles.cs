@@ -10,9 +10,13 @@ internal static class Circles
     /// <summary>
     /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader is outside the circle.
     /// </summary>
-    public static IReadOnlyCollection<string>? StepsOf(CaseState @case, ReadScope scope, DefinitionBook definitions)
+    public static IReadOnlyCollection<string>? StepsOf(
+        CaseState @case,
+        ReadScope scope,
+        DefinitionCatalogue definitions
+    )
     {
-        var rows = @case.Circle!.Values.Where(scope.Is).ToArray();
+        var rows = @case.Circle!.Values.Where(scope.Matches).ToArray();
         if (rows.Length == 0 || @case.Circle.Values.Any(row => row.As == Knower.Involved && row.Person == scope.Person))
             return null;
         var visibleSteps = definitions.Find(@case.DefinitionVersion)?.Circle?.Sees;
@@ -30,9 +34,9 @@ internal static class Circles
 
     /// <summary>Returns the state as the reader may know it, or null if the reader may not know of the case.</summary>
     /// <param name="whole">for a case without an explicit circle: whether the reader knows its secret steps</param>
-    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionBook definitions, bool whole)
+    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionCatalogue definitions, bool whole)
     {
-        if (scope.IsHost || (@case.Circle is null && whole))
+        if (scope.IsSystem || (@case.Circle is null && whole))
             return @case;
         if (@case.Circle is null)
             return Redaction.Of(@case, Redaction.VersionsOf(@case, definitions), scope.Person);
@@ -68,6 +72,6 @@ internal static class Circles
     public static Definition[] VersionsOf(
         CaseState @case,
         IReadOnlyCollection<string> steps,
-        DefinitionBook definitions
+        DefinitionCatalogue definitions
     ) => [.. Redaction.VersionsOf(@case, definitions).Select(version => version.Showing(steps))];
 }

@@ -4,19 +4,19 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>A case as one person may see it. Secret steps are removed everywhere if that person is outside their circle.</summary>
-/// <param name="Drawings">the versions of its procedure, as far as the same person may know them</param>
+/// <param name="Definitions">the versions of its procedure, as far as the same person may know them</param>
 public sealed record FoundCase(
     CaseState State,
     ImmutableArray<CaseEntry> Entries,
     string UnitPath,
-    SeenDrawings Drawings
+    VisibleDefinitions Definitions
 )
 {
     /// <summary>The neutral name of a secret step, shown as waiting when no visible step waits.</summary>
-    public Text? Meanwhile { get; init; }
+    public Text? HiddenStepName { get; init; }
 
     /// <summary>The version on which the case runs.</summary>
-    public Definition Drawing =>
-        Drawings.Find(State.DefinitionVersion)
+    public Definition Definition =>
+        Definitions.Find(State.DefinitionVersion)
         ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
 }

@@ -16,7 +16,7 @@ internal static class Gate
     public static IQueryable<CaseRow> CasesVisibleTo(this ProceduresDb db, ReadScope scope)
     {
         var cases = db.Set<CaseRow>();
-        if (scope.IsHost)
+        if (scope.IsSystem)
             return cases;
         var work = Work(db, scope).Select(row => row.CaseId);
         var named = NamedInCircle(db, scope);
@@ -27,11 +27,11 @@ internal static class Gate
         {
             // PostgreSQL answers "in my units or in my circle" by reading every case. Each half of a union has its index.
             var ofUnits = Both(notSecret, inUnits);
-            var circle = scope.IsOpenOnly ? work : work.Concat(named);
+            var circle = scope.HidesRestricted ? work : work.Concat(named);
             var others = cases.Where(Not(ofUnits)).Where(row => circle.Contains(row.Id));
-            return cases.Where(ofUnits).Concat(scope.IsOpenOnly ? others.Where(notSecret) : others);
+            return cases.Where(ofUnits).Concat(scope.HidesRestricted ? others.Where(notSecret) : others);
         }
-        if (scope.IsOpenOnly)
+        if (scope.HidesRestricted)
             return cases.Where(notSecret).Where(Either(inUnits, row => work.Contains(row.Id)));
         Expression<Func<CaseRow, bool>> inCircle = row => work.Contains(row.Id) || named.Contains(row.Id);
         return cases.Where(Either(Both(notSecret, inUnits), inCircle));
@@ -46,7 +46,7 @@ internal static class Gate
     /// lets them know.
     /// </summary>
     public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) =>
-        scope.IsOpenOnly
+        scope.HidesRestricted
             ? Work(db, scope)
                 .Select(row => row.CaseId)
                 .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.From))
@@ -57,8 +57,8 @@ internal static class Gate
     {
         var person = scope.Person;
         var now = scope.Now;
-        var inspected = scope.Inspects.ToArray();
-        var boards = scope.Keeps.ToArray();
+        var inspected = scope.InspectionUnits.ToArray();
+        var boards = scope.BoardUnits.ToArray();
         var alias = db.Cipher.AliasOf(person);
         var byPost = inspected.Union(boards).ToArray();
         // a commission's post gives no access to a case in which its holder is involved
@@ -85,7 +85,7 @@ internal static class Gate
         rows = rows.Where(row =>
             row.Part != Knower.Involved && row.Since <= now && (row.Until == null || row.Until > now)
         );
-        foreach (var (role, organisation) in scope.Lost)
+        foreach (var (role, organisation) in scope.LostPosts)
             rows = rows.Where(row => row.Person == null || row.Role != role || row.Organisation != organisation);
         return rows.Select(row => row.CaseId);
     }
@@ -93,7 +93,7 @@ internal static class Gate
     private static IQueryable<WorkItemAssigneeRow> Work(ProceduresDb db, ReadScope scope)
     {
         var rows = db.WorkItemAssignees.Where(row => row.Person == scope.Person);
-        foreach (var (role, organisation) in scope.Lost)
+        foreach (var (role, organisation) in scope.LostPosts)
             rows = rows.Where(row =>
                 row.How == WorkItemAssigneeRow.ByName || row.Role != role || row.Organisation != organisation
             );
@@ -102,7 +102,7 @@ internal static class Gate
 
     /// <summary>The cases of whose secret steps the person knows.</summary>
     public static IQueryable<CaseId> SecretCircle(ProceduresDb db, ReadScope scope) =>
-        scope.IsOpenOnly
+        scope.HidesRestricted
             ? db.Set<CaseRow>().Where(_ => false).Select(row => row.Id)
             : Work(db, scope)
                 .Join(

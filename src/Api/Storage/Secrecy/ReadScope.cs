@@ -15,18 +15,18 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// <summary>For the host's own jobs, which show nothing to anybody.</summary>
     public static readonly ReadScope ForSystem = new(default, [OrganisationDirectory.Everywhere], Administrator: true)
     {
-        IsHost = true,
+        IsSystem = true,
     };
 
-    internal bool IsHost { get; init; }
+    internal bool IsSystem { get; init; }
 
     /// <summary>
     /// Posts that the reader no longer holds. Work that came through such a post gives no access, whatever the reader did in it.
     /// </summary>
-    public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];
+    public ImmutableArray<(string Role, OrganisationId Organisation)> LostPosts { get; init; } = [];
 
     /// <summary>Hides restricted data even from a reader in the circle. It is for lists that leave the office, and for unconfirmed accounts.</summary>
-    public bool IsOpenOnly { get; init; }
+    public bool HidesRestricted { get; init; }
 
     /// <summary>The reader's account is not confirmed, so it opens no sanction either.</summary>
     public bool IsUnconfirmed { get; init; }
@@ -37,10 +37,10 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     public Instant Now { get; init; }
 
     /// <summary>The organisations where the reader holds an inspection post. The reader may read their closed restricted cases.</summary>
-    public ImmutableArray<OrganisationId> Inspects { get; init; } = [];
+    public ImmutableArray<OrganisationId> InspectionUnits { get; init; } = [];
 
     /// <summary>The organisations where the reader belongs to the organisation board. The reader may read their personnel cases.</summary>
-    public ImmutableArray<OrganisationId> Keeps { get; init; } = [];
+    public ImmutableArray<OrganisationId> BoardUnits { get; init; } = [];
 
     public static ReadScope Of(PersonId person, OrganisationDirectory directory, DateOnly today)
     {
@@ -51,10 +51,13 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
             posts.Any(post => post.Role == Roles.Administrator)
         )
         {
-            Lost = directory.LostPostsOf(person, today),
+            LostPosts = directory.LostPostsOf(person, today),
             Now = EndOf(today),
-            Keeps = [.. posts.Where(post => Roles.IsOfBoard(post.Role)).Select(post => post.Organisation).Distinct()],
-            Inspects =
+            BoardUnits =
+            [
+                .. posts.Where(post => Roles.IsOfBoard(post.Role)).Select(post => post.Organisation).Distinct(),
+            ],
+            InspectionUnits =
             [
                 .. posts
                     .Where(post => directory.Roles.IsInspection(post.Role))
@@ -68,19 +71,20 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     public static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
 
     /// <summary>Checks whether a row of a circle applies to the reader.</summary>
-    internal bool Is(Knower row) =>
-        !IsOpenOnly
+    internal bool Matches(Knower row) =>
+        !HidesRestricted
         && row.KnowsAt(Now)
         && (
             row.Person is { } person
-                ? person == Person && !Lost.Contains((row.Role, row.Organisation))
-                : (row.As == Knower.Keeps ? Keeps : Inspects).Contains(row.Organisation)
+                ? person == Person && !LostPosts.Contains((row.Role, row.Organisation))
+                : (row.As == Knower.Keeps ? BoardUnits : InspectionUnits).Contains(row.Organisation)
         );
 
     /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
     /// <param name="own">the highest class of the reader's own work in the case; null if there is none</param>
     internal bool Knows(Confidentiality step, string unitPath, Confidentiality? own) =>
-        IsHost || (step.IsNeedToKnow() ? own.IsNeedToKnow() && !IsOpenOnly : own is not null || Covers(unitPath));
+        IsSystem
+        || (step.IsNeedToKnow() ? own.IsNeedToKnow() && !HidesRestricted : own is not null || Covers(unitPath));
 
     internal bool SeesEverywhere => UnitPaths.Contains(OrganisationDirectory.Everywhere);
 

@@ -50,7 +50,7 @@ internal sealed class Redaction
         {
             State = state,
             Entries = entries,
-            Meanwhile = hidden is null ? null : secrets.NameOf(hidden.Step),
+            HiddenStepName = hidden is null ? null : secrets.NameOf(hidden.Step),
         };
     }
 
@@ -127,7 +127,7 @@ internal sealed class Redaction
                 ),
                 token => IsHidden(token) || secrets.HasStep(token.From) || secrets.HasStep(token.Via),
                 token =>
-                    (IsHidden(token) ? token with { Node = secrets.Start, Fault = Secrets.InTrouble } : token) with
+                    (IsHidden(token) ? token with { Node = secrets.Start, Fault = Secrets.FaultMessage } : token) with
                     {
                         From = Before(token.From),
                         Via = Before(token.Via),
@@ -162,7 +162,7 @@ internal sealed class Redaction
 
     /// <summary>Checks whether a token is at a secret step, or has passed one and waits for other branches.</summary>
     private bool IsHidden(Token token) =>
-        secrets.HasStep(token.Node) || (secrets.Steers(token.Node) && secrets.HasStep(token.From));
+        secrets.HasStep(token.Node) || (secrets.IsFlowNode(token.Node) && secrets.HasStep(token.From));
 
     private static ImmutableSortedDictionary<TKey, T> ReplaceWhere<TKey, T>(
         ImmutableSortedDictionary<TKey, T> all,
@@ -360,7 +360,7 @@ internal sealed class Redaction
     }
 
     /// <summary>Returns every version on which the case has run, the current one last.</summary>
-    internal static Definition[] VersionsOf(CaseState state, DefinitionBook definitions) =>
+    internal static Definition[] VersionsOf(CaseState state, DefinitionCatalogue definitions) =>
         [
             .. (state.RanOn ?? [])
                 .Where(version => version != state.DefinitionVersion)

@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>The repair that the head of the handling body has requested for a restricted case with a fault.</summary>
-public sealed record AskedRepair(CaseId Case, int Token, RepairAct Act, string? To, string Reason, Actor By);
+public sealed record RequestedRepair(CaseId Case, int Token, RepairAct Act, string? To, string Reason, Actor By);
 
 /// <summary>Lists restricted cases with a fault by their marks. It keeps each requested repair until an administrator runs it.</summary>
 public sealed class RestrictedFaultStore(IDatabase database, SettingStore settings, CaseMarks marks)
@@ -28,13 +28,13 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
     }
 
     /// <summary>Stores a repair request. It replaces any earlier request for the case.</summary>
-    public Task AskAsync(AskedRepair repair) =>
+    public Task RequestRepairAsync(RequestedRepair repair) =>
         settings.SetAsync(Key + marks.Of(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
 
     /// <summary>Returns the requested repair, or null if there is none.</summary>
-    public async Task<AskedRepair?> AskedAsync(string mark) =>
+    public async Task<RequestedRepair?> RequestedRepairAsync(string mark) =>
         await settings.GetAsync(Key + mark) is { } json
-            ? JsonSerializer.Deserialize<AskedRepair>(json, CaseJson.Options)
+            ? JsonSerializer.Deserialize<RequestedRepair>(json, CaseJson.Options)
             : null;
 
     public Task ForgetAsync(string mark) => database.WriteAsync([Forget.With(Key + mark)]);

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Secrecy;
 internal sealed record Secrets
 {
     /// <summary>The message for a token that is stuck at a secret step. An administrator must restart it without knowing where it is.</summary>
-    public const string InTrouble = "Một bước nội bộ của hồ sơ gặp trục trặc.";
+    public const string FaultMessage = "Một bước nội bộ của hồ sơ gặp trục trặc.";
 
     private readonly ImmutableDictionary<string, Text> steps;
     private readonly ImmutableDictionary<(string Step, string Outcome), (string Visible, Text Words)> outcomes;
@@ -108,7 +108,7 @@ internal sealed record Secrets
     public bool HasRule(string used) => rules.Contains(used.Split('@')[0]);
 
     /// <summary>Checks whether a node only directs the flow. Nobody sees a case at such a node.</summary>
-    public bool Steers(string node) => flowNodes.Contains(node);
+    public bool IsFlowNode(string node) => flowNodes.Contains(node);
 
     /// <summary>Returns the outcome that outsiders see in place of this one, or null if it is not secret.</summary>
     public string? VisibleOutcome(string step, string outcome) =>

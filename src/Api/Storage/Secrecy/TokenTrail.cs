@@ -52,7 +52,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
                     break;
                 case TokenFaulted { Token: var token } faulted:
                     yield return hiddenTokens.ContainsKey(token)
-                        ? new TokenFaulted(token, Secrets.InTrouble)
+                        ? new TokenFaulted(token, Secrets.FaultMessage)
                         : faulted with
                         {
                             Token = VisibleId(tokens, token),
@@ -121,12 +121,12 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visible
     {
         if (secrets.HasStep(token.Node))
             return true;
-        if (!secrets.Steers(token.Node))
+        if (!secrets.IsFlowNode(token.Node))
             return false;
         var next = events
             .Skip(index + 1)
             .OfType<TokenPlaced>()
-            .FirstOrDefault(placed => placed.Token.Id == token.Id && !secrets.Steers(placed.Token.Node));
+            .FirstOrDefault(placed => placed.Token.Id == token.Id && !secrets.IsFlowNode(placed.Token.Node));
         return next is null ? hiddenTokens.ContainsKey(token.Id) : secrets.HasStep(next.Token.Node);
     }
 }

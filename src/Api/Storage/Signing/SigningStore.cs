@@ -61,7 +61,7 @@ public sealed class SigningStore(IDatabase database)
         select r.state, count(distinct r.id) from work_item_assignees a
         join signing_items i on i.case_id = a.case_id and i.item = a.item
         join signing_requests r on r.id = i.request
-        where a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.KeptBy("a")} and {IsSwitchedOn}
+        where a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.HasAccessSql("a")} and {IsSwitchedOn}
         group by r.state
         """,
         Int,
@@ -127,7 +127,7 @@ public sealed class SigningStore(IDatabase database)
     /// <summary>Counts the requests of the work that somebody holds, by their state.</summary>
     public async Task<Dictionary<string, int>> CountHeldAsync(ReadScope scope)
     {
-        var call = CountHeld.With(scope.Person, InboxStore.LostBy(scope));
+        var call = CountHeld.With(scope.Person, InboxStore.LostPostsOf(scope));
         return (await database.ListAsync(call, row => (row.Text(0), row.Int(1)))).ToDictionary();
     }
 

@@ -116,7 +116,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     public Task DropAsync(WebhookId id) => database.WriteAsync([Dropping(id)]);
 
     /// <param name="retryAfter">null: it is not tried again until somebody asks</param>
-    public Task NotTakenAsync(WebhookId id, string answer, TimeSpan? retryAfter)
+    public Task RecordFailureAsync(WebhookId id, string answer, TimeSpan? retryAfter)
     {
         var state = retryAfter is null ? Webhook.Failed : Webhook.Queued;
         return database.WriteAsync([
@@ -133,7 +133,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         await database.ListAsync(ReadOfCase.With(id), Read);
 
     /// <summary>The failed messages of ordinary cases, then those that are being tried again.</summary>
-    public async Task<IReadOnlyList<Webhook>> InTroubleAsync(int most) =>
+    public async Task<IReadOnlyList<Webhook>> FailingAsync(int most) =>
         await database.ListAsync(ReadFailing.With(most), Read);
 
     private static Webhook Read(Row row) =>

@@ -40,7 +40,7 @@ public sealed class OpeningStore(IDatabase database)
     }
 
     /// <summary>Reads the records of every organisation. Congresses, profiles, ratings and awards decide when something is due.</summary>
-    public async Task<Dictionary<FactKey, object?>> NotedAsync(
+    public async Task<Dictionary<FactKey, object?>> RecordsAsync(
         OrganisationDirectory directory,
         CancellationToken cancel
     )

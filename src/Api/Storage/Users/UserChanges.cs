@@ -30,8 +30,8 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     private const int ManyChanges = 200;
 
     private static readonly Statement ReadPeople = new(
-        $"select id, name, state, email from persons where id in ({string.Join(", ", Enumerable.Range(1, StepStatements.Many).Select(number => $"${number}"))})",
-        [.. Enumerable.Repeat(Int, StepStatements.Many)]
+        $"select id, name, state, email from persons where id in ({string.Join(", ", Enumerable.Range(1, StepStatements.PeopleAtOnce).Select(number => $"${number}"))})",
+        [.. Enumerable.Repeat(Int, StepStatements.PeopleAtOnce)]
     );
     private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1:int");
     private static readonly Statement ReadUserNames = new(
@@ -40,7 +40,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
 
     // restricted work is counted only when the viewer is its assignee
     private static readonly Statement Claimed = new(
-        $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Open} or a.person = $2:int)"
+        $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Unrestricted} or a.person = $2:int)"
     );
     private static readonly Statement NextPost = new("select coalesce(max(id), 0) + 1 from positions");
     private static readonly Statement AddPost = new(
@@ -85,13 +85,13 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     /// <summary>
     /// Returns true if the same request was answered before, false if its key was used for other content, and null if the key is new.
     /// </summary>
-    public async Task<bool?> RepeatsAsync(Idempotency? idempotency)
+    public async Task<bool?> IsRepeatedAsync(Idempotency? idempotency)
     {
         if (idempotency is null)
             return null;
         bool? repeats = null;
         await transaction.ReadAsync(
-            AuditLog.Answered(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash)
+            AuditLog.ReadingEarlierRequest(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash)
         );
         return repeats;
     }
@@ -127,11 +127,11 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             }),
             .. persons
                 .Distinct()
-                .Chunk(StepStatements.Many)
+                .Chunk(StepStatements.PeopleAtOnce)
                 .Select(ids => new Query(
                     ReadPeople.With([
                         .. Enumerable
-                            .Range(0, StepStatements.Many)
+                            .Range(0, StepStatements.PeopleAtOnce)
                             .Select(i => (object)ids[Math.Min(i, ids.Length - 1)]),
                     ]),
                     row => people[row.Person(0)] = (row.Text(1), row.Text(2), row.TextOrNull(3))
@@ -207,7 +207,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     }
 
     /// <summary>Creates the province if the register is empty.</summary>
-    public async Task FoundProvinceAsync()
+    public async Task EnsureProvinceAsync()
     {
         if (await transaction.OneAsync(AnyOrganisation.With(), _ => true))
             return;
@@ -226,7 +226,13 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         calls.Add(AddType.With(province.Id, province.Founded, OrganisationTypes.Province));
     }
 
-    public async Task GiveAsync(PersonId person, string name, string role, OrganisationId organisation, DateOnly from)
+    public async Task AssignPostAsync(
+        PersonId person,
+        string name,
+        string role,
+        OrganisationId organisation,
+        DateOnly from
+    )
     {
         if (nextPost == 0)
             await transaction.ReadAsync(new Query(NextPost.With(), row => nextPost = row.Int(0)));
@@ -278,7 +284,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
     public void Set(string setting, string value) => calls.Add(SettingStore.Setting(setting, value));
 
     /// <summary>Requests re-routing of the cases that name these people.</summary>
-    public void Follow(IEnumerable<PersonId> people, Text why) =>
+    public void Reroute(IEnumerable<PersonId> people, Text why) =>
         presences.Add(new(RoutingChangeKind.Presence, null, [.. people], why));
 
     /// <summary>Adds an entry to the audit log.</summary>
@@ -290,7 +296,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
         if (emails.Count > 0)
         {
             await transaction.WriteAsync(emails);
-            await NewAddresses.FollowAsync(transaction, clock);
+            await NewAddresses.UpdateOutboxAsync(transaction, clock);
         }
         var after = DirectoryAfter();
         if (seats.Count > 0)
@@ -302,7 +308,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. presences]
             : presences;
         if (after is not null)
-            calls.Add(ReferenceDataCache.MoveVersion.With());
+            calls.Add(ReferenceDataCache.IncrementVersion.With());
         if (routing.Sum(change => Math.Max(1, change.People.Length)) > ManyChanges)
             routing =
             [

@@ -144,7 +144,7 @@ public sealed class UserStore(
 
     /// <summary>The newest first.</summary>
     /// <param name="act">only acts of this name; without one, all but the <see cref="SignInActs"/></param>
-    public async Task<(ImmutableArray<AuditLogRow> Items, string? Next)> ProtocolAsync(
+    public async Task<(ImmutableArray<AuditLogRow> Items, string? Next)> AuditLogAsync(
         PersonId? person = null,
         string? cursor = null,
         int size = 50,

@@ -26,9 +26,9 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     private const string OpenOnly = "!";
 
     // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
-    private static readonly string HasAccess = KeptBy("a");
+    private static readonly string HasAccess = HasAccessSql("a");
     private static readonly string HasAccessToDone = $"""
-        ({OwnWorkStatement.NothingLost} or (($2 not like '{OpenOnly}%' or w.{ByClass.Open})
+        ({OwnWorkStatement.NothingLost} or (($2 not like '{OpenOnly}%' or w.{ByClass.Unrestricted})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {HasAccess})))
         """;
 
@@ -40,7 +40,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     private static readonly string WaitsForOthers = $"""
         w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {HasAccessToDone})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box in ('mine', 'queue'))
-        and (w.{ByClass.Open} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {HasAccess} and s.{ByClass.NeedToKnow}))
+        and (w.{ByClass.Unrestricted} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {HasAccess} and s.{ByClass.NeedToKnow}))
         """;
 
     private static readonly OwnWorkStatement Counts = new(
@@ -88,7 +88,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     );
 
     private static readonly ManyStatement CampaignNames = new(
-        $"select case_id, name from campaigns where case_id in ($keys:case) and {ByClass.Open} order by case_id, step"
+        $"select case_id, name from campaigns where case_id in ($keys:case) and {ByClass.Unrestricted} order by case_id, step"
     );
 
     private static readonly Statement DoneBy = new(
@@ -160,7 +160,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             scope,
             Done.With([
                 scope.Person,
-                LostBy(scope),
+                LostPostsOf(scope),
                 size + 1,
                 at,
                 @case,
@@ -233,7 +233,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     /// <summary>Returns the subject's name of a case in which the person has or had work.</summary>
     public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default) =>
-        scope.IsOpenOnly
+        scope.HidesRestricted
             ? null
             : await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.DecryptedText(0), cancel);
 
@@ -260,7 +260,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     ) => LoadsAsync(Load, people, today, cancel);
 
     /// <summary>Returns the same counts, including work in the queues of their posts.</summary>
-    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> OpenAsync(
+    public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsWithQueueAsync(
         IEnumerable<PersonId> people,
         DateOnly today,
         CancellationToken cancel = default
@@ -325,30 +325,30 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     /// Returns the lost posts as text, such as "|clerk@12|". A mark in front says that restricted work is left out too. The text is empty
     /// for nearly everybody, and then nothing is compared.
     /// </summary>
-    internal static string LostBy(ReadScope scope)
+    internal static string LostPostsOf(ReadScope scope)
     {
-        var posts = string.Concat(scope.Lost.Select(post => $"|{post.Role}@{post.Organisation}|"));
-        return scope.IsOpenOnly ? OpenOnly + posts : posts;
+        var posts = string.Concat(scope.LostPosts.Select(post => $"|{post.Role}@{post.Organisation}|"));
+        return scope.HidesRestricted ? OpenOnly + posts : posts;
     }
 
     /// <summary>
-    /// Returns the condition that the person still holds the post through which the work came, and may read it. <see cref="LostBy"/> is
+    /// Returns the condition that the person still holds the post through which the work came, and may read it. <see cref="LostPostsOf"/> is
     /// parameter $2.
     /// </summary>
     /// <param name="assignee">the alias of the table</param>
-    internal static string KeptBy(string assignee) =>
+    internal static string HasAccessSql(string assignee) =>
         $"""
             ({OwnWorkStatement.NothingLost} or (
                 ({assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')
                 and ($2 not like '{OpenOnly}%' or exists (
-                    select 1 from work_items k where k.case_id = {assignee}.case_id and k.item = {assignee}.item and k.{ByClass.Open}))))
+                    select 1 from work_items k where k.case_id = {assignee}.case_id and k.item = {assignee}.item and k.{ByClass.Unrestricted}))))
             """;
 
     private static ManyStatement LoadOf(string boxes) =>
         new(
             $"""
             select a.person, count(*), coalesce(sum(case when w.due < $1:day then 1 else 0 end), 0) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
-            where a.person in ($keys:int) and a.box in ({boxes}) and w.{ByClass.Open} group by a.person
+            where a.person in ($keys:int) and a.box in ({boxes}) and w.{ByClass.Unrestricted} group by a.person
             """
         );
 

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Secrecy;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>
-/// A statement about one person's work: $1 is the person, and $2 is <see cref="InboxStore.LostBy"/>. Nearly nobody has lost a post. For them
+/// A statement about one person's work: $1 is the person, and $2 is <see cref="InboxStore.LostPostsOf"/>. Nearly nobody has lost a post. For them
 /// the statement says so as a constant, so that the database drops the conditions on lost posts from its plan.
 /// </summary>
 /// <param name="others">the parameters from $3 on</param>
@@ -23,7 +23,7 @@ internal sealed class OwnWorkStatement(string sql, params Column[] others)
 
     public Call With(ReadScope scope, params object?[] values)
     {
-        var lost = InboxStore.LostBy(scope);
+        var lost = InboxStore.LostPostsOf(scope);
         return (lost.Length == 0 ? usual : general).With([scope.Person, lost, .. values]);
     }
 }

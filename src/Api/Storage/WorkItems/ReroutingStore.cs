@@ -38,7 +38,7 @@ public sealed class ReroutingStore(IDatabase database)
 
     // restricted work goes up to the next level when its post has nobody, and it must come back
     private static readonly Statement Restricted = new(
-        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow} and not c.{ByClass.Open}"
+        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow} and not c.{ByClass.Unrestricted}"
     );
     private static readonly Statement AboutPerson = new(
         $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $2:int) and status in ('running', 'suspended')"

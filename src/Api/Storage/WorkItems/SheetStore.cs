@@ -16,7 +16,7 @@ public sealed record SheetWork(CaseState State, WorkItem Item, Draft? Draft);
 /// <summary>Work that is no longer on a person's sheet.</summary>
 /// <param name="State">only the data of the case's row, unless the work is still open</param>
 /// <param name="IsDone">null if it is still open and belongs to somebody else</param>
-public sealed record SheetGone(CaseState State, WorkItem Item, bool? IsDone, PersonId? DoneBy);
+public sealed record FormerSheetRow(CaseState State, WorkItem Item, bool? IsDone, PersonId? DoneBy);
 
 /// <summary>Somebody else who has typed into a sheet and not sent it.</summary>
 public sealed record SheetTypist(PersonId Person, string Name, Instant At);
@@ -36,12 +36,12 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     private static readonly OwnWorkStatement Rows = new(
         $"""
         select w.item, {StoredCases.Of("c")}, d.data, d.version, d.at,
-        (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.KeptBy(
+        (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.HasAccessSql(
             "b"
         )}), w.case_id
         from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join {CaseRows.ForViewer} c on c.id = w.case_id
         left join drafts d on d.case_id = w.case_id and d.item = w.item and d.person = $1
-        where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.KeptBy(
+        where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.HasAccessSql(
             "a"
         )}
         """,
@@ -55,7 +55,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
             "c"
         )} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name, w.case_id, w.item
         from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
-        where w.case_id in ($keys) and w.{ByClass.Open} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.KeptBy(
+        where w.case_id in ($keys) and w.{ByClass.Unrestricted} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.HasAccessSql(
             "a"
         )})
         """,
@@ -83,7 +83,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         $"""
         select count(distinct w.case_id), count(distinct case when w.state = 'open' then w.case_id end), min(w.opened_at), w.sheet_group
         from sub_cases s join work_items w on w.case_id = s.case_id
-        where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and w.sheet_group like $4:text and w.{ByClass.Open} group by w.sheet_group
+        where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and w.sheet_group like $4:text and w.{ByClass.Unrestricted} group by w.sheet_group
         """
     )
     {
@@ -94,20 +94,20 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     private const string OnAnyDay = "w.sheet_group >= $1:text and w.sheet_group < $2:text";
 
     private static readonly Statement Waiting = new(
-        $"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Open}"
+        $"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Unrestricted}"
     );
 
     private static readonly Statement DoneInCampaign = new(
         $"""
         select w.case_id, w.step, w.sheet_group from sub_cases s join work_items w on w.case_id = s.case_id
-        where s.parent = $3:case and s.unit_path >= $4:text and s.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
+        where s.parent = $3:case and s.unit_path >= $4:text and s.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Unrestricted}
         """
     );
 
     private static readonly Statement DoneInPeriod = new(
         $"""
         select w.case_id, w.step, w.sheet_group from {CaseRows.ForSystem} o join {CaseRows.ForSystem} c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
-        where o.id = $3:case and c.unit_path >= $4:text and c.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
+        where o.id = $3:case and c.unit_path >= $4:text and c.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Unrestricted}
         """
     );
 
@@ -152,18 +152,18 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>Returns what became of work that the person no longer has on a sheet, in one read. Restricted work is left out.</summary>
-    public async Task<IReadOnlyList<SheetGone>> GoneAsync(
+    public async Task<IReadOnlyList<FormerSheetRow>> FormerRowsAsync(
         ReadScope scope,
         IReadOnlyCollection<(CaseId Case, int Item)> items,
         CancellationToken cancel = default
     )
     {
-        var found = new List<SheetGone>(items.Count);
+        var found = new List<FormerSheetRow>(items.Count);
         if (items.Count == 0)
             return found;
         var wanted = items.ToHashSet();
         var cases = items.Select(item => item.Case);
-        await database.ReadAsync(cancel, [.. Gone.Of(cases, AddIfWanted, scope.Person, InboxStore.LostBy(scope))]);
+        await database.ReadAsync(cancel, [.. Gone.Of(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope))]);
         return found;
 
         void AddIfWanted(Row row)
@@ -173,7 +173,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         }
     }
 
-    private static SheetGone GoneOf(Row row)
+    private static FormerSheetRow GoneOf(Row row)
     {
         var opened = row.Instant(4);
         var organisation = row.Organisation(9);

@@ -4,7 +4,13 @@ using Procedures.Api.Storage.Schema;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>Somebody without an enabled account, and how many tasks wait for nobody else.</summary>
-public sealed record StrandedHolder(PersonId Person, string Name, string Role, OrganisationId Organisation, int Items);
+public sealed record StrandedAssignee(
+    PersonId Person,
+    string Name,
+    string Role,
+    OrganisationId Organisation,
+    int Items
+);
 
 /// <summary>Finds open work that nobody can do, because none of its assignees can sign in. Restricted work is never among it.</summary>
 public sealed class StrandedWorkStore(IDatabase database)
@@ -35,8 +41,8 @@ public sealed class StrandedWorkStore(IDatabase database)
     }
 
     /// <summary>Returns the assignees, those with the most items first.</summary>
-    public Task<List<StrandedHolder>> HoldersAsync(int most) =>
-        database.ListAsync(ReadHolders.With(most), row => new StrandedHolder(
+    public Task<List<StrandedAssignee>> AssigneesAsync(int most) =>
+        database.ListAsync(ReadHolders.With(most), row => new StrandedAssignee(
             row.Person(0),
             row.Text(1),
             row.Text(2),
@@ -47,7 +53,7 @@ public sealed class StrandedWorkStore(IDatabase database)
     private static string StrandedWith(string people) =>
         $"""
             from work_item_assignees a
-            join work_items w on w.case_id = a.case_id and w.item = a.item and w.state = 'open' and w.{ByClass.Open}
+            join work_items w on w.case_id = a.case_id and w.item = a.item and w.state = 'open' and w.{ByClass.Unrestricted}
             where a.box in ('mine', 'queue') and a.person in ({people})
               and not exists (
                 select 1 from work_item_assignees o join accounts c on c.person = o.person and c.enabled

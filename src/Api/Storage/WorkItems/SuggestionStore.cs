@@ -236,7 +236,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         );
 
     /// <summary>Returns the ids of the last record and the last history row. While both are unchanged, nothing new can be suggested.</summary>
-    public Task<(long Record, long MemberRow)> LastNotedAsync(bool withAbsences, CancellationToken cancel) =>
+    public Task<(long Record, long MemberRow)> LastRowIdsAsync(bool withAbsences, CancellationToken cancel) =>
         database.SingleAsync(
             (withAbsences ? ReadLast : ReadLastExceptAbsences).With(),
             row => (row.Long(0), row.Long(1)),

@@ -57,7 +57,7 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             unit.Moves.Of(unit.Unit, UnitMoves.Decided),
             unit.Knows(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
         );
-        tally.Leave(MembershipForm.Occupations(Prefix));
+        tally.MarkUnknown(MembershipForm.Occupations(Prefix));
         tally.Set(Readmitted, people.Count(move => move.Who.Readmitted), known);
 
         AdmittedPerson?[] answers = [.. people.Select(move => unit.Admissions.GetValueOrDefault(move.Person))];

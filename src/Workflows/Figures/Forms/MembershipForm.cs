@@ -71,7 +71,7 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         MemberLines.Count(Prefix, [.. unit.Members], unit, unit.IsKnown, tally);
-        tally.Leave([.. Occupations(Prefix), .. Schooling, EthnicityForm.OfReligion]);
+        tally.MarkUnknown([.. Occupations(Prefix), .. Schooling, EthnicityForm.OfReligion]);
         tally.Set(Probationary, unit.Members.Count(member => member.State == MemberStates.Probationary), unit.IsKnown);
         tally.Set(Exempt, unit.Members.Count(member => member.Exempt), unit.IsKnown);
         foreach (var (id, _) in unit.Bands.JoinedGroups)

@@ -101,7 +101,7 @@ public sealed class PeriodBook
         var tally = new FormTally();
         foreach (var form in ReportForm.All)
             form.Count(unitFacts, tally);
-        return counted[unit] = tally.Done();
+        return counted[unit] = tally.ToFigures();
     }
 
     /// <summary>Returns by how much today's count exceeds a reported number.</summary>

@@ -24,13 +24,13 @@ internal sealed class FormTally
         figures[figure] = new(figures.GetValueOrDefault(figure).N + n, null, known);
 
     /// <summary>Marks lines as unknown. The register cannot fill them, so they must be entered by hand.</summary>
-    public void Leave(IEnumerable<FormRow> rows)
+    public void MarkUnknown(IEnumerable<FormRow> rows)
     {
         foreach (var row in rows)
             figures[row.Figure!] = default;
     }
 
-    public IReadOnlyDictionary<string, CountedFigure> Done() => figures;
+    public IReadOnlyDictionary<string, CountedFigure> ToFigures() => figures;
 }
 
 /// <summary>What the register says of a unit, with all below it, over a period.</summary>

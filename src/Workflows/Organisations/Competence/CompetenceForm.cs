@@ -27,7 +27,7 @@ public static class CompetenceFields
 }
 
 /// <summary>Builds the form for the rows of a matter (who decides, for whom, on which legal basis) and reads the rows from its input.</summary>
-internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnLook context)
+internal sealed class CompetenceForm(string matter, CompetenceOverride? current, OwnLook context)
 {
     private const string Of = "of",
         Body = "body",
@@ -253,8 +253,8 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnL
         };
 
     /// <summary>Reads the rows in their new order. Inconsistent input throws an error that names its field.</summary>
-    /// <exception cref="WrongRule">A grade that nobody may decide, a row in which nobody decides.</exception>
-    public OwnCompetence Read(Typed typed)
+    /// <exception cref="RuleInputException">A grade that nobody may decide, a row in which nobody decides.</exception>
+    public CompetenceOverride Read(RuleInput typed)
     {
         var rows = typed.Rows(Rows);
         var rowIds = (current?.Rows ?? []).Select(row => row.Case).ToHashSet();
@@ -270,13 +270,13 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnL
             .ThenBy(entry => entry.Place.CompareTo(entry.Was))
             .Select(entry => entry.Row)
             .ToImmutableArray();
-        return current is null ? new(read, typed.Word("vi"), typed.Word("en")) : current with { Rows = read };
+        return current is null ? new(read, typed.TextOf("vi"), typed.TextOf("en")) : current with { Rows = read };
     }
 
-    private static int? FormerNumber(Typed typed) =>
-        int.TryParse(typed.Word(Was), CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? FormerNumber(RuleInput typed) =>
+        int.TryParse(typed.TextOf(Was), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private CompetenceRow Row(Typed typed, HashSet<string> rowIds)
+    private CompetenceRow Row(RuleInput typed, HashSet<string> rowIds)
     {
         var previous =
             FormerNumber(typed) is { } number && number >= 1 && number <= (current?.Rows.Length ?? 0)
@@ -290,27 +290,27 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnL
             Conditions(typed),
             null,
             null,
-            typed.Word(State)!,
-            typed.Word(Basis)!
+            typed.TextOf(State)!,
+            typed.TextOf(Basis)!
         );
         rowIds.Add(row.Case);
-        row = typed.Yes(Closed)
+        row = typed.IsYes(Closed)
             ? row with
             {
-                Refused = new(typed.Word(Refused)!, typed.Word(RefusedEn) ?? typed.Word(Refused)!),
+                Refused = new(typed.TextOf(Refused)!, typed.TextOf(RefusedEn) ?? typed.TextOf(Refused)!),
             }
             : WithParties(row, typed);
         // an unchanged row is kept as it is, with its dates
         return previous is not null && JsonNode.DeepEquals(Fill(0, row), Fill(0, previous)) ? previous : row;
     }
 
-    private CompetenceRow WithParties(CompetenceRow row, Typed typed)
+    private CompetenceRow WithParties(CompetenceRow row, RuleInput typed)
     {
         CompetentParty[] parties = [.. typed.Rows(Parties).Select(Party)];
         if (parties.Length == 0)
-            throw typed.Wrong(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
+            throw typed.ErrorAt(Parties, "Đề nghị chọn tập thể quyết định.", "Choose the body that decides.");
         if (CompetenceRow.Undecided(parties) is { } undecidedGrade)
-            throw typed.Wrong(
+            throw typed.ErrorAt(
                 Parties,
                 undecidedGrade.Length == 0
                     ? "Chưa có tập thể nào được quyết định."
@@ -338,26 +338,26 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnL
             };
     }
 
-    private static CompetentParty Party(Typed typed)
+    private static CompetentParty Party(RuleInput typed)
     {
         var byGrade = typed
-            .Words(Proposes)
+            .TextsOf(Proposes)
             .Select(grade => (grade, Power.Propose))
-            .Concat(typed.Words(Decides).Select(grade => (grade, Power.Decide)))
+            .Concat(typed.TextsOf(Decides).Select(grade => (grade, Power.Decide)))
             .GroupBy(entry => entry.grade)
             .ToImmutableSortedDictionary(
                 grouped => grouped.Key,
                 grouped => grouped.Max(power => power.Item2),
                 StringComparer.Ordinal
             );
-        if (typed.Word(May) == ByGrade && byGrade.IsEmpty)
-            throw typed.Wrong(Decides, "Đề nghị chọn các mức.", "Choose the grades.");
+        if (typed.TextOf(May) == ByGrade && byGrade.IsEmpty)
+            throw typed.ErrorAt(Decides, "Đề nghị chọn các mức.", "Choose the grades.");
         return new(
-            typed.Word(Of)!,
-            typed.Word(Body)!,
-            typed.Word(Rule)!,
-            typed.Word(OrElse),
-            typed.Word(May) switch
+            typed.TextOf(Of)!,
+            typed.TextOf(Body)!,
+            typed.TextOf(Rule)!,
+            typed.TextOf(OrElse),
+            typed.TextOf(May) switch
             {
                 "propose" => Powers.Proposes,
                 "decide" => Powers.Decides,
@@ -366,13 +366,13 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnL
         );
     }
 
-    private CompetenceCondition[] Conditions(Typed typed) =>
+    private CompetenceCondition[] Conditions(RuleInput typed) =>
         [
-            .. typed.Words(Targets) is { IsEmpty: false } targets
+            .. typed.TextsOf(Targets) is { IsEmpty: false } targets
                 ? [new CompetenceCondition(CompetenceCondition.Subject, null, null, null, [.. targets])]
                 : (IEnumerable<CompetenceCondition>)[],
             .. typed
-                .Words(Terms)
+                .TextsOf(Terms)
                 .Select(id => terms.First(term => term.Id == id))
                 .Select(term => new CompetenceCondition(
                     CompetenceCondition.Case,
@@ -385,7 +385,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? current, OwnL
                 )),
             .. typed
                 .Rows(When)
-                .Select(row => (Of: row.Word(Of)!, What: row.Word(What)!))
+                .Select(row => (Of: row.TextOf(Of)!, What: row.TextOf(What)!))
                 .Select(row => new CompetenceCondition(
                     row.Of,
                     After(row.What, Type),

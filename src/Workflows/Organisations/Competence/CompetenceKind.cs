@@ -13,7 +13,7 @@ namespace Procedures.Organisations;
 /// </summary>
 internal sealed class CompetenceKind : OwnKind
 {
-    public override string Id => OwnCompetence.Kind;
+    public override string Id => CompetenceOverride.Kind;
     public override Text Name => new("Thẩm quyền", "Competence");
     public override Text? New => new("Thêm việc", "Add a matter");
 
@@ -24,12 +24,12 @@ internal sealed class CompetenceKind : OwnKind
         StretchesOf(files.Competence);
 
     public override Text NameOf(string key, JsonElement content) =>
-        OwnCompetence.Read(content) is { Vi: { } name } competence ? new(name, competence.En) : new(key);
+        CompetenceOverride.Read(content) is { Vi: { } name } competence ? new(name, competence.En) : new(key);
 
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var words = WordsOf(key, look);
-        Text[] rows = [.. OwnCompetence.Read(content).Rows.Select(words.Of)];
+        Text[] rows = [.. CompetenceOverride.Read(content).Rows.Select(words.Of)];
         return rows is [var only]
             ? only
             : new(Numbered(rows.Select(row => row.Vi)), Numbered(rows.Select(row => row.En)));
@@ -37,38 +37,38 @@ internal sealed class CompetenceKind : OwnKind
 
     public override Text? Short(string key, JsonElement content)
     {
-        var rows = OwnCompetence.Read(content).Rows.Length;
+        var rows = CompetenceOverride.Read(content).Rows.Length;
         return new($"{rows} dòng", rows == 1 ? "1 row" : $"{rows} rows");
     }
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
-        new CompetenceForm(key, now is { } content ? OwnCompetence.Read(content) : null, look).Fields();
+        new CompetenceForm(key, now is { } content ? CompetenceOverride.Read(content) : null, look).Fields();
 
     public override JsonObject Fill(string key, JsonElement now, OwnLook look) =>
-        new CompetenceForm(key, OwnCompetence.Read(now), look).Fill();
+        new CompetenceForm(key, CompetenceOverride.Read(now), look).Fill();
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
         try
         {
-            var current = now is { } content ? OwnCompetence.Read(content) : null;
+            var current = now is { } content ? CompetenceOverride.Read(content) : null;
             var form = new CompetenceForm(now is null ? KeyOf(typed) : key, current, look);
-            return new(form.Read(new Typed(typed)).ToJson(), []);
+            return new(form.Read(new RuleInput(typed)).ToJson(), []);
         }
-        catch (WrongRule exception)
+        catch (RuleInputException exception)
         {
             return new(null, [exception.Error]);
         }
     }
 
-    public override string KeyOf(JsonElement typed) => Slug.Of(new Typed(typed).Word("vi") ?? "", []);
+    public override string KeyOf(JsonElement typed) => Slug.Of(new RuleInput(typed).TextOf("vi") ?? "", []);
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {
-        OwnCompetence competence;
+        CompetenceOverride competence;
         try
         {
-            competence = OwnCompetence.Read(content);
+            competence = CompetenceOverride.Read(content);
         }
         catch (FormatException exception)
         {
@@ -164,7 +164,7 @@ internal sealed class CompetenceKind : OwnKind
                     .Select(stretch => new Stretch(
                         stretch.From == DateOnly.MinValue ? null : stretch.From,
                         stretch.To,
-                        new OwnCompetence(stretch.Rows, matter.Vi, matter.En).ToJson()
+                        new CompetenceOverride(stretch.Rows, matter.Vi, matter.En).ToJson()
                     )
                     {
                         State = stretch.Rows.Max(row => StateOf(row.State)),

@@ -17,19 +17,19 @@ public sealed class CompetenceTable
     };
     private readonly CompetenceFile file;
     private readonly OwnLayer own;
-    private readonly FrozenDictionary<int, OwnCompetence> overridesByNumber;
+    private readonly FrozenDictionary<int, CompetenceOverride> overridesByNumber;
 
     private CompetenceTable(CompetenceFile file, OwnLayer own)
     {
         this.file = file;
         this.own = own;
         overridesByNumber = own
-            .Entries.Where(entry => entry is { Kind: OwnCompetence.Kind, Content: not null })
-            .ToFrozenDictionary(entry => entry.Number, entry => OwnCompetence.Read(entry.Content!.Value));
+            .Entries.Where(entry => entry is { Kind: CompetenceOverride.Kind, Content: not null })
+            .ToFrozenDictionary(entry => entry.Number, entry => CompetenceOverride.Read(entry.Content!.Value));
         Matters =
         [
             .. file.Matters,
-            .. own.Keys(OwnCompetence.Kind)
+            .. own.Keys(CompetenceOverride.Kind)
                 .Where(key => file.Matters.All(matter => matter.Id != key))
                 .Select(CustomMatter),
         ];
@@ -39,7 +39,7 @@ public sealed class CompetenceTable
     /// Returns the table with the office's overrides. On a day when a matter has an override, only the rows of that override apply.
     /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
-    public CompetenceTable Over(OwnLayer layer) => layer.Keys(OwnCompetence.Kind).Any() ? new(file, layer) : this;
+    public CompetenceTable Over(OwnLayer layer) => layer.Keys(CompetenceOverride.Kind).Any() ? new(file, layer) : this;
 
     /// <summary>The matters of the table in the order of the file, followed by those that the office added.</summary>
     public ImmutableArray<Matter> Matters { get; }
@@ -77,10 +77,10 @@ public sealed class CompetenceTable
 
     /// <summary>Returns the rows to search for a matter, in order. The first matching row applies.</summary>
     private IEnumerable<CompetenceRow> RowsOf(string matter, DateOnly on) =>
-        own.At(OwnCompetence.Kind, matter, on) is { } entry ? overridesByNumber[entry.Number].Rows : file.Rows;
+        own.At(CompetenceOverride.Kind, matter, on) is { } entry ? overridesByNumber[entry.Number].Rows : file.Rows;
 
     private Matter CustomMatter(string key) =>
-        own.Standing(OwnCompetence.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
+        own.Standing(CompetenceOverride.Kind, key).LastOrDefault(entry => entry.Content is not null) is { } last
         && overridesByNumber[last.Number] is { Vi: { } name } named
             ? new(key, name, named.En ?? name)
             : new(key, key, key);

@@ -35,7 +35,7 @@ public sealed record MemberDecision(
     /// <summary>The person's seats that the act ends or restores.</summary>
     public ImmutableArray<BodyMember> Seats { get; init; } = [];
 
-    internal static MemberDecision No(Refusal refusal) => new(refusal, [], [], new(""), []);
+    internal static MemberDecision Refuse(Refusal refusal) => new(refusal, [], [], new(""), []);
 }
 
 /// <summary>
@@ -60,14 +60,14 @@ public static class MemberActs
     public static MemberDecision Decide(MemberAct act, MemberFacts facts)
     {
         if (Remarks.TooLongIn(act) is { } tooLong)
-            return MemberDecision.No(tooLong);
+            return MemberDecision.Refuse(tooLong);
         var decision = DecideByKind(act, facts);
         if (decision.Refusal is not null)
             return decision;
         var before = MemberTimeline.Of(facts.History, facts.Now);
         var after = MemberTimeline.Of([.. facts.History, .. decision.Added], facts.Now);
         if (after.FaultSince(before, facts.Directory) is { } fault)
-            return MemberDecision.No(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault));
+            return MemberDecision.Refuse(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault));
         var seats = MemberSeats.Following(act.Person, before, after, facts.Directory);
         return decision with
         {
@@ -120,9 +120,9 @@ public static class MemberActs
         if (act is AddMember add)
             return Add(add, facts);
         if (facts.Record is not { } record)
-            return MemberDecision.No(Unknown);
+            return MemberDecision.Refuse(Unknown);
         if (act.Since is { } since && since > facts.Today)
-            return MemberDecision.No(NotYet("from", since));
+            return MemberDecision.Refuse(FutureDate("from", since));
         return act switch
         {
             EditMember edit => Edit(edit, record, facts),
@@ -131,7 +131,7 @@ public static class MemberActs
             EndMember { State: MemberStates.Deceased } death => End(death, record, facts),
             RemoveMember { SameAs: not null } join => MemberAmendments.Remove(join, record, facts),
             // while a case is open, what its procedure decides must be entered in that case
-            _ when facts.OpenCase is { } number => MemberDecision.No(
+            _ when facts.OpenCase is { } number => MemberDecision.Refuse(
                 new(
                     "open-case",
                     $"Đang có hồ sơ {number}; ghi việc này trong hồ sơ.",
@@ -194,18 +194,18 @@ public static class MemberActs
                 );
         }
         if (add.From > facts.Today)
-            errors.TryAdd("from", NotYet("from", add.From).Sentence);
+            errors.TryAdd("from", FutureDate("from", add.From).Sentence);
         if (errors.Count > 0)
-            return MemberDecision.No(Invalid(errors));
+            return MemberDecision.Refuse(Invalid(errors));
         if (facts.Record is { IsMember: true } existing)
-            return MemberDecision.No(There(existing, facts));
+            return MemberDecision.Refuse(There(existing, facts));
         var lastChange = MemberTimeline
             .Of(facts.History, facts.Now)
             .Changes(known => known.IsMember)
             .LastOrDefault()
             .Day;
         if (add.From < lastChange)
-            return MemberDecision.No(Refusal.At("from", "invalid", ChangedLater(lastChange)));
+            return MemberDecision.Refuse(Refusal.At("from", "invalid", ChangedLater(lastChange)));
         // a person who is already in the register (a sympathiser, a former member) keeps the same identity
         var row = new MemberRow(record, add.From, null, facts.Now, facts.Cause);
         return new(
@@ -233,7 +233,7 @@ public static class MemberActs
         var wanted = edit.Wanted with { Name = Tidy(edit.Wanted.Name) };
         var fields = MemberField.Differing(edit.Seen, wanted);
         if (fields.IsEmpty)
-            return MemberDecision.No(Unchanged);
+            return MemberDecision.Refuse(Unchanged);
         var errors = Faults(wanted, facts, fields);
         if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
             errors.TryAdd("reason", Refusal.ReasonMissing.Sentence);
@@ -249,12 +249,12 @@ public static class MemberActs
         if (fields.Any(field => field.Id == "state"))
             CheckStateChange(edit.Seen, wanted, errors);
         if (errors.Count > 0)
-            return MemberDecision.No(Invalid(errors));
+            return MemberDecision.Refuse(Invalid(errors));
         var recordOnDate = edit.From is { } from
             ? MemberHistory.AsOf(facts.History, from, facts.Now) ?? record
             : record;
         if (fields.FirstOrDefault(field => !Equals(field.Read(recordOnDate), field.Read(edit.Seen))) is { } staleField)
-            return MemberDecision.No(
+            return MemberDecision.Refuse(
                 new(
                     "changed-meanwhile",
                     $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(recordOnDate, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
@@ -322,11 +322,11 @@ public static class MemberActs
             );
         RequirePaper(move.Paper, errors, facts.Today);
         if (errors.Count > 0)
-            return MemberDecision.No(Invalid(errors));
+            return MemberDecision.Refuse(Invalid(errors));
         if (MemberStates.HasEnded(record.State))
-            return MemberDecision.No(WrongState(record));
+            return MemberDecision.Refuse(WrongState(record));
         if (MemberHistory.AsOf(facts.History, move.From, facts.Now) is not { } recordOnDate)
-            return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
+            return MemberDecision.Refuse(Refusal.At("from", "invalid", TooEarly(facts)));
         var timeline = MemberTimeline.Of(facts.History, facts.Now);
         var moved = timeline.Change(
             move.From,
@@ -345,7 +345,7 @@ public static class MemberActs
                 known => known with { Cell = move.To }
             );
         if (recordOnDate.Cell == move.To)
-            return MemberDecision.No(Unchanged);
+            return MemberDecision.Refuse(Unchanged);
         var wanted = recordOnDate with { Cell = move.To, TransferPending = false };
         var posts = EndPosts(record.Id, move.From, facts, recordOnDate.Cell);
         return new(
@@ -370,7 +370,7 @@ public static class MemberActs
                 )
             );
         if (errors.Count > 0)
-            return MemberDecision.No(Invalid(errors));
+            return MemberDecision.Refuse(Invalid(errors));
         return Apply(
             new BecameOfficial(recognise.From, recognise.Paper!.Date!.Value, recognise.Paper.Number),
             record,
@@ -387,7 +387,7 @@ public static class MemberActs
         if (end.State != MemberStates.Deceased)
             RequirePaper(end.Paper, errors, facts.Today);
         if (errors.Count > 0)
-            return MemberDecision.No(Invalid(errors));
+            return MemberDecision.Refuse(Invalid(errors));
         var number = end.Paper?.Number;
         MemberEffect effect =
             end.State == MemberStates.StruckOff && record.State == MemberStates.Probationary
@@ -396,7 +396,7 @@ public static class MemberActs
         var decision = Apply(effect, record, facts, EndPosts(record.Id, end.From, facts, null));
         var timeline = MemberTimeline.Of(facts.History, facts.Now);
         return decision.Refusal is null && FaultOfEndDay(timeline, end.From, facts.Directory) is { } fault
-            ? MemberDecision.No(Refusal.At("from", "invalid", fault))
+            ? MemberDecision.Refuse(Refusal.At("from", "invalid", fault))
             : decision;
     }
 
@@ -408,9 +408,9 @@ public static class MemberActs
     )
     {
         if (MemberHistory.AsOf(facts.History, effect.From, facts.Now) is not { } recordOnDate)
-            return MemberDecision.No(Refusal.At("from", "invalid", TooEarly(facts)));
+            return MemberDecision.Refuse(Refusal.At("from", "invalid", TooEarly(facts)));
         if (effect.MayApply(recordOnDate) is not null || effect.MayApply(record) is not null)
-            return MemberDecision.No(WrongState(record));
+            return MemberDecision.Refuse(WrongState(record));
         var after = effect.Apply(recordOnDate);
         return new(
             null,
@@ -489,12 +489,12 @@ public static class MemberActs
                     new($"Ngày {later} ở trước {earlierVi} ({earlier}).", $"{later} is before {earlierEn} ({earlier}).")
                 );
             else if (day is { } known && field != "probationEnd" && known.First > facts.Today)
-                errors.TryAdd(field, NotYet(field, known.First).Sentence);
+                errors.TryAdd(field, FutureDate(field, known.First).Sentence);
         }
     }
 
     /// <summary>Returns why an effect of a case would leave a day on which no cell counts the member, or null if it would not.</summary>
-    internal static Text? Homeless(
+    internal static Text? FaultOfCellChange(
         MemberEffect effect,
         MemberRecord before,
         MemberRecord after,
@@ -535,7 +535,7 @@ public static class MemberActs
         if (paper?.Date is not { } day)
             errors.Add("paperDate", new("Đề nghị nhập ngày quyết định.", "Give the day of the decision."));
         else if (day > today)
-            errors.Add("paperDate", NotYet("paperDate", day).Sentence);
+            errors.Add("paperDate", FutureDate("paperDate", day).Sentence);
     }
 
     private static KnownDay? ToKnownDay(DateOnly? day) => day is { } known ? new KnownDay(known) : null;
@@ -555,7 +555,7 @@ public static class MemberActs
             )
         );
 
-    internal static Refusal NotYet(string path, DateOnly day) =>
+    internal static Refusal FutureDate(string path, DateOnly day) =>
         Refusal.At(
             path,
             "invalid",

@@ -46,9 +46,9 @@ public static class MemberAmendments
         if (string.IsNullOrWhiteSpace(remove.Reason))
             return Refuse("reason", Refusal.ReasonMissing.Sentence);
         if (RemovalOf(facts.History, facts.Now) is not null)
-            return MemberDecision.No(MemberActs.Unchanged);
+            return MemberDecision.Refuse(MemberActs.Unchanged);
         if (facts.Directory.AllPostsOf(record.Id).Any(post => post.IsOpenAt(facts.Today)))
-            return MemberDecision.No(
+            return MemberDecision.Refuse(
                 new(
                     "holds-posts",
                     "Mục này đang giữ chức danh. Đề nghị giữ mục này và bỏ mục kia, hoặc kết thúc chức danh trước.",
@@ -96,11 +96,11 @@ public static class MemberAmendments
     {
         var before = MemberTimeline.Of(facts.History, facts.Now);
         if (LastEnd(before) is not var (day, member, ended))
-            return MemberDecision.No(NothingToAmend);
+            return MemberDecision.Refuse(NothingToAmend);
         if (IsOfCase(facts, day, row => row.Record.State == ended.State))
-            return MemberDecision.No(DecidedInCase);
+            return MemberDecision.Refuse(DecidedInCase);
         if (correctedDate == day)
-            return MemberDecision.No(MemberActs.Unchanged);
+            return MemberDecision.Refuse(MemberActs.Unchanged);
 
         var after = before.Change(
             day,
@@ -131,11 +131,11 @@ public static class MemberAmendments
     {
         var before = MemberTimeline.Of(facts.History, facts.Now);
         if (LastMove(before) is not var (day, left, arrived))
-            return MemberDecision.No(NothingToAmend);
+            return MemberDecision.Refuse(NothingToAmend);
         if (IsOfCase(facts, day, row => row.Cell == arrived.Cell))
-            return MemberDecision.No(DecidedInCase);
+            return MemberDecision.Refuse(DecidedInCase);
         if (correctedDate == day)
-            return MemberDecision.No(MemberActs.Unchanged);
+            return MemberDecision.Refuse(MemberActs.Unchanged);
         if (MemberActs.IsMerger(day, left, arrived, facts.Directory))
             return Refuse("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
 
@@ -188,7 +188,7 @@ public static class MemberAmendments
     private static MemberDecision UndoRemoval(MemberFacts facts)
     {
         if (RemovalOf(facts.History, facts.Now) is not { } removal)
-            return MemberDecision.No(NothingToAmend);
+            return MemberDecision.Refuse(NothingToAmend);
         var before = MemberTimeline.Of(facts.History, facts.Now);
         var after = MemberTimeline.Of([.. facts.History.TakeWhile(row => row.Cause != removal.Cause)], facts.Now);
         return BuildDecision(
@@ -213,7 +213,7 @@ public static class MemberAmendments
             return Refuse("from", fault);
         var rows = after.RowsSince(before, facts.Now, facts.Cause);
         if (rows.IsEmpty)
-            return MemberDecision.No(MemberActs.Unchanged);
+            return MemberDecision.Refuse(MemberActs.Unchanged);
         var heldAgain = posts
             .Where(post => post.To is null)
             .Select(post => new Text(
@@ -279,8 +279,8 @@ public static class MemberAmendments
         );
 
     private static Text Redated(Text name, DateOnly day, DateOnly date) =>
-        Changes.Say(name, new($"{day.Print()}"), new($"{date.Print()}"));
+        Changes.Describe(name, new($"{day.Print()}"), new($"{date.Print()}"));
 
     private static MemberDecision Refuse(string field, Text sentence) =>
-        MemberDecision.No(Refusal.At(field, "invalid", sentence));
+        MemberDecision.Refuse(Refusal.At(field, "invalid", sentence));
 }

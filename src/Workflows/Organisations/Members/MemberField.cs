@@ -182,13 +182,13 @@ public sealed record MemberField(
 
     /// <summary>"Ngày sinh: 1961 → 25/09/1961".</summary>
     public Text Change(MemberRecord from, MemberRecord to, Func<OrganisationId, bool, string>? organisation = null) =>
-        Changes.Say(Name, Print(from, organisation), Print(to, organisation));
+        Changes.Describe(Name, Print(from, organisation), Print(to, organisation));
 }
 
 /// <summary>Formats the change of a value for the audit log, previews and histories.</summary>
 internal static class Changes
 {
-    public static Text Say(Text name, Text before, Text after) =>
+    public static Text Describe(Text name, Text before, Text after) =>
         new(
             $"{name.Vi}: {DashIfEmpty(before.Vi)} → {DashIfEmpty(after.Vi)}",
             $"{name.En}: {DashIfEmpty(before.En)} → {DashIfEmpty(after.En)}"

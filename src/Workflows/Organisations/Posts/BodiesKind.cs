@@ -98,22 +98,22 @@ internal sealed class BodiesKind : OwnKind
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var form = new Typed(typed);
+        var form = new RuleInput(typed);
         if (now is null)
             key = KeyOf(typed);
-        var name = form.Word(Vi)!;
+        var name = form.TextOf(Vi)!;
         // an office adds a body so that it can vote, so workflows may name it
         var body = (
             now is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
         ) with
         {
             Vi = name,
-            En = form.Word(En) ?? name,
-            At = form.Words(At),
-            Retired = form.Yes(Retired),
+            En = form.TextOf(En) ?? name,
+            At = form.TextsOf(At),
+            Retired = form.IsYes(Retired),
         };
         if (!Bodies.Shipped.IsKnown(key))
-            body = body with { Committee = form.Yes(Committee) };
+            body = body with { Committee = form.IsYes(Committee) };
         if (
             look.Known.Bodies.Kinds.Any(other =>
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
@@ -125,7 +125,8 @@ internal sealed class BodiesKind : OwnKind
             : new(PostBook.ToJson(body), []);
     }
 
-    public override string KeyOf(JsonElement typed) => Slug.Of(new Typed(typed).Word(Vi) ?? "", Bodies.Shipped.All);
+    public override string KeyOf(JsonElement typed) =>
+        Slug.Of(new RuleInput(typed).TextOf(Vi) ?? "", Bodies.Shipped.All);
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {

@@ -130,24 +130,24 @@ internal sealed class PostsKind : OwnKind
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var form = new Typed(typed);
+        var form = new RuleInput(typed);
         if (now is null)
             key = KeyOf(typed);
         var before = now is { } content ? PostBook.Read<PostKind>(content) : null;
         var rows = form.Rows(StandIns);
-        var name = form.Word(Vi)!;
+        var name = form.TextOf(Vi)!;
         var post = (before ?? new PostKind(key, name, name, [], [])) with
         {
             Vi = name,
-            En = form.Word(En) ?? name,
-            DoesVi = form.Word(Does),
-            DoesEn = form.Word(Does) == before?.DoesVi ? before?.DoesEn : null,
-            Retired = form.Yes(Retired),
-            At = before is { At.IsEmpty: true } ? [] : form.Words(At),
-            StandIns = [.. rows.Select(row => row.Word(Post)!).Distinct()],
-            Deputies = [.. rows.Where(row => row.Yes(Deputy)).Select(row => row.Word(Post)!).Distinct()],
+            En = form.TextOf(En) ?? name,
+            DoesVi = form.TextOf(Does),
+            DoesEn = form.TextOf(Does) == before?.DoesVi ? before?.DoesEn : null,
+            Retired = form.IsYes(Retired),
+            At = before is { At.IsEmpty: true } ? [] : form.TextsOf(At),
+            StandIns = [.. rows.Select(row => row.TextOf(Post)!).Distinct()],
+            Deputies = [.. rows.Where(row => row.IsYes(Deputy)).Select(row => row.TextOf(Post)!).Distinct()],
             May = Roles.Shipped.Find(key)?.May
-                ?? [.. PostWords.ToGive.Where(right => form.Words(May).Contains(WordOf(right)))],
+                ?? [.. PostWords.ToGive.Where(right => form.TextsOf(May).Contains(WordOf(right)))],
         };
         if (
             look.Known.Roles.Kinds.FirstOrDefault(other =>
@@ -161,7 +161,8 @@ internal sealed class PostsKind : OwnKind
             : new(PostBook.ToJson(post), []);
     }
 
-    public override string KeyOf(JsonElement typed) => Slug.Of(new Typed(typed).Word(Vi) ?? "", Roles.Shipped.All);
+    public override string KeyOf(JsonElement typed) =>
+        Slug.Of(new RuleInput(typed).TextOf(Vi) ?? "", Roles.Shipped.All);
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {
@@ -185,7 +186,7 @@ internal sealed class PostsKind : OwnKind
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
         [
             .. UnknownRoleOrPlace
-                .Named(drawing)
+                .PostsIn(drawing)
                 .Where(named => named.Who.Role == key)
                 .Select(named => named.Node)
                 .Concat(

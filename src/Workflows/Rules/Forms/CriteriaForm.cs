@@ -43,7 +43,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         Options = ScoringMethods(current),
                     },
                     .. Worth(current),
-                    Continued.Field(
+                    RowIdentity.Field(
                         (current?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
                         "Là tiêu chí nào trước đây",
                         "Which criterion it was"
@@ -93,15 +93,15 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         CriterionKind.Computed => Computed,
                     },
                     ["worth"] = criterion.Worth.IsEmpty ? null : string.Join("; ", criterion.Worth.Select(Print)),
-                    [Continued.Was] = criterion.Id,
+                    [RowIdentity.Was] = criterion.Id,
                 }),
             ]),
         };
 
-    protected override CriteriaRule Read(Typed typed, CriteriaRule? current)
+    protected override CriteriaRule Read(RuleInput typed, CriteriaRule? current)
     {
         var rows = typed.Rows("criteria");
-        var ids = Continued.Ids(rows);
+        var ids = RowIdentity.Ids(rows);
         var groups = Groups(rows, current);
         return new(
             [
@@ -120,32 +120,32 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     }
 
     private static Criterion ReadCriterion(
-        Typed row,
+        RuleInput row,
         string id,
         Criterion? before,
         IReadOnlyCollection<CriteriaGroup> groups
     )
     {
         if (row.Number("max") <= 0)
-            throw row.Wrong("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
-        var vi = row.Word("vi")!;
-        var by = row.Word("by") switch
+            throw row.ErrorAt("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
+        var vi = row.TextOf("vi")!;
+        var by = row.TextOf("by") switch
         {
             Met => CriterionKind.Met,
             Computed => CriterionKind.Computed,
             _ => CriterionKind.Points,
         };
         if (by == CriterionKind.Computed && before?.Of is null)
-            throw row.Wrong(
+            throw row.ErrorAt(
                 "by",
                 "Chỉ tiêu chí đã được vẽ là tự tính mới tự tính được; đề nghị chọn cách chấm khác.",
                 "Only a criterion that was drawn so is computed; choose another way."
             );
-        var group = row.Word("group") is { } name ? groups.First(criteria => criteria.Vi == name).Id : null;
+        var group = row.TextOf("group") is { } name ? groups.First(criteria => criteria.Vi == name).Id : null;
         return new(
             id,
             vi,
-            Continued.English(vi, before?.Vi, before?.En),
+            RowIdentity.English(vi, before?.Vi, before?.En),
             row.Number("max"),
             row.Number("step"),
             group,
@@ -159,10 +159,10 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     /// <summary>
     /// Builds the groups from the typed names. If a group's name is gone and its criteria have a new name, the group was renamed.
     /// </summary>
-    private static List<CriteriaGroup> Groups(ImmutableArray<Typed> rows, CriteriaRule? current)
+    private static List<CriteriaGroup> Groups(ImmutableArray<RuleInput> rows, CriteriaRule? current)
     {
         CriteriaGroup[] before = [.. current?.InOrder ?? []];
-        var names = rows.Select(row => row.Word("group")).OfType<string>().Distinct().ToArray();
+        var names = rows.Select(row => row.TextOf("group")).OfType<string>().Distinct().ToArray();
         var groups = new List<CriteriaGroup>();
         foreach (var name in names)
         {
@@ -171,9 +171,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                     !names.Contains(group.Vi)
                     && groups.All(added => added.Id != group.Id)
                     && rows.Any(row =>
-                        row.Word("group") == name
+                        row.TextOf("group") == name
                         && current!.Criteria.Any(criterion =>
-                            criterion.Id == row.Word(Continued.Was) && criterion.Group == group.Id
+                            criterion.Id == row.TextOf(RowIdentity.Was) && criterion.Group == group.Id
                         )
                     )
                 );
@@ -183,7 +183,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                     : same with
                     {
                         Vi = name,
-                        En = Continued.English(name, same.Vi, same.En),
+                        En = RowIdentity.English(name, same.Vi, same.En),
                     }
             );
         }
@@ -199,9 +199,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     private static string AnswerOf(Value value) =>
         value.ToJson()?.ToString() is { } id ? Answers.FirstOrDefault(answer => answer.Id == id).Vi ?? id : "";
 
-    private static ImmutableArray<Worth> ReadScale(Typed row, Criterion before)
+    private static ImmutableArray<Worth> ReadScale(RuleInput row, Criterion before)
     {
-        if (row.Word("worth") is not { } typed)
+        if (row.TextOf("worth") is not { } typed)
             return [];
         if (typed == string.Join("; ", before.Worth.Select(Print)))
             return before.Worth;
@@ -216,7 +216,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         || !TryParseNumber(share, out var percent)
                         || percent is < 0 or > 100
                     )
-                        throw row.Wrong(
+                        throw row.ErrorAt(
                             "worth",
                             $"Không đọc được “{pair}”. Đề nghị viết như 0,5: 60.",
                             $"“{pair}” cannot be read. Write it as 0,5: 60."

@@ -47,7 +47,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                             "Only where the condition has a number, e.g. 0.3 for 30 %."
                         ),
                     },
-                    Continued.Field(
+                    RowIdentity.Field(
                         (current?.Gates ?? []).Select(gate => (gate.Id, gate.Words)),
                         "Là điều kiện nào trước đây",
                         "Which gate it was"
@@ -99,43 +99,43 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     ["blocks"] = new JsonArray([.. gate.Blocks.Select(id => JsonValue.Create(id))]),
                     ["unless"] = gate.Id,
                     ["limit"] = Numbers(gate.Unless.ToJson()) is [var only] ? only["value"]!.DeepClone() : null,
-                    [Continued.Was] = gate.Id,
+                    [RowIdentity.Was] = gate.Id,
                 }),
             ]),
         };
 
-    protected override GatesRule Read(Typed typed, GatesRule? current)
+    protected override GatesRule Read(RuleInput typed, GatesRule? current)
     {
         var rows = typed.Rows("gates");
-        var ids = Continued.Ids(rows);
+        var ids = RowIdentity.Ids(rows);
         return new([
             .. rows.Select(
                 (row, at) =>
                 {
                     var before = current?.Gates.FirstOrDefault(gate => gate.Id == ids[at]);
-                    var vi = row.Word("vi")!;
-                    var sourceGate = current?.Gates.FirstOrDefault(gate => gate.Id == row.Word("unless"))
-                        ?? throw row.Wrong("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
+                    var vi = row.TextOf("vi")!;
+                    var sourceGate = current?.Gates.FirstOrDefault(gate => gate.Id == row.TextOf("unless"))
+                        ?? throw row.ErrorAt("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
                     return new Gate(
                         ids[at],
-                        row.Words("blocks"),
+                        row.TextsOf("blocks"),
                         WithLimit(sourceGate.Unless, row),
                         vi,
-                        Continued.English(vi, before?.Vi, before?.En)
+                        RowIdentity.English(vi, before?.Vi, before?.En)
                     );
                 }
             ),
         ]);
     }
 
-    private static Condition WithLimit(Condition unless, Typed row)
+    private static Condition WithLimit(Condition unless, RuleInput row)
     {
         var json = unless.ToJson();
         var numbers = Numbers(json);
         if (!row.Has("limit"))
             return unless;
         if (numbers is not [var only])
-            throw row.Wrong(
+            throw row.ErrorAt(
                 "limit",
                 "Điều kiện này không có con số để đổi; đề nghị để trống.",
                 "This condition has no number to change; leave it empty."

@@ -5,7 +5,7 @@ namespace Procedures.Rules.Forms;
 /// <summary>
 /// Links a row of a form to the earlier row that it continues, if any. Workflows and cases refer to a row by an id that users never type.
 /// </summary>
-internal static class Continued
+internal static class RowIdentity
 {
     public const string Was = "was";
 
@@ -18,7 +18,7 @@ internal static class Continued
 
     /// <summary>Returns the ids of the rows. A new row gets an id made from its name.</summary>
     public static ImmutableArray<string> Ids(
-        ImmutableArray<Typed> rows,
+        ImmutableArray<RuleInput> rows,
         string name = "vi",
         params IEnumerable<string> reserved
     )
@@ -26,13 +26,17 @@ internal static class Continued
         var ids = ImmutableArray.CreateBuilder<string>();
         foreach (var row in rows)
         {
-            if (row.Word(Was) is { } was && ids.Contains(was))
-                throw row.Wrong(Was, "Đã có một dòng khác nối tiếp mục này.", "Another row goes on from this already.");
+            if (row.TextOf(Was) is { } was && ids.Contains(was))
+                throw row.ErrorAt(
+                    Was,
+                    "Đã có một dòng khác nối tiếp mục này.",
+                    "Another row goes on from this already."
+                );
             ids.Add(
-                row.Word(Was)
+                row.TextOf(Was)
                     ?? Slug.Of(
-                        row.Word(name)!,
-                        ids.Concat(reserved).Concat(rows.Select(other => other.Word(Was)).OfType<string>())
+                        row.TextOf(name)!,
+                        ids.Concat(reserved).Concat(rows.Select(other => other.TextOf(Was)).OfType<string>())
                     )
             );
         }
@@ -77,7 +81,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                 Fields =
                 [
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
-                    Continued.Field(
+                    RowIdentity.Field(
                         (current?.Grades ?? []).Select(grade => (grade.Id, grade.Name)),
                         "Là mức nào trước đây",
                         "Which grade it was"
@@ -107,7 +111,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                 .. current.Grades.Select(grade => new JsonObject
                 {
                     ["vi"] = grade.Vi,
-                    [Continued.Was] = grade.Id,
+                    [RowIdentity.Was] = grade.Id,
                     ["short"] = grade.ShortVi,
                     ["accumulates"] = ModeOptions[Modes.IndexOf(grade.Accumulates)].Id,
                     ["toPropose"] = grade.ToPropose,
@@ -115,26 +119,26 @@ internal sealed class GradesForm : RuleForm<GradesRule>
             ]),
         };
 
-    protected override GradesRule Read(Typed typed, GradesRule? current)
+    protected override GradesRule Read(RuleInput typed, GradesRule? current)
     {
         var rows = typed.Rows("grades");
-        var ids = Continued.Ids(rows);
+        var ids = RowIdentity.Ids(rows);
         ImmutableArray<Grade> grades =
         [
             .. rows.Select(
                 (row, at) =>
                 {
                     var before = current?.Find(ids[at]);
-                    var vi = row.Word("vi")!;
-                    var shortName = row.Word("short");
+                    var vi = row.TextOf("vi")!;
+                    var shortName = row.TextOf("short");
                     return new Grade(
                         ids[at],
                         vi,
-                        Continued.English(vi, before?.Vi, before?.En),
-                        Modes[ModeOptions.Index().First(mode => mode.Item.Id == row.Word("accumulates")).Index],
-                        row.Word("toPropose"),
+                        RowIdentity.English(vi, before?.Vi, before?.En),
+                        Modes[ModeOptions.Index().First(mode => mode.Item.Id == row.TextOf("accumulates")).Index],
+                        row.TextOf("toPropose"),
                         shortName,
-                        shortName is null ? null : Continued.English(shortName, before?.ShortVi, before?.ShortEn)
+                        shortName is null ? null : RowIdentity.English(shortName, before?.ShortVi, before?.ShortEn)
                     );
                 }
             ),
@@ -158,7 +162,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                 [
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
                     new("from", FieldType.Number, new("Từ điểm", "From points")) { Required = true, Min = 0 },
-                    Continued.Field(
+                    RowIdentity.Field(
                         (current?.Bands ?? []).Select(band => (band.Id, band.Name)),
                         "Là mức nào trước đây",
                         "Which grade it was"
@@ -175,30 +179,30 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                 {
                     ["vi"] = band.Vi,
                     ["from"] = band.From,
-                    [Continued.Was] = band.Id,
+                    [RowIdentity.Was] = band.Id,
                 }),
             ]),
         };
 
-    protected override BandsRule Read(Typed typed, BandsRule? current)
+    protected override BandsRule Read(RuleInput typed, BandsRule? current)
     {
         var rows = typed.Rows("bands");
         for (var i = 0; i < rows.Length; i++)
             if (rows[..i].Any(before => before.Number("from") == rows[i].Number("from")))
                 throw rows[i]
-                    .Wrong(
+                    .ErrorAt(
                         "from",
                         "Hai mức không thể bắt đầu từ cùng một điểm.",
                         "Two grades cannot begin at the same points."
                     );
-        var ids = Continued.Ids(rows);
+        var ids = RowIdentity.Ids(rows);
         return new([
             .. rows.Select(
                 (row, at) =>
                 {
                     var before = current?.Bands.FirstOrDefault(band => band.Id == ids[at]);
-                    var vi = row.Word("vi")!;
-                    return new Band(ids[at], vi, Continued.English(vi, before?.Vi, before?.En), row.Number("from"));
+                    var vi = row.TextOf("vi")!;
+                    return new Band(ids[at], vi, RowIdentity.English(vi, before?.Vi, before?.En), row.Number("from"));
                 }
             ),
         ]);

@@ -117,15 +117,15 @@ internal sealed class LadderForm : RuleForm<LadderRule>
             ]),
         };
 
-    protected override LadderRule Read(Typed typed, LadderRule? current) =>
+    protected override LadderRule Read(RuleInput typed, LadderRule? current) =>
         new(new(current?.Ladder.Id ?? "", [.. typed.Rows("rungs").Select(row => Rung(row, current))]));
 
-    private static LadderRung Rung(Typed row, LadderRule? current)
+    private static LadderRung Rung(RuleInput row, LadderRule? current)
     {
-        var when = row.Word("when");
+        var when = row.TextOf("when");
         var amount = row.Whole("amount");
         if (when == Month && amount > 31)
-            throw row.Wrong("amount", "Ngày trong tháng là từ 1 đến 31.", "A day of the month is 1 to 31.");
+            throw row.ErrorAt("amount", "Ngày trong tháng là từ 1 đến 31.", "A day of the month is 1 to 31.");
         var offset = when switch
         {
             Before => -amount,
@@ -135,12 +135,12 @@ internal sealed class LadderForm : RuleForm<LadderRule>
         };
         return new(
             offset,
-            DurationForm.UnitOf(row.Word("unit")),
-            row.Words("to"),
+            DurationForm.UnitOf(row.TextOf("unit")),
+            row.TextsOf("to"),
             row.Has("every")
                 ? string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{row.Whole("every")} working-days {row.Word("channel")}"
+                    $"{row.Whole("every")} working-days {row.TextOf("channel")}"
                 )
                 : null
         )

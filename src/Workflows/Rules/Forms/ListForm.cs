@@ -25,10 +25,10 @@ internal sealed class ListForm : RuleForm<ListRule>
             ? new() { ["items"] = new JsonArray([.. current.Items.Select(item => new JsonObject { ["item"] = item })]) }
             : new() { ["chosen"] = new JsonArray([.. current.Items.Select(item => JsonValue.Create(item))]) };
 
-    protected override ListRule Read(Typed typed, ListRule? current)
+    protected override ListRule Read(RuleInput typed, ListRule? current)
     {
         // kept items keep their order, because the order matters in some lists
-        var chosen = typed.Words("chosen");
+        var chosen = typed.TextsOf("chosen");
         if (!chosen.IsEmpty)
             return new([
                 .. (current?.Items ?? []).Where(chosen.Contains),
@@ -36,8 +36,8 @@ internal sealed class ListForm : RuleForm<ListRule>
             ]);
         var rows = typed.Rows("items");
         for (var i = 0; i < rows.Length; i++)
-            if (rows[..i].Any(before => before.Word("item") == rows[i].Word("item")))
-                throw rows[i].Wrong("item", "Mục này đã có ở trên.", "This stands above already.");
-        return new([.. rows.Select(row => row.Word("item")!)]);
+            if (rows[..i].Any(before => before.TextOf("item") == rows[i].TextOf("item")))
+                throw rows[i].ErrorAt("item", "Mục này đã có ở trên.", "This stands above already.");
+        return new([.. rows.Select(row => row.TextOf("item")!)]);
     }
 }

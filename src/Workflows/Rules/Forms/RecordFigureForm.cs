@@ -82,11 +82,11 @@ internal static class RecordFigureForm
             ["is"] = figure.Is,
         };
 
-    public static RecordFigure Read(Typed row, RecordRule kind, RecordRule? before)
+    public static RecordFigure Read(RuleInput row, RecordRule kind, RecordRule? before)
     {
-        var name = row.Word("vi")!;
+        var name = row.TextOf("vi")!;
         var english = before?.Figures.FirstOrDefault(figure => figure.Vi == name)?.En ?? name;
-        var measure = Enum.Parse<RecordMeasure>(row.Word("measure")!);
+        var measure = Enum.Parse<RecordMeasure>(row.TextOf("measure")!);
         var ofType = kind.Fields.ToLookup(field => field.Type);
         var measuredType = measure switch
         {
@@ -99,25 +99,25 @@ internal static class RecordFigureForm
             Field = FieldIdOf(row, "field", ofType[measuredType]),
             Over = FieldIdOf(row, "over", ofType[RecordField.Number]),
             By = FieldIdOf(row, "by", ofType[RecordField.Choice]),
-            Post = row.Word("post"),
-            Rule = row.Word("rule"),
-            ProvinceRule = row.Word("provinceRule"),
-            Aim = row.Word("aim"),
+            Post = row.TextOf("post"),
+            Rule = row.TextOf("rule"),
+            ProvinceRule = row.TextOf("provinceRule"),
+            Aim = row.TextOf("aim"),
             Where = FieldIdOf(row, "where", kind.Fields),
-            Is = row.Word("is"),
+            Is = row.TextOf("is"),
         };
     }
 
-    private static string? FieldIdOf(Typed row, string input, IEnumerable<RecordField> candidates)
+    private static string? FieldIdOf(RuleInput row, string input, IEnumerable<RecordField> candidates)
     {
-        if (row.Word(input) is not { } words)
+        if (row.TextOf(input) is not { } words)
             return null;
         if (candidates.FirstOrDefault(field => field.Vi.Equals(words, StringComparison.OrdinalIgnoreCase)) is { } found)
             return found.Id;
         var names = string.Join(", ", candidates.Select(field => $"“{field.Vi}”"));
         throw names.Length == 0
-            ? row.Wrong(input, "Sổ chưa có cột nào có kiểu phù hợp.", "No field has a fitting type.")
-            : row.Wrong(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");
+            ? row.ErrorAt(input, "Sổ chưa có cột nào có kiểu phù hợp.", "No field has a fitting type.")
+            : row.ErrorAt(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");
     }
 
     /// <summary>Limits a field to some measures. The page shows every column of a row, so the help text says when this one applies.</summary>

@@ -13,8 +13,8 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     public override Text Name => new("Sổ theo dõi", "A kind of record");
 
     /// <summary>The id of the new rule. Null if the form is of another content.</summary>
-    public static string? KeyOf(Typed typed) =>
-        typed.Word(KindName) is { } name
+    public static string? KeyOf(RuleInput typed) =>
+        typed.TextOf(KindName) is { } name
             ? OfficeRecords.RuleOf(Slug.Of(name, RecordKinds.All.Select(kind => kind.Id)))
             : null;
 
@@ -90,7 +90,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                 ? Array.Empty<Field>()
                 :
                 [
-                    Continued.Field(
+                    RowIdentity.Field(
                         current.Fields.Select(field => (field.Id, field.Name)),
                         "Là cột nào trước đây",
                         "Which field it was"
@@ -115,23 +115,23 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             ["type"] = field.Type,
             ["options"] = field.Options,
             ["key"] = field.Key,
-            [Continued.Was] = field.Id,
+            [RowIdentity.Was] = field.Id,
         };
 
-    protected override RecordRule Read(Typed typed, RecordRule? current)
+    protected override RecordRule Read(RuleInput typed, RecordRule? current)
     {
-        var name = typed.Word(KindName)!;
+        var name = typed.TextOf(KindName)!;
         var rows = typed.Rows("fields");
-        var ids = Continued.Ids(rows, "vi", RecordField.Reserved);
-        var kind = new RecordRule(name, Continued.English(name, current?.Vi, current?.En))
+        var ids = RowIdentity.Ids(rows, "vi", RecordField.Reserved);
+        var kind = new RecordRule(name, RowIdentity.English(name, current?.Vi, current?.En))
         {
-            OfOrganisations = current?.OfOrganisations ?? typed.Word("about") == RecordField.Organisation,
-            EndedBy = typed.Word("endedBy") is not LastDayOnly and var ending ? ending : null,
+            OfOrganisations = current?.OfOrganisations ?? typed.TextOf("about") == RecordField.Organisation,
+            EndedBy = typed.TextOf("endedBy") is not LastDayOnly and var ending ? ending : null,
             Fields = [.. rows.Zip(ids, (row, id) => FieldOf(row, id, current?.Field(id)))],
-            Readers = typed.Words("readers"),
+            Readers = typed.TextsOf("readers"),
         };
         if (kind is { EndedBy: RecordKinds.Sanction, IsRestricted: false })
-            throw typed.Wrong(
+            throw typed.ErrorAt(
                 "readers",
                 "Sổ này phụ thuộc vào kỷ luật, nên cần chọn các chức danh được xem.",
                 "These records depend on sanctions, so choose who may read them."
@@ -142,10 +142,10 @@ internal sealed class RecordForm : RuleForm<RecordRule>
         };
     }
 
-    private static RecordField FieldOf(Typed row, string id, RecordField? before)
+    private static RecordField FieldOf(RuleInput row, string id, RecordField? before)
     {
-        var name = row.Word("vi")!;
-        var english = Continued.English(name, before?.Vi, before?.En);
-        return new(id, row.Word("type")!, name, english, row.Word("options"), row.Yes("key"));
+        var name = row.TextOf("vi")!;
+        var english = RowIdentity.English(name, before?.Vi, before?.En);
+        return new(id, row.TextOf("type")!, name, english, row.TextOf("options"), row.IsYes("key"));
     }
 }

@@ -15,8 +15,8 @@ internal abstract class RuleForm
 
     public abstract JsonObject Fill(RuleContent current);
 
-    /// <exception cref="WrongRule">The input is inconsistent.</exception>
-    public abstract RuleContent Read(Typed typed, RuleContent? current);
+    /// <exception cref="RuleInputException">The input is inconsistent.</exception>
+    public abstract RuleContent Read(RuleInput typed, RuleContent? current);
 
     /// <summary>Builds a condition that holds when another field has one of the given choices.</summary>
     internal static Condition With(string field, params string[] chosen) =>
@@ -43,11 +43,11 @@ internal abstract class RuleForm<T> : RuleForm
 
     public sealed override JsonObject Fill(RuleContent current) => Fill((T)current);
 
-    public sealed override RuleContent Read(Typed typed, RuleContent? current) => Read(typed, (T?)current);
+    public sealed override RuleContent Read(RuleInput typed, RuleContent? current) => Read(typed, (T?)current);
 
     protected abstract ImmutableArray<Field> Fields(T? current, RuleFormContext context);
     protected abstract JsonObject Fill(T current);
-    protected abstract T Read(Typed typed, T? current);
+    protected abstract T Read(RuleInput typed, T? current);
 }
 
 /// <summary>What the choices of a form come from.</summary>
@@ -65,13 +65,13 @@ internal sealed record RuleFormContext(RuleBook Rules, DateOnly Today, Roles Rol
 }
 
 /// <summary>The input is inconsistent. The message is shown at its field.</summary>
-internal sealed class WrongRule(string path, string vi, string en) : Exception(en)
+internal sealed class RuleInputException(string path, string vi, string en) : Exception(en)
 {
     public FieldError Error { get; } = new(path, new(vi, en));
 }
 
 /// <summary>A form that was read: every value has its field's type.</summary>
-internal readonly record struct Typed(JsonElement Data, string Path = "")
+internal readonly record struct RuleInput(JsonElement Data, string Path = "")
 {
     private Value At(string field) => Value.At(Data, field);
 
@@ -81,18 +81,18 @@ internal readonly record struct Typed(JsonElement Data, string Path = "")
 
     public int Whole(string field, int otherwise = 0) => (int)Number(field, otherwise);
 
-    public bool Yes(string field) => At(field).IsSameAs(Value.Of(true));
+    public bool IsYes(string field) => At(field).IsSameAs(Value.Of(true));
 
-    public string? Word(string field) => Value.TextAt(Data, field);
+    public string? TextOf(string field) => Value.TextAt(Data, field);
 
-    public ImmutableArray<string> Words(string field) =>
+    public ImmutableArray<string> TextsOf(string field) =>
         Data.ValueKind == JsonValueKind.Object
         && Data.TryGetProperty(field, out var words)
         && words.ValueKind == JsonValueKind.Array
             ? [.. words.EnumerateArray().Select(word => word.GetString()!)]
             : [];
 
-    public ImmutableArray<Typed> Rows(string field)
+    public ImmutableArray<RuleInput> Rows(string field)
     {
         if (
             Data.ValueKind != JsonValueKind.Object
@@ -101,8 +101,8 @@ internal readonly record struct Typed(JsonElement Data, string Path = "")
         )
             return [];
         var under = Path;
-        return [.. rows.EnumerateArray().Select((row, at) => new Typed(row, $"{under}{field}[{at}]."))];
+        return [.. rows.EnumerateArray().Select((row, at) => new RuleInput(row, $"{under}{field}[{at}]."))];
     }
 
-    public WrongRule Wrong(string field, string vi, string en) => new(Path + field, vi, en);
+    public RuleInputException ErrorAt(string field, string vi, string en) => new(Path + field, vi, en);
 }

@@ -58,24 +58,24 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
             ["base"] = current.Base,
         };
 
-    protected override ThresholdRule Read(Typed typed, ThresholdRule? current)
+    protected override ThresholdRule Read(RuleInput typed, ThresholdRule? current)
     {
         var part = typed.Whole("part");
         var whole = typed.Whole("whole");
-        var strict = typed.Word("comparator") == MoreThan;
+        var strict = typed.TextOf("comparator") == MoreThan;
         if (part > whole)
-            throw typed.Wrong(
+            throw typed.ErrorAt(
                 "part",
                 $"{part}/{whole} lớn hơn cả tổng số; đề nghị xem lại.",
                 $"{part}/{whole} is more than all of them; look at it again."
             );
         if (strict && part == whole)
-            throw typed.Wrong(
+            throw typed.ErrorAt(
                 "part",
                 "Không ai đạt được trên toàn bộ; đề nghị chọn “ít nhất”.",
                 "Nobody reaches more than all; choose “at least”."
             );
-        return new(new(part, whole, strict), typed.Word("base")!);
+        return new(new(part, whole, strict), typed.TextOf("base")!);
     }
 }
 
@@ -121,12 +121,12 @@ internal sealed class CapForm : RuleForm<CapRule>
             ["joinBelow"] = current.JoinBelow == 0 ? null : current.JoinBelow,
         };
 
-    protected override CapRule Read(Typed typed, CapRule? current) =>
+    protected override CapRule Read(RuleInput typed, CapRule? current) =>
         new(
             typed.Whole("part"),
             typed.Whole("whole"),
             typed.Whole("atLeast"),
-            typed.Yes("others") ? CapRule.Others : null,
+            typed.IsYes("others") ? CapRule.Others : null,
             typed.Whole("joinBelow")
         );
 }

@@ -14,14 +14,14 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     );
 
     /// <summary>Records the progress of a sub-case after every step.</summary>
-    internal void NoteProgress()
+    internal void RecordProgress()
     {
         if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign)
             return;
         var completed = (
             Run.Events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted
         )?.Step;
-        var progress = Measuring.Of(
+        var progress = SubCaseMeter.Of(
             campaign,
             State,
             Definition.SecretSteps(),
@@ -89,12 +89,12 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         }
         var isBusy = !State.WorkItems.IsEmpty;
         Emit(new AnswersClosed(Today));
-        if (State.Visits.GetValueOrDefault(AnswerDrawing.Answer) is { } answer && !(end.Withdrawn && isBusy))
+        if (State.Visits.GetValueOrDefault(AnswerWorkflow.Answer) is { } answer && !(end.Withdrawn && isBusy))
             Run.Finish(answer.Outcome, withdrawn: false);
         else if (end.Withdrawn)
             Run.Finish(ScopeChange.OutOfScope, withdrawn: true);
         else
-            Run.Finish(AnswerDrawing.Silent, withdrawn: false);
+            Run.Finish(AnswerWorkflow.Silent, withdrawn: false);
         return Accept(Nothing);
     }
 
@@ -121,8 +121,8 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         )
             return Accept(Nothing);
         Emit(new CampaignChanged(change.Name, change.Given, change.Reason));
-        NoteProgress();
-        Run.ComputedDays.FollowData("campaign", change.Reason);
+        RecordProgress();
+        Run.ComputedDates.FollowData("campaign", change.Reason);
         return Accept(Nothing);
     }
 
@@ -155,7 +155,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         if (from == move.To)
             return Accept(Nothing);
         var moved = launch with { Given = launch.Given.SetItem(path, JsonSerializer.SerializeToElement(move.To)) };
-        if (Launch.Disorder([.. Launch.Days(campaign, Facts, new GivenValues(Values(), moved.Given))]) is { } refusal)
+        if (Launch.CheckOrder([.. Launch.Days(campaign, Facts, new GivenValues(Values(), moved.Given))]) is { } refusal)
             return Decision.Refuse(Refusal.At("to", refusal.Code, refusal.Sentence));
         Emit(new MilestoneMoved(move.Step, milestone.Id, milestone.Label, from, move.To, move.Reason, moved));
         return Accept(Nothing);

@@ -12,11 +12,11 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     {
         if (
             path.Split('.') is not [var id, .. var query]
-            || !Campaigns.Related.Answers(query)
+            || !Campaigns.Related.SupportsPath(query)
             || Definition.Related.FirstOrDefault(relation => relation.Id == id) is not { } related
         )
             return Value.Empty;
-        var cases = Facts.Related(FactOf(related)).Where(relatedCase => IsMeant(related, relatedCase)).ToArray();
+        var cases = Facts.Related(FactOf(related)).Where(relatedCase => Matches(related, relatedCase)).ToArray();
         return query[0] switch
         {
             Campaigns.Related.Count => Value.Of(cases.Length),
@@ -56,7 +56,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 related.When is not null
             );
 
-    internal bool IsMeant(Related related, RelatedCase relatedCase)
+    internal bool Matches(Related related, RelatedCase relatedCase)
     {
         // if the case is not available, only the campaign says which procedure it belongs to
         if (

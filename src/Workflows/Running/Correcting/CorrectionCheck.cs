@@ -41,7 +41,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         DateOnly? day = changedIds.Contains(currentStep.EventDate)
             ? AsWhenSent(State, entry).EventDateOf(currentStep, data)
             : null;
-        RefuseUnless(day is null || Run.CorrectedDays.MayBe(sent, day.Value), ChangesOutcome);
+        RefuseUnless(day is null || Run.CorrectedDates.CanMoveTo(sent, day.Value), ChangesOutcome);
 
         var correction = new StepCorrected(done.Step, entry.Number, sent.Data, data, reason)
         {
@@ -143,8 +143,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             Chosen = outcome.Computed ? null : outcome,
         };
         context = context with { Typed = step.Fill(context) };
-        var currentStep = context.Step with { Fields = step.Sheet(context), Foresees = null };
-        var graded = Run.Scores.Graded(currentStep, context.Typed);
+        var currentStep = context.Step with { Fields = step.CurrentFields(context), Foresees = null };
+        var graded = Run.Scores.WithDefaultGrades(currentStep, context.Typed);
         var completion = CompleteWorkItem.Of(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
         var data = Run.FormChecks.ReadForm(
             currentStep,
@@ -155,7 +155,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         );
         if (!errors.IsEmpty || step.Settle(context with { Typed = data }, data, errors) is not { } settled)
             return (data, null, errors);
-        (data, settled) = Run.Scores.Measured(currentStep, data, settled);
+        (data, settled) = Run.Scores.WithComputedPoints(currentStep, data, settled);
         if (settled.Outcome == done.Outcome)
             Run.FormChecks.Check(currentStep, outcome, completion, data, errors, ends: false);
         return (data, settled, errors);
@@ -219,7 +219,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             // a branch's condition covers all rows at once, and only its result counts
             var isOfBranch = mention.Node is { } nodeId && Definition.Nodes[nodeId] is FlowDecision or FlowSwitch;
             if (
-                mention.Asks is { } condition
+                mention.Condition is { } condition
                 && (isOfBranch || mention.References.All(reference => reference.Rows.IsEmpty))
             )
                 return condition.Holds(values).ToString();
@@ -279,8 +279,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var annulments = removed.Cast<RecordEffect>().Select(AnnulmentOf).OfType<RecordEffect>();
         foreach (var effect in annulments.Concat(added.Cast<RecordEffect>()))
         {
-            var resolved = Run.Effects.Resolved(effect);
-            if (Run.PendingRegister.Note(resolved) is { } refusal)
+            var resolved = Run.Effects.Resolve(effect);
+            if (Run.PendingRegister.ApplyRecord(resolved) is { } refusal)
                 throw new RefusedException(new Refusal("register-refuses", refusal.Vi, refusal.En));
             effects.Add(resolved);
         }
@@ -290,7 +290,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <summary>Returns the effect that annuls a record; null if the record no longer counts anyway.</summary>
     private RecordChanged? AnnulmentOf(RecordEffect unresolved)
     {
-        var effect = Run.Effects.Resolved(unresolved);
+        var effect = Run.Effects.Resolve(unresolved);
         var row = Run
             .PendingRegister.Records(
                 effect.Row.Kind,

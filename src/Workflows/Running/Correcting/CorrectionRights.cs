@@ -188,7 +188,7 @@ public sealed class CorrectionRights(
         var visit = @case.Visits.GetValueOrDefault(step);
         var handler = visit?.Body?.Organisation ?? visit?.Handler ?? @case.Organisation;
         return officer != @case.Subject.Person
-            && new Oversight(@case, directory, today).Has(officer, [handler], fromAbove: true);
+            && new Oversight(@case, directory, today).IsResponsible(officer, [handler], fromAbove: true);
     }
 
     private bool HoldsPostOfAuthor(SentForm sent)
@@ -223,7 +223,7 @@ public sealed class CorrectionRights(
         var hasForm = sent.Data.ValueKind == JsonValueKind.Object && FieldsOf(step, sent).Any();
         var endedOpenly =
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
-        var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasRedrawn(step.Id));
+        var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasChanged(step.Id));
         var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
         // an outsider reads a secret outcome as an open one whose form is empty
         var isConcealed =

@@ -173,7 +173,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var series = Run.EventsSince(1).OfType<PaperIssued>().Last(issued => issued.Paper == paper).Series;
         var book = Facts.BookOn(paper!.Issuer, series, Today);
         var given = correct.GivenNumber is { } typed ? new GivenNumber(typed, Today) : null;
-        if (given?.WrongIn(book, Facts) is { } numberError)
+        if (given?.ErrorIn(book, Facts) is { } numberError)
             errors.Add("number", numberError);
         RefuseOn(errors);
 

@@ -8,10 +8,10 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
     /// <summary>
     /// Whether the deadline is a span that no step ends. Such a span continues after the case is closed (the time to complain).
     /// </summary>
-    internal bool OutlivesCase(Deadline deadline) => Drawn(deadline) is { Until.IsEmpty: true };
+    internal bool OutlivesCase(Deadline deadline) => SpanOf(deadline) is { Until.IsEmpty: true };
 
     /// <summary>The span of a deadline; null for the deadline of a step.</summary>
-    internal Span? Drawn(Deadline deadline) =>
+    internal Span? SpanOf(Deadline deadline) =>
         deadline.IsSpan ? Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) : null;
 
     internal void StartAt(string step, IValues values)
@@ -49,12 +49,12 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
         deadline = deadline with { OriginalDue = deadline.Due };
         // a span that is only watched marks a date in the person's life, such as the end of probation, so it is not moved
         if (!span.ComesByItself)
-            deadline = Run.Counting.CaughtUp(deadline);
+            deadline = Run.Counting.ExtendIfOverdueAtOpening(deadline);
         // with the same day, what was sent stays sent and what is due stays due
         deadline =
             running is { RestingWith: null } && running.Due == deadline.Due && running.Plan.IsSameAs(deadline.Plan)
                 ? Run.Counting.Schedule(deadline with { Sent = running.Sent })
-                : Run.Counting.Afresh(deadline);
+                : Run.Counting.RestartReminders(deadline);
         Emit(new DeadlineChanged(deadline, running is null ? "started" : "restarted", null));
     }
 

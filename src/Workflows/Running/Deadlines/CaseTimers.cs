@@ -42,7 +42,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     }
 
     /// <summary>Ends a deadline that needs a value which cannot be computed, and parks its token for an administrator.</summary>
-    internal Decision GiveUp(TimePassed passed, EndlessValue fault)
+    internal Decision GiveUp(TimePassed passed, EndlessValueException fault)
     {
         var deadline = State.Deadlines[passed.Deadline];
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
@@ -143,7 +143,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
             timer is { IsWait: false, RestingWith: null, Reminder: null }
         );
         foreach (var deadline in running)
-            Emit(new DeadlineChanged(Run.Counting.Rested(deadline, Today), "rested", reason));
+            Emit(new DeadlineChanged(Run.Counting.Pause(deadline, Today), "rested", reason));
     }
 
     void IWaiting.OnResumption(DateOnly suspendedOn, string reason)
@@ -152,7 +152,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
             Run.Deadlines.End(review, null, null);
         var paused = State.Deadlines.Values.Where(timer => timer is { RestingWith: not null, AwaitsSupplement: false });
         foreach (var deadline in paused)
-            Emit(new DeadlineChanged(Run.Counting.AfterRest(deadline, suspendedOn), "resumed", reason));
+            Emit(new DeadlineChanged(Run.Counting.Resume(deadline, suspendedOn), "resumed", reason));
         // a wait whose day came during the suspension ends at once
         foreach (var wait in State.Deadlines.Values.Where(timer => timer.IsWait))
             EndWaitIfDue(wait);
@@ -162,7 +162,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     void IWaiting.OnMoveToCell(CellMove move) => Run.Deadlines.RecountRunning(move.Reason);
 
     void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) =>
-        Run.DeadlineMigration.CarryTimersOver(item, change);
+        Run.DeadlineMigration.MigrateTimers(item, change);
 
     // A deadline belongs to the work, whoever has it.
     Refusal? IWaiting.RefusalToHandOver(WorkItem item) => null;

@@ -14,7 +14,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     /// Gives an internal deadline a new date if it had passed before the case was opened.
     /// A statutory deadline keeps its day: a program cannot give more time than the law does.
     /// </summary>
-    internal Deadline CaughtUp(Deadline deadline)
+    internal Deadline ExtendIfOverdueAtOpening(Deadline deadline)
     {
         var openedOn = State.OpenedAt.Day;
         var opensAutomatically = Definition.Start.OpensByItself && State.Parent is null;
@@ -38,7 +38,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     /// Gives an internal deadline a new date if it has passed when the work arrives: its whole length from today,
     /// or the next working day in place of a fixed date.
     /// </summary>
-    internal Deadline InTimeOnArrival(Deadline deadline)
+    internal Deadline ExtendIfOverdueOnArrival(Deadline deadline)
     {
         if (deadline.Statutory || deadline.Due >= Today)
             return deadline;
@@ -65,7 +65,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     internal Duration? LengthOf(StepDeadline settings, DateOnly start, IValues values) =>
         settings.Rule is { } rule ? RuleOn(rule, start).Duration.Duration : settings.LengthFor(values);
 
-    internal static Deadline Until(Deadline deadline, DateOnly due) =>
+    internal static Deadline WithFixedDate(Deadline deadline, DateOnly due) =>
         deadline with
         {
             Due = due,
@@ -120,17 +120,17 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     private Deadline SkipPastReminders(Deadline deadline)
     {
         var mustEscalate =
-            deadline is { Statutory: true, Passed: false } && Run.Spans.Drawn(deadline) is not { ComesByItself: true };
-        var skipped = Rungs(deadline)
+            deadline is { Statutory: true, Passed: false } && Run.Spans.SpanOf(deadline) is not { ComesByItself: true };
+        var skipped = RemindersOf(deadline)
             .Where(rung => Now > Instant.StartOf(rung.On) + Morning)
             .Where(rung => !mustEscalate || rung.On <= deadline.Due);
         return deadline with { Sent = [.. skipped.Select(rung => rung.Index)] };
     }
 
     /// <summary>With a new due date the reminder schedule starts again.</summary>
-    internal Deadline Afresh(Deadline deadline) => Schedule(SkipPastReminders(deadline));
+    internal Deadline RestartReminders(Deadline deadline) => Schedule(SkipPastReminders(deadline));
 
-    internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> Rungs(Deadline deadline) =>
+    internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> RemindersOf(Deadline deadline) =>
         ScheduleOf(deadline)?.InOrder(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
         ?? [];
 
@@ -145,7 +145,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             return deadline with { Next = null };
         if (deadline.IsWait)
             return deadline with { Next = Instant.StartOf(deadline.Due) };
-        var moments = Rungs(deadline)
+        var moments = RemindersOf(deadline)
             .Where(rung => !deadline.Sent.Contains(rung.Index))
             .Select(rung => Instant.StartOf(rung.On) + Morning);
         if (!deadline.Passed)
@@ -153,7 +153,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         return deadline with { Next = moments.Order().Cast<Instant?>().FirstOrDefault() };
     }
 
-    internal Deadline Rested(Deadline deadline, DateOnly since) =>
+    internal Deadline Pause(Deadline deadline, DateOnly since) =>
         deadline with
         {
             RestingWith = Calendar.WorkingDaysBetween(since, deadline.Due),
@@ -162,7 +162,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
 
     /// <summary>Resumes a deadline with the working days that were left, or as late as it was. A fixed date does not move.</summary>
     /// <param name="since">the day on which the pause began; null: only the days left are known</param>
-    internal Deadline AfterRest(Deadline deadline, DateOnly? since)
+    internal Deadline Resume(Deadline deadline, DateOnly? since)
     {
         var resumed = deadline with { RestingWith = null, AwaitsSupplement = false };
         if (deadline.Length is null)
@@ -173,6 +173,6 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
             : deadline.RestingWith!.Value - Calendar.WorkingDaysBetween(Today, deadline.Due);
         var counted = Count(resumed with { RestedFor = deadline.RestedFor + pausedDays });
-        return counted.Due == deadline.Due ? counted : Afresh(counted);
+        return counted.Due == deadline.Due ? counted : RestartReminders(counted);
     }
 }

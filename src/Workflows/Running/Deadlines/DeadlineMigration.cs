@@ -8,7 +8,7 @@ namespace Procedures.Running;
 internal sealed class DeadlineMigration(Run run) : RunPart(run)
 {
     /// <summary>Ends the reminders that the new step does not have, and counts the deadline of the work item.</summary>
-    internal void CarryTimersOver(WorkItem item, StepChange change)
+    internal void MigrateTimers(WorkItem item, StepChange change)
     {
         var step = change.Step;
         var obsolete = State.Deadlines.Values.Where(timer =>
@@ -22,7 +22,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         foreach (var reminder in obsolete)
             Run.Deadlines.End(reminder, null, null);
         if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var own))
-            CarryDeadlineOver(own, step, change.Reason);
+            MigrateDeadline(own, step, change.Reason);
         else
             Run.Deadlines.StartFor(item.Id, step);
     }
@@ -31,7 +31,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     /// Migrates a step's deadline. If it is configured as before, it stays with its pauses and extensions. Otherwise it is
     /// recounted from the same start.
     /// </summary>
-    internal void CarryDeadlineOver(Deadline deadline, HumanStep step, string reason)
+    internal void MigrateDeadline(Deadline deadline, HumanStep step, string reason)
     {
         if (step.Deadline is not { } settings)
         {
@@ -69,7 +69,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
             );
     }
 
-    internal void CarrySpansOver(string reason)
+    internal void MigrateSpans(string reason)
     {
         foreach (var running in State.Deadlines.Values.Where(deadline => deadline is { IsSpan: true, Reminder: null }))
         {
@@ -169,7 +169,11 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         };
         var keepsSent = next.Plan.IsSameAs(previous.Plan) && (next.Due == previous.Due || next.RestingWith is not null);
         Emit(
-            new DeadlineChanged(keepsSent ? Run.Counting.Schedule(next) : Run.Counting.Afresh(next), "migrated", reason)
+            new DeadlineChanged(
+                keepsSent ? Run.Counting.Schedule(next) : Run.Counting.RestartReminders(next),
+                "migrated",
+                reason
+            )
         );
     }
 
@@ -177,18 +181,18 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     /// Gives restored deadlines the reminders of the version on which the case now runs. Where the rows have changed,
     /// the record of sent rows no longer fits them, so the schedule goes on from today.
     /// </summary>
-    internal void FollowDrawnReminders()
+    internal void UpdateReminderSchedules()
     {
         foreach (var deadline in State.Deadlines.Values.Where(timer => timer is { Reminder: null, IsWait: false }))
         {
             var step = Definition.Nodes.GetValueOrDefault(deadline.Of) as HumanStep;
-            if ((Run.Spans.Drawn(deadline)?.Plan ?? step?.Deadline?.Plan) is not { } plan)
+            if ((Run.Spans.SpanOf(deadline)?.Plan ?? step?.Deadline?.Plan) is not { } plan)
                 continue;
             var replaced = Run.Before!.Deadlines.GetValueOrDefault(deadline.Id) ?? deadline;
             if (plan.IsSameAs(deadline.Plan) && plan.IsSameAs(replaced.Plan))
                 continue;
             var updated = deadline with { Schedule = plan.Schedule, Remind = plan.Days, Ladder = plan.Preset };
-            Emit(new DeadlineChanged(Run.Counting.Afresh(updated), "kept", null));
+            Emit(new DeadlineChanged(Run.Counting.RestartReminders(updated), "kept", null));
         }
     }
 

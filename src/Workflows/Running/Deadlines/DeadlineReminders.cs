@@ -15,7 +15,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
     internal void SendDue(Deadline deadline)
     {
         var due = Run
-            .Counting.Rungs(deadline)
+            .Counting.RemindersOf(deadline)
             .Where(row => !deadline.Sent.Contains(row.Index))
             .Where(row => Now >= Instant.StartOf(row.On) + DeadlineCounting.Morning)
             .Select(row => ReminderOf(deadline, row.Index, row.On, row.Rung))
@@ -61,14 +61,14 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
     }
 
     private bool IsRestricted(Deadline deadline) =>
-        State.Class.IsNeedToKnow() || IsSecret(deadline.IsSpan ? Run.Spans.Drawn(deadline)?.StartsAt : deadline.Of);
+        State.Class.IsNeedToKnow() || IsSecret(deadline.IsSpan ? Run.Spans.SpanOf(deadline)?.StartsAt : deadline.Of);
 
     private bool IsSecret(string? step) => step is not null && Definition.SecretStepsIn(State).Contains(step);
 
     private ImmutableArray<Recipient> Recipients(Deadline deadline, LadderRung row)
     {
         var assignees = WorkUnder(deadline).SelectMany(AssigneesOf).ToArray();
-        var responsible = (Run.Spans.Drawn(deadline)?.Who ?? [])
+        var responsible = (Run.Spans.SpanOf(deadline)?.Who ?? [])
             .SelectMany(who => OrNobody(() => Run.Routing.Addressees(who, null, IsRestricted(deadline))))
             .ToArray();
         // a span escalates from the unit that answers for it, wherever its work is today
@@ -108,7 +108,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
     private IEnumerable<WorkItem> WorkUnder(Deadline deadline)
     {
         var open = State.WorkItems.Values;
-        if (Run.Spans.Drawn(deadline) is not { } span)
+        if (Run.Spans.SpanOf(deadline) is not { } span)
             return open.Where(item => item.Id == deadline.WorkItem);
         return open.Where(item => span.Covers(item.Step, Definition) && IsSecret(item.Step) == IsSecret(span.StartsAt));
     }

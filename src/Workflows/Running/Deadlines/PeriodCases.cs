@@ -70,7 +70,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         && !HasEntry();
 
     /// <summary>Returns an error if the case's first step with an event date is dated outside the period.</summary>
-    internal Text? WrongPeriod(HumanStep step, JsonElement data)
+    internal Text? PeriodError(HumanStep step, JsonElement data)
     {
         if (step.EventDate is not { } field || Value.At(data, field).Day is not { } on)
             return null;
@@ -80,7 +80,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 .Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id))
         )
             return null;
-        return State.Occasion?.Refuses(step.Field(field)?.Label ?? new("Ngày", "The day"), on);
+        return State.Occasion?.DateError(step.Field(field)?.Label ?? new("Ngày", "The day"), on);
     }
 
     /// <summary>

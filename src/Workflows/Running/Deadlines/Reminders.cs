@@ -10,7 +10,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
     /// <summary>
     /// Schedules one email for each row of a configured reminder, at the rule's time after the row's date. Days in the past are skipped.
     /// </summary>
-    internal void RememberRows(int item, HumanStep step)
+    internal void ScheduleRows(int item, HumanStep step)
     {
         foreach (var reminder in step.Reminders)
         {
@@ -19,7 +19,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
             {
                 number++;
                 if (DayOf(reminder, row) is { } day && day > Today)
-                    Remember(
+                    Schedule(
                         day,
                         string.Create(CultureInfo.InvariantCulture, $"{reminder.Id}:{number}"),
                         State.WorkItems[item]
@@ -63,7 +63,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
 
     private static Text ExplanationOf(DateOnly day) => new($"Nhắc ngày {day.Print()}", $"A mail on {day.Print()}");
 
-    internal void Remember(DateOnly day, string purpose, WorkItem? item) =>
+    internal void Schedule(DateOnly day, string purpose, WorkItem? item) =>
         Emit(
             new DeadlineChanged(
                 new Deadline
@@ -93,7 +93,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         {
             Run.Deadlines.End(timer, null, null);
             if (timer.WorkItem is { } itemId && State.WorkItems.TryGetValue(itemId, out var untouchedItem))
-                Run.AutomaticCompletion.DoByItself(untouchedItem);
+                Run.AutomaticCompletion.Complete(untouchedItem);
             return;
         }
         if (timer.Reminder == WrittenRound.Closing)

@@ -37,7 +37,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         {
             if (fixedDay.Of(values).Day is not { } due)
                 return;
-            deadline = DeadlineCounting.Until(deadline, due);
+            deadline = DeadlineCounting.WithFixedDate(deadline, due);
         }
         else
         {
@@ -46,8 +46,8 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             deadline = Run.Counting.Count(deadline with { Length = length });
             deadline = deadline with { OriginalDue = deadline.Due };
         }
-        deadline = Run.Counting.InTimeOnArrival(Run.Counting.CaughtUp(deadline));
-        Emit(new DeadlineChanged(Run.Counting.Afresh(deadline), "started", null));
+        deadline = Run.Counting.ExtendIfOverdueOnArrival(Run.Counting.ExtendIfOverdueAtOpening(deadline));
+        Emit(new DeadlineChanged(Run.Counting.RestartReminders(deadline), "started", null));
         Attach(item, deadline.Id);
     }
 
@@ -62,7 +62,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         );
         if (detached is not null)
         {
-            var moved = Run.ComputedDays.MovedByStep(detached, step);
+            var moved = Run.ComputedDates.MovedByStep(detached, step);
             var change = moved is null ? "kept" : "restarted";
             Emit(new DeadlineChanged((moved ?? detached) with { WorkItem = item }, change, null));
             Attach(item, detached.Id);
@@ -70,7 +70,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         }
         if (deadlines.FirstOrDefault(deadline => deadline.AwaitsSupplement) is not { } paused)
             return false;
-        var resumed = Run.Counting.AfterRest(paused, State.Visits.GetValueOrDefault(step.Id)?.At.Day);
+        var resumed = Run.Counting.Resume(paused, State.Visits.GetValueOrDefault(step.Id)?.At.Day);
         Emit(new DeadlineChanged(resumed with { WorkItem = item, Token = token }, "resumed", null));
         Attach(item, resumed.Id);
         return true;
@@ -112,7 +112,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     /// Pauses a deadline for a supplement. A statutory deadline instead starts again when the papers are complete,
     /// unless it was already late at the request.
     /// </summary>
-    internal void RestForSupplement(WorkItem item, DateOnly on)
+    internal void PauseForSupplement(WorkItem item, DateOnly on)
     {
         if (item.Deadline is not { } id || !State.Deadlines.TryGetValue(id, out var deadline))
             return;
@@ -121,7 +121,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         else
             Emit(
                 new DeadlineChanged(
-                    Run.Counting.Rested(deadline, Today) with
+                    Run.Counting.Pause(deadline, Today) with
                     {
                         AwaitsSupplement = true,
                         WorkItem = null,
@@ -185,7 +185,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Extensions = deadline.Extensions + 1,
             Passed = false,
         };
-        Emit(new DeadlineChanged(Run.Counting.Afresh(Run.Counting.Count(extended)), "extended", extend.Reason));
+        Emit(
+            new DeadlineChanged(Run.Counting.RestartReminders(Run.Counting.Count(extended)), "extended", extend.Reason)
+        );
         return Accept(Nothing);
     }
 
@@ -220,7 +222,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             if (counted.Due != deadline.Due)
                 Emit(
                     new DeadlineChanged(
-                        Run.Counting.Afresh(counted with { Passed = counted.Due < Today && deadline.Passed }),
+                        Run.Counting.RestartReminders(counted with { Passed = counted.Due < Today && deadline.Passed }),
                         "recounted",
                         reason
                     )
@@ -229,7 +231,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             else if (length != deadline.Length || IsProvisional(counted) != IsProvisional(deadline))
                 Emit(new DeadlineChanged(counted, "kept", null));
         }
-        Run.ComputedDays.FollowCalendar(reason);
+        Run.ComputedDates.FollowCalendar(reason);
 
         static bool IsProvisional(Deadline deadline) => DeadlineExplanation.SaysProvisional(deadline.Explanation);
     }
@@ -243,8 +245,8 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             )
         )
         {
-            if (Run.Counting.InTimeOnArrival(deadline) is var inTime && inTime.Due != deadline.Due)
-                Emit(new DeadlineChanged(Run.Counting.Afresh(inTime), "restarted", reason));
+            if (Run.Counting.ExtendIfOverdueOnArrival(deadline) is var inTime && inTime.Due != deadline.Due)
+                Emit(new DeadlineChanged(Run.Counting.RestartReminders(inTime), "restarted", reason));
         }
     }
 
@@ -259,11 +261,11 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         foreach (var deadline in missed)
         {
             var passed = deadline with { Passed = deadline.Passed || deadline.Due < Today };
-            Emit(new DeadlineChanged(Run.Counting.Afresh(passed), "kept", null));
+            Emit(new DeadlineChanged(Run.Counting.RestartReminders(passed), "kept", null));
         }
     }
 
-    internal Deadline? LateDeadline(WorkItem item, HumanStep step)
+    internal Deadline? OverdueStatutoryDeadline(WorkItem item, HumanStep step)
     {
         var own = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
         var spans = Definition

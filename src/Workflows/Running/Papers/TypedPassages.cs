@@ -7,16 +7,16 @@ namespace Procedures.Running;
 internal static class TypedPassages
 {
     private const string Path = "passages";
-    public const int Most = 20;
-    public const int MostBlanks = 200;
+    public const int MaxPassages = 20;
+    public const int MaxBlanks = 200;
 
     private static readonly Text TooMany = new(
-        $"Một bước có nhiều nhất {Most} đoạn tự soạn.",
-        $"A step has at most {Most} passages in your own words."
+        $"Một bước có nhiều nhất {MaxPassages} đoạn tự soạn.",
+        $"A step has at most {MaxPassages} passages in your own words."
     );
     private static readonly Text TooManyBlanks = new(
-        $"Một bước điền được nhiều nhất {MostBlanks} chỗ trống.",
-        $"A step can fill at most {MostBlanks} blanks."
+        $"Một bước điền được nhiều nhất {MaxBlanks} chỗ trống.",
+        $"A step can fill at most {MaxBlanks} blanks."
     );
     private static readonly Text TooLong = new(
         "Đoạn tự soạn dài quá 10.000 ký tự. Mở “Xem trước văn bản” để rút gọn.",
@@ -38,9 +38,9 @@ internal static class TypedPassages
                 passages[id] = clean;
         }
         var blanks = passages.Keys.Count(BlankIds.IsOfBlank);
-        if (passages.Count - blanks > Most)
+        if (passages.Count - blanks > MaxPassages)
             errors.Add(Path, TooMany);
-        if (blanks > MostBlanks)
+        if (blanks > MaxBlanks)
             errors.Add(Path, TooManyBlanks);
         if (passages.Values.Any(words => words.Length > FieldConversion.LongTextLength))
             errors.Add(Path, TooLong);

@@ -93,7 +93,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     private LastBallot? BallotAt(string stepOrInterrupt, Visit visit)
     {
         if (Definition.Nodes.GetValueOrDefault(stepOrInterrupt) is HumanStep step)
-            return step.Voted(visit);
+            return step.BallotOf(visit);
         var isTakeover = Definition.Interrupts.Any(interrupt => interrupt.Id == stepOrInterrupt && interrupt.TakesOver);
         return isTakeover ? new LastBallot(null, visit.Handler ?? State.Organisation, null, IsDecided: false) : null;
     }

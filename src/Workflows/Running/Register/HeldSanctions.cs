@@ -24,7 +24,7 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
                 .Distinct()
                 .Order()
         )
-            Run.Reminders.Remember(last, Deadline.Lapse, null);
+            Run.Reminders.Schedule(last, Deadline.Lapse, null);
     }
 
     internal void HoldSanctions(DateOnly last)

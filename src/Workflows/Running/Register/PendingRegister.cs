@@ -58,7 +58,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         {
             MemberEffect member => ApplyTo(member, member.Of ?? Concerned!.Value, day),
             TreeEffect tree => ChangeTree(tree, day),
-            RecordEffect record => Note(record),
+            RecordEffect record => ApplyRecord(record),
             _ => throw new InvalidOperationException($"Nobody applies {effect.GetType().Name}."),
         };
 
@@ -98,7 +98,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         var after = effect.Apply(record);
         var arrival = AcrossMergers(effect)[^1];
         // on each day of membership, a member must be counted by exactly one cell
-        if (MemberActs.Homeless(arrival, record, after, Facts.Organisations, futureDate ?? Today) is { } fault)
+        if (MemberActs.FaultOfCellChange(arrival, record, after, Facts.Organisations, futureDate ?? Today) is { } fault)
             return fault;
         changed = changed.SetItem(person, after);
         return null;
@@ -155,7 +155,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     /// <summary>The organisation that an earlier effect of this step has founded. Members and successors may be assigned to it.</summary>
     internal OrganisationId? Founded { get; private set; }
 
-    internal Text? Note(RecordEffect effect)
+    internal Text? ApplyRecord(RecordEffect effect)
     {
         var row = effect.Row;
         var organisation = effect.Organisation;

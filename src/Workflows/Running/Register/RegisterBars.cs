@@ -21,13 +21,13 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
             or MovedOut
             or Marked { Mark: "transfer-pending" or "temporary-elsewhere" }
                 when person is { } moved && IsUnderReview(moved) => moved,
-            PostGiven given when person is { } named && (IsUnderReview(named) || MayHoldNoPost(named, given.From)) =>
-                named,
+            PostGiven given
+                when person is { } named && (IsUnderReview(named) || IsBarredFromPosts(named, given.From)) => named,
             SeatsSet { Rows.IsDefault: false } seats => seats
                 .Rows.Select(row => row.Member)
                 .Where(member => !HasSeat(member, seats))
                 .Cast<PersonId?>()
-                .FirstOrDefault(member => MayHoldNoPost(member!.Value, seats.From)),
+                .FirstOrDefault(member => IsBarredFromPosts(member!.Value, seats.From)),
             Recorded { Record: RecordKinds.Award or RecordKinds.Badge } honour
                 when person is { } honoured
                     && (
@@ -41,14 +41,14 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     private bool IsUnderReview(PersonId person) => Facts.IsUnderReview(new(person, State.Id));
 
     /// <summary>Whether the person may not get a post or a seat yet, after being removed from a post.</summary>
-    internal bool MayHoldNoPost(PersonId person, DateOnly on) =>
+    internal bool IsBarredFromPosts(PersonId person, DateOnly on) =>
         on <= Sanctions.NoPostUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
 
     /// <summary>
     /// Whether a sanction, also a lapsed one, or an open review keeps somebody from a higher post. It answers only for
     /// today: by trying other days an officer could work out the sanction.
     /// </summary>
-    internal bool MayNotRise(PersonId person) =>
+    internal bool IsBarredFromPromotion(PersonId person) =>
         IsUnderReview(person)
         || Today <= Sanctions.NoPromotionUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
 
@@ -62,11 +62,11 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         && Facts.Organisations.Body(place, seats.Body, seats.From.AddDays(-1)).Any(seat => seat.Person == person);
 
     /// <summary>Notifies the handlers that somebody outside tried to do what this case bars. They get at most one notice a day.</summary>
-    internal Decision HearOfAttempt()
+    internal Decision NotifyOfAttempt()
     {
         if (State.IsClosed || State.Deadlines.Values.Any(deadline => deadline.Reminder == AttemptBarred.Name))
             return Accept(Nothing);
-        Run.Reminders.Remember(Today.AddDays(1), AttemptBarred.Name, null);
+        Run.Reminders.Schedule(Today.AddDays(1), AttemptBarred.Name, null);
         var handlers = State
             .WorkItems.Values.SelectMany(item => item.Assignees)
             .DistinctBy(assignee => assignee.Person);

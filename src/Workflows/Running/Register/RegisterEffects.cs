@@ -70,7 +70,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Of(row).IsEmpty)];
                 return ([], new(null, MissingValueError(effect, row), null, null, lacking));
             }
-            if (Resolved(unresolved) is not { } resolved)
+            if (Resolve(unresolved) is not { } resolved)
                 continue;
             // the death may have been recorded in the register before it was entered in the case
             if (
@@ -154,7 +154,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     }
 
     /// <summary>Previews what a later step would do to the register as of today, or why it would fail. Nothing is changed.</summary>
-    internal (ImmutableArray<RegisterEffect> Effects, Text? Trouble) Foresee(string step, IValues values)
+    internal (ImmutableArray<RegisterEffect> Effects, Text? Trouble) Preview(string step, IValues values)
     {
         if (Definition.Nodes.GetValueOrDefault(step) is not HumanStep later)
             return ([], null);
@@ -233,7 +233,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// Fills in everything that the effect depends on: the person, the organisation, the roster and the replaced row.
     /// Null: it is about nobody.
     /// </summary>
-    private RegisterEffect? Resolved(RegisterEffect effect) =>
+    private RegisterEffect? Resolve(RegisterEffect effect) =>
         effect switch
         {
             MemberEffect => effect.Of is null && Concerned is null ? null : effect,
@@ -257,11 +257,11 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                     : [.. set.Rows.Select(seat => seat with { Name = Run.Names.NameOf(seat.Member) })],
             },
             TreeEffect tree => tree with { Organisation = tree.Organisation ?? State.Organisation },
-            RecordEffect record => Resolved(record),
+            RecordEffect record => Resolve(record),
             _ => effect,
         };
 
-    internal RecordEffect Resolved(RecordEffect effect)
+    internal RecordEffect Resolve(RecordEffect effect)
     {
         effect = Run.RegisterValues.WithKeeper(effect);
         if (effect.Of is null && effect.Organisation is null)

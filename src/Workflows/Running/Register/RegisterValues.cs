@@ -12,7 +12,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
 {
     /// <summary>Resolves <c>records.kind</c> to the rows, and <c>records.kind.value</c> to that value of the latest row.</summary>
     /// <param name="member">whose records to read; null: the subject's</param>
-    internal Value Noted(string rest, PersonId? member = null)
+    internal Value RecordsAt(string rest, PersonId? member = null)
     {
         var (kind, value) = rest.Split('.', 2) is [var head, var tail] ? (head, tail) : (rest, null);
         var person = member ?? State.Subject.Person;
@@ -194,7 +194,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 .Where(organisation => OrganisationTypes.IsCell(directory.TypeAt(organisation, on))),
         ];
         return Facts
-            .In(cells, on)
+            .MembersIn(cells, on)
             .Select(record => Run.PendingRegister.Changed(record.Id) ?? record)
             .Where(record => record.IsMember && cells.Contains(record.Cell))
             .OrderBy(record => cells.IndexOf(record.Cell))

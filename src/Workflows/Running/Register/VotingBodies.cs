@@ -58,7 +58,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
     {
         var (organisation, kind) = Seat(body, on);
         return kind == VotingBody.CellMeeting
-            ? Facts.WhoMeets(organisation, on)
+            ? Facts.MeetingMembers(organisation, on)
             :
             [
                 .. Facts

@@ -17,7 +17,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     {
         if (State.Circle is null)
             return;
-        Run.Involvement.TakeFromInvolved();
+        Run.Involvement.ReassignFromInvolved();
         var previous = State.Circle.Values.ToImmutableArray();
         var rows = State.IsClosed ? OnceClosed(previous) : WhileOpen(previous);
         ImmutableArray<Knower> changed =
@@ -155,7 +155,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                         Knower.Handles,
                         item.Step
                     );
-                foreach (var duty in IsPersonnel ? [] : OfMeeting)
+                foreach (var duty in IsPersonnel ? [] : MeetingDuties)
                     if (Value.At(JsonElement.Parse(sheet.Data), duty).Whole is { } personId)
                         yield return KnowerOf(
                             new(personId),
@@ -179,7 +179,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         }
     }
 
-    internal static readonly string[] OfMeeting = [VoteSheetFields.Chair, VoteSheetFields.MinutesTaker];
+    internal static readonly string[] MeetingDuties = [VoteSheetFields.Chair, VoteSheetFields.MinutesTaker];
 
     /// <summary>Returns the people named at a path: one person, or everybody in the rows of a repeat.</summary>
     internal IEnumerable<PersonId> PeopleAt(string path)
@@ -200,7 +200,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     }
 
     /// <summary>Whether a person may know of the case at all. Always true for a case without a circle.</summary>
-    internal bool Knows(PersonId? person) =>
+    internal bool HasAccess(PersonId? person) =>
         State.Circle is not { } circle
         || person is not { } id
         || !Run.Involvement.Excluded.Contains(id)
@@ -250,7 +250,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         };
 
     private ImmutableArray<Recipient> WithAccess(ImmutableArray<Recipient> to) =>
-        [.. to.Where(recipient => Knows(recipient.Person))];
+        [.. to.Where(recipient => HasAccess(recipient.Person))];
 
     private ImmutableArray<Recipient> HandlersOf(int deadline) =>
         State.Deadlines.GetValueOrDefault(deadline)?.WorkItem is { } item

@@ -11,7 +11,7 @@ namespace Procedures.Running;
 internal sealed class Involvement(Run run) : RunPart(run)
 {
     /// <summary>The id of the rule that says for how long such a head is admitted.</summary>
-    internal const string ForHead = "circle.head";
+    internal const string HeadAccessRule = "circle.head";
 
     internal Decision Ask(AskToKnow ask)
     {
@@ -39,7 +39,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
                     Run.Circle.KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
                     {
                         Id = Run.NextId(),
-                        Until = Run.Circle.EndOf(ForHead),
+                        Until = Run.Circle.EndOf(HeadAccessRule),
                         Why = ask.Reason!.Trim(),
                         By = By.Name,
                     },
@@ -83,13 +83,13 @@ internal sealed class Involvement(Run run) : RunPart(run)
     /// that the workflow names.
     /// </summary>
     internal bool Admits(Command command) =>
-        Run.Circle.Knows(command.By.Person)
+        Run.Circle.HasAccess(command.By.Person)
         || command is InterruptCommand { By.Person: { } person }
             && !Excluded.Contains(person)
             && NamedBy(Definition.Interrupts, person) is not null;
 
     /// <summary>Reassigns the open work of anybody who turns out to be involved.</summary>
-    internal void TakeFromInvolved()
+    internal void ReassignFromInvolved()
     {
         var excluded = Excluded;
         foreach (var item in State.WorkItems.Values)
@@ -141,7 +141,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
             .Concat(Definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])
             .Where(path => path.StartsWith($"{step.Id}.", StringComparison.Ordinal))
             .Select(path => path[(step.Id.Length + 1)..])
-            .Concat(CaseCircle.OfMeeting)
+            .Concat(CaseCircle.MeetingDuties)
             .Append(Confirmations.SecondPerson);
         foreach (var field in named.Distinct().Select(step.Field).OfType<Field>())
         {

@@ -26,7 +26,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     internal WaitingVote AsWaitingVote(WorkItem item)
     {
         var step = Definition.Step(item.Step);
-        var prefill = Run.Offers.Drawn(step);
+        var prefill = Run.Offers.DefaultValues(step);
         var ofSheet = step.OwnFields.Select(field => field.Id);
         var asksForMore = step
             .Fields.ExceptBy(ofSheet, field => field.Id)
@@ -34,7 +34,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         var mayBeOpen = WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard);
         return new(
             SeatOfVote(item),
-            FitsBlock: mayBeOpen && !asksForMore && Run.Deadlines.LateDeadline(item, step) is null
+            FitsBlock: mayBeOpen && !asksForMore && Run.Deadlines.OverdueStatutoryDeadline(item, step) is null
         );
     }
 
@@ -63,10 +63,10 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             NotInBlock
         );
 
-        var form = Run.Offers.Drawn(step);
+        var form = Run.Offers.DefaultValues(step);
         if (treatment == ItemWays.Own)
-            Offers.Lay(form, done.Data, step);
-        var sheet = new ItemSheet(new StepContext(Run, step, item) { Typed = call.Form }, call.Link.Item);
+            Offers.Overlay(form, done.Data, step);
+        var sheet = new AgendaItemForm(new StepContext(Run, step, item) { Typed = call.Form }, call.Link.Item);
         var errors = new Errors([]);
         sheet.FillHead(form, errors);
         sheet.FillCounts(form, withoutObjection: treatment == ItemWays.Block, errors);
@@ -100,7 +100,10 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         start[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
         if (!sitting.HasResults)
             return;
-        new ItemSheet(context with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
+        new AgendaItemForm(context with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(
+            start,
+            new Errors([])
+        );
         // the second person gains access to the case, so the assignee must choose that person again
         start.Remove(VoteSheetFields.SecondPerson);
     }

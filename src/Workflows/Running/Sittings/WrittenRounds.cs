@@ -50,8 +50,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             Refusal.NotAllowed
         );
 
-        var form = Run.Offers.Drawn(step);
-        Offers.Lay(form, ask.Data, step);
+        var form = Run.Offers.DefaultValues(step);
+        Offers.Overlay(form, ask.Data, step);
         var length = Rule(WrittenRound.Rule, Today).Duration.Duration;
         var time = new TimeToAnswer(Today, length with { Amount = Math.Abs(length.Amount) });
         var until = time.LastDay(Calendar);
@@ -72,7 +72,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 $"Asked {round.Members.Length} members in writing, until {until.Print()}."
             )
         );
-        Run.Reminders.Remember(until.AddDays(1), WrittenRound.Closing, item);
+        Run.Reminders.Schedule(until.AddDays(1), WrittenRound.Closing, item);
         Emit(
             new NoticeSent(
                 item.Step,
@@ -322,7 +322,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
     /// <summary>Today's assignees of the vote. Where the rules name nobody, as after a merger, the round keeps its assignees.</summary>
     private ImmutableArray<Assignee> HoldersOf(WorkItem item) =>
-        Run.Routing.HoldersToday(item with { Assignees = item.InWriting!.Holders });
+        Run.Routing.AssigneesToday(item with { Assignees = item.InWriting!.Holders });
 
     private void EndRound(WorkItem item, Text words, string? reason = null)
     {

@@ -12,7 +12,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             .Periods.Others(null)
             .Where(earlier => earlier.Outcome is null)
             .Select(earlier => Facts.OtherCase(earlier.Id))
-            .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Circle.Knows(By.Person));
+            .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Circle.HasAccess(By.Person));
 
     /// <summary>Returns the other cases of this procedure that wait for the actor at a step.</summary>
     /// <param name="step">null: the steps at which this case waits</param>
@@ -125,7 +125,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
         if (
             step.Deadline?.BreachReason is { } reasonField
             && data[reasonField] is null
-            && Run.Deadlines.LateDeadline(item, step) is not null
+            && Run.Deadlines.OverdueStatutoryDeadline(item, step) is not null
         )
             data[reasonField] = $"Trả lời cùng hồ sơ {alike.With}.";
         var completion = CompleteWorkItem.Of(item.Id, alike.Outcome, JsonSerializer.SerializeToElement(data), By);

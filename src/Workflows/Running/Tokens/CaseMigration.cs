@@ -28,7 +28,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         var deadlinesBefore = State.Deadlines;
         // a case that has already been opened to everybody does not become secret again
         var isDeclassified = State.Class < migrate.From.Class;
-        var changedNodes = DrawnNodes.Redrawn(migrate.From, Definition);
+        var changedNodes = NodeSources.ChangedNodeIds(migrate.From, Definition);
         Emit(
             new CaseMigrated(
                 State.DefinitionVersion,
@@ -74,14 +74,14 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         {
             var stepId = migrate.Mapping.GetValueOrDefault(paused.Of, paused.Of);
             if (Definition.Nodes.GetValueOrDefault(stepId) is HumanStep step)
-                Run.DeadlineMigration.CarryDeadlineOver(paused, step, migrate.Reason);
+                Run.DeadlineMigration.MigrateDeadline(paused, step, migrate.Reason);
             else
                 Run.Deadlines.End(paused, null, null);
         }
-        Run.DeadlineMigration.CarrySpansOver(migrate.Reason);
+        Run.DeadlineMigration.MigrateSpans(migrate.Reason);
         if (State.Suspension is { } suspension)
             foreach (var deadline in State.Deadlines.Values.Where(DeadlineMigration.IsRunning))
-                Emit(new DeadlineChanged(Run.Counting.Rested(deadline, suspension.At.Day), "rested", migrate.Reason));
+                Emit(new DeadlineChanged(Run.Counting.Pause(deadline, suspension.At.Day), "rested", migrate.Reason));
     }
 
     private IEnumerable<Deadline> DeadlinesMovedSince(ImmutableSortedDictionary<int, Deadline> before) =>
@@ -114,7 +114,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 Facts.StateBefore(entry)
             )
         );
-        Run.DeadlineMigration.FollowDrawnReminders();
+        Run.DeadlineMigration.UpdateReminderSchedules();
         // notices that still wait for the morning email are dropped; whoever has read about the new date is notified that
         // the old one applies
         foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))

@@ -9,7 +9,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
     /// <summary>
     /// Returns the subject's new cell, if the case is still in the subject's previous cell; null if the case stays where it is.
     /// </summary>
-    internal OrganisationId? MovedAway() =>
+    internal OrganisationId? NewCellOfSubject() =>
         State.Subject is { Kind: Subject.Member, Person: { } person, Facts.Cell: { } before }
         && before == State.Organisation
         && Facts.Member(person, Today) is { IsMember: true } record
@@ -22,11 +22,11 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
     /// Moves the case as a person would. The configured move is raised if it requires no input; otherwise the case moves without it.
     /// Returns false if no configured move applies any more (the cell has already voted on the member). The case then finishes where it is.
     /// </summary>
-    internal bool FollowsTo(OrganisationId cell, string reason)
+    internal bool TryFollowTo(OrganisationId cell, string reason)
     {
         MovesTo = cell;
         var move = new MoveCase(cell, reason, Today) { By = By };
-        var interrupt = Run.Interrupts.Fitting(move);
+        var interrupt = Run.Interrupts.FindMatching(move);
         if (interrupt is null && Definition.Interrupts.Any(candidate => candidate.Command == "move"))
         {
             MovesTo = null;
@@ -71,7 +71,8 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
     internal void Consider(OrganisationId? cell) => MovesTo = cell;
 
     /// <summary>Whether the case's organisation and the other one are today below the same committee directly under the province.</summary>
-    internal bool SameCommune(OrganisationId other) => DirectCommittee(State.Organisation) == DirectCommittee(other);
+    internal bool IsInSameCommune(OrganisationId other) =>
+        DirectCommittee(State.Organisation) == DirectCommittee(other);
 
     private OrganisationId DirectCommittee(OrganisationId organisation) =>
         Facts
@@ -94,7 +95,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
             )
         );
         MovesTo = move.Organisation;
-        var interrupt = Run.Interrupts.Fitting(move);
+        var interrupt = Run.Interrupts.FindMatching(move);
         if (interrupt is null)
             RefuseUnless(Run.Rights.IsHandler(), Refusal.NotAllowed);
         else

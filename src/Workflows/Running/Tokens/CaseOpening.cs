@@ -28,7 +28,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         );
         if (
             subject is { Kind: Subject.Applicant, Facts.BirthDate: { } born }
-            && Run.BirthDates.WrongBirth(born) is { } error
+            && Run.BirthDates.BirthDateError(born) is { } error
         )
             throw new RefusedException(Refusal.At("subject.birthDate", "invalid", error));
         Emit(
@@ -99,7 +99,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
 
     /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>
     private string NumberOf(OpenCase open) =>
-        open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerDrawing.Number, out var parentNumber)
+        open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerWorkflow.Number, out var parentNumber)
             ? $"{parentNumber.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
             : $"{Definition.Prefix} {Today.Year}/{Facts.NextCaseNumber(Definition.Prefix, Today.Year):0000}";
 

@@ -8,7 +8,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
 {
     internal Decision Withdraw(Withdraw withdraw)
     {
-        var interrupt = Fitting(withdraw);
+        var interrupt = FindMatching(withdraw);
         RefuseUnless(
             interrupt is not null,
             new Refusal(
@@ -28,7 +28,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
 
     internal Decision Raise(RaiseInterrupt raise)
     {
-        var interrupt = Fitting(raise);
+        var interrupt = FindMatching(raise);
         RefuseUnless(
             interrupt is not null,
             new Refusal(
@@ -42,7 +42,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         if (interrupt!.GoTo is { } target)
             StartAgainAt(interrupt, target);
         else
-            Run.ComputedDays.FollowData(interrupt.Id, raise.Reason);
+            Run.ComputedDates.FollowData(interrupt.Id, raise.Reason);
         Run.Settle();
         // the tokens have settled, so the case is suspended where they are now
         if (interrupt.SuspendsUntil is { } until && !State.IsClosed)
@@ -56,7 +56,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
     }
 
     /// <summary>Returns the first configured interrupt that fits the command. For an event, its id must match too.</summary>
-    internal Interrupt? Fitting(InterruptCommand command) =>
+    internal Interrupt? FindMatching(InterruptCommand command) =>
         Definition.Interrupts.FirstOrDefault(interrupt =>
             command switch
             {
@@ -197,7 +197,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         Run.Moves.Consider(
             command is MoveCase { Organisation: var to } && Facts.Organisations.Find(to) is not null ? to : null
         );
-        if (Fitting(command) is not { } interrupt)
+        if (FindMatching(command) is not { } interrupt)
             return new OfferedInterrupt(null, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty);
         var values = new CaseValues(Run, interrupt.Id, DataOf(command), command.On, []);
         var offered = interrupt with

@@ -17,5 +17,5 @@ internal static class Migrations
         return migrations;
     }
 
-    public static bool HasRedrawn(this CaseMigrated migrated, string step) => migrated.Redrawn?.Contains(step) != false;
+    public static bool HasChanged(this CaseMigrated migrated, string step) => migrated.Redrawn?.Contains(step) != false;
 }

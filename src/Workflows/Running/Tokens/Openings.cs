@@ -187,7 +187,7 @@ internal sealed class OpeningCheck(
     /// </summary>
     private Text WordsFor(string role, Opening opening)
     {
-        var mayKnow = facts.AreInvented || facts.Organisations.Roles.IsInspection(role);
+        var mayKnow = facts.AreSimulated || facts.Organisations.Roles.IsInspection(role);
         return mayKnow || !SanctionWords.DependsOnSanction(opening.Scope, definition)
             ? opening.Suggest!.Words
             : SanctionWords.NeutralSuggestion;

@@ -25,7 +25,7 @@ internal sealed class Suspensions(Run run) : RunPart(run)
         );
         // the review reminder goes out on a working day
         if (until is { } day)
-            Run.Reminders.Remember(
+            Run.Reminders.Schedule(
                 Calendar.FirstWorkingDayOnOrAfter(day),
                 Deadline.Review,
                 State.WorkItems.Values.LastOrDefault()

@@ -8,7 +8,7 @@ internal sealed class Oversight(CaseState @case, OrganisationDirectory directory
     /// <param name="fromAbove">
     /// if true, an officer of one of these organisations does not qualify, except at the province, which has nobody above it
     /// </param>
-    public bool Has(PersonId person, IEnumerable<OrganisationId> organisations, bool fromAbove)
+    public bool IsResponsible(PersonId person, IEnumerable<OrganisationId> organisations, bool fromAbove)
     {
         var handlers = organisations
             .Append(@case.Organisation)

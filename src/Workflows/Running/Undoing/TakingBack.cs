@@ -52,7 +52,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
     /// </summary>
     private void CatchUp(string reason)
     {
-        Run.DeadlineMigration.FollowDrawnReminders();
+        Run.DeadlineMigration.UpdateReminderSchedules();
         Run.Disturbances.FollowCalendar(reason);
         Run.Disturbances.FollowPeople(reason);
     }

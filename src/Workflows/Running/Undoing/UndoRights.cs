@@ -40,7 +40,7 @@ public sealed class UndoRights(
     public bool MayUndoClosing =>
         ClosingEntry is { } entry
         && MayClose
-        && new Oversight(@case, directory, today).Has(
+        && new Oversight(@case, directory, today).IsResponsible(
             person,
             [entry.Organisation ?? @case.Organisation],
             fromAbove: false
@@ -86,7 +86,7 @@ public sealed class UndoRights(
         // the earlier state may have a token at any node, so no node may have been removed
         var hasWorkflowChanged = Migrations
             .After(visit.Number, history)
-            .Any(migrated => migrated.HasRedrawn(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
+            .Any(migrated => migrated.HasChanged(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
         return hasWorkflowChanged || Since(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
             ? new(
                 "cannot-reopen",
@@ -124,6 +124,6 @@ public sealed class UndoRights(
             .OfType<WorkItemCompleted>()
             .Where(done => knowsSecrets || !IsSecret(done.Step))
             .Select(done => done.Body?.Organisation ?? done.Handler ?? @case.Organisation);
-        return new Oversight(@case, directory, today).Has(person, handlers, fromAbove);
+        return new Oversight(@case, directory, today).IsResponsible(person, handlers, fromAbove);
     }
 }

@@ -76,7 +76,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
     internal void Rewind(string? step, int entry, string reason, Func<WorkItem, WorkItem> asOpenAgain)
     {
         Restore(step, entry, reason, asOpenAgain);
-        Run.DeadlineMigration.FollowDrawnReminders();
+        Run.DeadlineMigration.UpdateReminderSchedules();
         Run.Disturbances.FollowCalendar(reason);
         Run.Deadlines.GiveReopenedWorkTime(reason);
         Run.Deadlines.SkipMissedReminders();

@@ -40,7 +40,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
         {
             Assignees = item.Assignees.RemoveAll(assignee => isDelegated && assignee.Person == item.ClaimedBy),
         };
-        return item.Pending is null ? Run.Routing.HoldersAndColleagues(withoutDelegate) : withoutDelegate.Assignees;
+        return item.Pending is null ? Run.Routing.AssigneesWithColleagues(withoutDelegate) : withoutDelegate.Assignees;
     }
 
     internal static WorkItemAssigned Assigned(
@@ -52,7 +52,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
         string? reason
     ) => new(item, act, assignees, claimedBy, delegatedBy, reason) { KeepsForm = true };
 
-    internal Decision Lend(Delegate delegation)
+    internal Decision DelegateTask(Delegate delegation)
     {
         var item = Run.WorkItems.Require(delegation.WorkItem);
         Run.Rights.RightTo(item, Definition.Step(item.Step));

@@ -7,10 +7,10 @@ namespace Procedures.Running;
 /// </summary>
 internal sealed class AutomaticCompletion(Run run) : RunPart(run)
 {
-    internal void DoByItself(WorkItem item)
+    internal void Complete(WorkItem item)
     {
         var step = Definition.Step(item.Step);
-        var initialValues = HumanStep.Untouched(new StepContext(Run, step, item));
+        var initialValues = HumanStep.InitialValues(new StepContext(Run, step, item));
         var outcome = step.Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Of(initialValues).Day <= Today)?.Id;
         // tries the saved draft first; if that is refused, the form's initial values
         foreach (var form in new[] { Facts.Draft(item.Id), Run.Offers.Offer(item, null).Prefill })

@@ -10,11 +10,11 @@ namespace Procedures.Running;
 /// </summary>
 internal sealed class BirthDates(Run run) : RunPart(run)
 {
-    internal const string Youngest = "age.open-min";
+    internal const string MinAgeRule = "age.open-min";
     private const string Oldest = "age.open-max";
 
     /// <summary>Returns why a person born on that day cannot be an applicant today; null if the date is acceptable.</summary>
-    internal Text? WrongBirth(DateOnly born)
+    internal Text? BirthDateError(DateOnly born)
     {
         if (born > Today)
             return new(
@@ -22,7 +22,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 $"The date of birth {born.Print()} is after today ({Today.Print()})."
             );
         var months = DeadlineArithmetic.CompletedMonths(born, Today);
-        if (Facts.Rules.TryAt(Youngest, Today, out var minAge, Facts.Province) && months < minAge.Count)
+        if (Facts.Rules.TryAt(MinAgeRule, Today, out var minAge, Facts.Province) && months < minAge.Count)
             return new(
                 $"Ngày sinh {born.Print()}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {minAge.Short!.Vi}.",
                 $"Born on {born.Print()}: {months / 12} years old today; a case is opened from {minAge.Short.En}."
@@ -45,7 +45,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }
             )
         )
-            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && WrongBirth(born) is { } error)
+            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && BirthDateError(born) is { } error)
                 errors.Add(field.Id, error);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (
             step.IsComputed
             && done.Outcome is { } wanted
-            && step.NotByChoice(new StepContext(Run, step, item) { Typed = done.Data }, wanted) is { } refusal
+            && step.RefusalToChoose(new StepContext(Run, step, item) { Typed = done.Data }, wanted) is { } refusal
         )
             throw new RefusedException(refusal);
         var context = new StepContext(Run, step, item)
@@ -35,11 +35,13 @@ internal sealed class Completion(Run run) : RunPart(run)
             Given = step.Issues is { Rows: null } ? done.Given : null,
         };
         context = context with { Typed = step.Fill(context) };
-        var currentStep = context.Step with { Fields = step.Sheet(context) };
-        done = done with { Data = Run.Scores.Graded(currentStep, context.Typed) };
+        var currentStep = context.Step with { Fields = step.CurrentFields(context) };
+        done = done with { Data = Run.Scores.WithDefaultGrades(currentStep, context.Typed) };
         context = context with { Typed = done.Data };
         var data = Run.FormChecks.ReadForm(currentStep, context.Chosen, done, step.DayOfEvent(context), out var errors);
-        var notOffered = context.Chosen is { } chosen ? Run.FormChecks.Withheld(currentStep, chosen, data) : null;
+        var notOffered = context.Chosen is { } chosen
+            ? Run.FormChecks.RefusalIfNotOffered(currentStep, chosen, data)
+            : null;
         RefuseUnless(notOffered is null, notOffered!);
         context = context with { Typed = data };
         var hasValidDate = currentStep.EventDate is not { } dateField || !errors.Has(dateField);
@@ -51,9 +53,9 @@ internal sealed class Completion(Run run) : RunPart(run)
             ? step.Settle(context, data, errors)
             : SettleDespiteErrors(step, context, data, errors);
         if (!isFormValid)
-            step.Miss(context, data, errors);
+            step.ReportMissing(context, data, errors);
         if (isFormValid && settled is not null)
-            (data, settled) = Run.Scores.Measured(currentStep, data, settled);
+            (data, settled) = Run.Scores.WithComputedPoints(currentStep, data, settled);
         RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
         var outcome = settled is null ? context.Chosen : OutcomeOf(context, settled);
         if (outcome is not null && settled is not { TookPlace: false })
@@ -135,7 +137,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         var loopsBack = (target ?? OnlyNextNode(step.Id, outcome)) == step.Id;
         Run.Reminders.EndReminders(item);
         if (outcome.Supplement)
-            Run.Deadlines.RestForSupplement(item, on);
+            Run.Deadlines.PauseForSupplement(item, on);
         // a step that loops back keeps its deadline, unless it is put off to another day and counted from there
         else if (loopsBack && context.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
             Run.WorkItems.PassOn(item);
@@ -261,7 +263,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         )
             Emit(
                 new DeadlineChanged(
-                    Run.Counting.Afresh(
+                    Run.Counting.RestartReminders(
                         deadline with
                         {
                             Due = due,

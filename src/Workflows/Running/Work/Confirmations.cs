@@ -86,7 +86,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
             return;
         }
         SendBack(item, Actor.Clock.Name, Reason);
-        Run.Rerouting.FollowHolders(State.WorkItems[item.Id], Reason);
+        Run.Rerouting.UpdateAssignees(State.WorkItems[item.Id], Reason);
     }
 
     /// <summary>Whoever entered a sheet may take it back until it is confirmed. What a sitting has decided stays.</summary>
@@ -96,7 +96,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
             item.Pending!.Sitting is not null || Definition.Step(item.Step) is Meeting { IsSitting: true };
         RefuseUnless(item.Pending.EnteredBy == By.Person && !isOfSitting, Refusal.NothingToTakeBack);
         SendBack(item, By.Name, "Người nhập lấy lại để sửa.");
-        Run.Rerouting.FollowHolders(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
+        Run.Rerouting.UpdateAssignees(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
         return Accept(Nothing);
     }
 
@@ -129,7 +129,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                         new Returned(step.Id, By.Name, done.Comment!, Now)
                     )
                 );
-                Run.Rerouting.FollowHolders(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
+                Run.Rerouting.UpdateAssignees(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
                 return Accept(new Answer("dispute", null));
             case "confirm":
                 var data = JsonElement.Parse(pending.Data);
@@ -141,7 +141,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 var errors = new Errors([]);
                 var settled = step.Settle(context, data, errors);
                 RefuseOn(errors);
-                (data, settled) = Run.Scores.Measured(context.Step, data, settled!);
+                (data, settled) = Run.Scores.WithComputedPoints(context.Step, data, settled!);
                 Run.Completion.Write(
                     item,
                     context,

@@ -60,7 +60,7 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
     private Text? BeforeBirth(Field column, DateOnly day, IValues row)
     {
         // every member was born before this day, so a later date needs no lookup in the register
-        var youngestBirth = today.AddMonths(-MonthsOf(BirthDates.Youngest) ?? 0);
+        var youngestBirth = today.AddMonths(-MonthsOf(BirthDates.MinAgeRule) ?? 0);
         if (day >= youngestBirth || row.At(MemberPaths.BirthDate).Day is not { } born || day >= born)
             return null;
         var name = row.At(MemberPaths.Name).Print();

@@ -85,7 +85,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 )
         );
         Run.BirthDates.CheckBirths(step, read.Data, errors);
-        return Run.Scores.Score(step, read.Data, FormReader.Demands(outcome), errors);
+        return Run.Scores.Score(step, read.Data, FormReader.RequiresCompleteForm(outcome), errors);
     }
 
     /// <summary>
@@ -164,10 +164,10 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             errors.IsEmpty
             && step.Foresees is { } later
             && outcome is { Unfinished: false, Computed: false, ReturnsTo.IsEmpty: true, CommentRequired: false }
-            && Run.Effects.Foresee(later, values).Trouble is { } error
+            && Run.Effects.Preview(later, values).Trouble is { } error
         )
             throw new RefusedException(new Refusal("register-refuses", error.Vi, error.En));
-        if (ends && Run.Periods.WrongPeriod(step, data) is { } outside)
+        if (ends && Run.Periods.PeriodError(step, data) is { } outside)
             errors.Add(step.EventDate!, outside);
         if (ends)
             CheckLateness(step, data, done, errors);
@@ -185,7 +185,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     }
 
     /// <summary>Returns a refusal if the case does not offer the outcome now.</summary>
-    internal Refusal? Withheld(HumanStep step, Outcome outcome, JsonElement data) =>
+    internal Refusal? RefusalIfNotOffered(HumanStep step, Outcome outcome, JsonElement data) =>
         outcome.When is null || outcome.When.Holds(Values(step, data, outcome.Id))
             ? null
             : Refusal.At(

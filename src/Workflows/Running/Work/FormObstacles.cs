@@ -105,7 +105,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
             from related in Definition.Related
             where path is ["related", var id, ..] && id == related.Id
             from other in Facts.Related(Run.Related.FactOf(related) with { WithStates = true })
-            where other is { IsOpen: true, Case: not null } && Run.Related.IsMeant(related, other)
+            where other is { IsOpen: true, Case: not null } && Run.Related.Matches(related, other)
             where
                 path is not [_, _, Campaigns.Related.Without, var milestone]
                 || Run.Related.DayOf(other, milestone).Reached is null

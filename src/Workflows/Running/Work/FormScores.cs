@@ -23,7 +23,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             foreach (var line in sheet.Lines)
                 Check(field, line, given, mustBeComplete, errors);
             var toStore = SheetToStore(step, scores, data);
-            var stored = toStore.Found(given);
+            var stored = toStore.ToStored(given);
             if (scores.Chosen is { } choice && Value.TextAt(data, choice) is { } grade)
             {
                 stored[Scores.Grade] = grade;
@@ -60,7 +60,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
     /// Computes the points that nobody types. They also depend on the step's result, such as attendance at a meeting,
     /// and are added to the result's words.
     /// </summary>
-    internal (JsonElement Data, Settled Settled) Measured(HumanStep step, JsonElement data, Settled settled)
+    internal (JsonElement Data, Settled Settled) WithComputedPoints(HumanStep step, JsonElement data, Settled settled)
     {
         if (settled is not { TookPlace: true, Next: null, Record: { ValueKind: JsonValueKind.Object } record })
             return (data, settled);
@@ -75,7 +75,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(formWithResult));
             if (sheet.Lines.Any(line => line.Kind != "computed"))
                 continue;
-            form[field.Id] = sheet.Found(CaseJson.Empty);
+            form[field.Id] = sheet.ToStored(CaseJson.Empty);
             data = JsonSerializer.SerializeToElement(form);
             if (sheet.SumOf(CaseJson.Empty) is not { } sum)
                 continue;
@@ -105,7 +105,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
     private Text ReasonForActor(Gate gate)
     {
         var mayKnow = By.Person is { } actor && SanctionWords.AreToldTo(actor, State, Facts.Organisations, Today);
-        return mayKnow || Facts.AreInvented ? gate.Words : ReasonForAnybody(gate);
+        return mayKnow || Facts.AreSimulated ? gate.Words : ReasonForAnybody(gate);
     }
 
     private static Text NameOf(ScoreSheet sheet, string grade) =>
@@ -180,7 +180,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
     /// Returns the grades that are barred on a day, each with the reason. They follow from a rule of gates, or from an
     /// earlier step's points as they count now.
     /// </summary>
-    internal ImmutableSortedDictionary<string, Text> Barred(string gates, IValues values, DateOnly on)
+    internal ImmutableSortedDictionary<string, Text> BarredGrades(string gates, IValues values, DateOnly on)
     {
         if (ScoresAt(gates) is not { } scores)
             return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
@@ -243,7 +243,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             : CaseJson.Empty;
 
     /// <summary>Fills in the best allowed grade wherever points are given and the grade was left empty.</summary>
-    internal JsonElement Graded(HumanStep step, JsonElement typed)
+    internal JsonElement WithDefaultGrades(HumanStep step, JsonElement typed)
     {
         foreach (var field in step.Fields.Where(field => field.Scores?.Chosen is not null))
         {
@@ -282,7 +282,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             if (field.Scores!.Chosen is not { } choice)
                 continue;
             example.Remove(choice);
-            if (Value.TextAt(Graded(step, JsonSerializer.SerializeToElement(example)), choice) is { } best)
+            if (Value.TextAt(WithDefaultGrades(step, JsonSerializer.SerializeToElement(example)), choice) is { } best)
                 example[choice] = best;
         }
         return example;

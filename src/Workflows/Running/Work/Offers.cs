@@ -12,7 +12,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         var isConfirmation = item.Pending is not null;
         var context = new StepContext(Run, step, item);
-        context = context with { Typed = JsonSerializer.SerializeToElement(Drawn(context.Step)) };
+        context = context with { Typed = JsonSerializer.SerializeToElement(DefaultValues(context.Step)) };
         var meeting = isConfirmation ? null : MeetingOf(context);
         var prefill = CarriedRows.Restore(context.Step.Fields, Prefill(context, meeting), Values());
 
@@ -21,8 +21,8 @@ internal sealed class Offers(Run run) : RunPart(run)
         if (!isConfirmation)
             prefill = WithReadOnlyOf(context.Step, prefill, context.Typed);
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
-        var currentStep = context.Step with { Fields = step.Sheet(context) };
-        var late = Run.Deadlines.LateDeadline(item, step);
+        var currentStep = context.Step with { Fields = step.CurrentFields(context) };
+        var late = Run.Deadlines.OverdueStatutoryDeadline(item, step);
         if (late is not null)
             currentStep = FormObstacles.WithLateReason(currentStep);
         var values = Values(currentStep, context.Typed);
@@ -30,7 +30,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var emptyBody = isConfirmation ? null : EmptyBody.At(context);
         var scores = StepContext.Try(() => Run.Scores.OfferScores(currentStep, context.Typed), out var scoresError);
         var (foreseen, previewError) =
-            currentStep.Foresees is { } later && !isLike ? Run.Effects.Foresee(later, values) : ([], null);
+            currentStep.Foresees is { } later && !isLike ? Run.Effects.Preview(later, values) : ([], null);
         var outcomes = isConfirmation
             ?
             [
@@ -177,13 +177,13 @@ internal sealed class Offers(Run run) : RunPart(run)
         Run.SittingVotes.TakeOverSitting(data, context);
         // A new meeting has its own counts, a new paper its own number; any other form starts with what was last written in it.
         if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit))
-            Lay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);
+            Overlay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);
         if (item.Prefill is { } given)
-            Lay(data, given, step);
+            Overlay(data, given, step);
         return JsonSerializer.SerializeToElement(data);
     }
 
-    internal JsonObject Drawn(HumanStep step)
+    internal JsonObject DefaultValues(HumanStep step)
     {
         // the next number is that of the step's own paper
         var values = new CaseValues(Run, step.Id, null, State.EventDate, []);
@@ -226,7 +226,7 @@ internal sealed class Offers(Run run) : RunPart(run)
     }
 
     /// <param name="except">The event date of an earlier visit: a new visit has its own.</param>
-    internal static void Lay(JsonObject data, JsonElement given, HumanStep step, string? except = null)
+    internal static void Overlay(JsonObject data, JsonElement given, HumanStep step, string? except = null)
     {
         if (given.ValueKind != JsonValueKind.Object)
             return;
@@ -271,7 +271,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             ?? Prefill(
                 context with
                 {
-                    Typed = JsonSerializer.SerializeToElement(Drawn(context.Step)),
+                    Typed = JsonSerializer.SerializeToElement(DefaultValues(context.Step)),
                 },
                 null,
                 row: true

@@ -22,7 +22,7 @@ public sealed record PartsDone(ImmutableArray<FinishedPart> Finished, string Nex
     internal Visit? SoFar =>
         Finished.LastOrDefault(part => part.Voided is null) is not { } last
             ? null
-            : new Visit(0, last.Part, last.EventDate, last.At, last.By, Together(Finished, CaseJson.Empty))
+            : new Visit(0, last.Part, last.EventDate, last.At, last.By, MergeForms(Finished, CaseJson.Empty))
             {
                 Record = last.Record,
                 Words = last.Words,
@@ -30,7 +30,7 @@ public sealed record PartsDone(ImmutableArray<FinishedPart> Finished, string Nex
             };
 
     /// <summary>What was typed in all parts, as one form.</summary>
-    internal static JsonElement Together(ImmutableArray<FinishedPart> finished, JsonElement last)
+    internal static JsonElement MergeForms(ImmutableArray<FinishedPart> finished, JsonElement last)
     {
         if (finished.IsEmpty)
             return last;

@@ -45,7 +45,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     internal Part? NextPartOf(HumanStep step) =>
         State.Parts?.GetValueOrDefault(step.Id) is { } parts
             ? step.Part(parts.Next)
-            : step.First(new StepContext(Run, step));
+            : step.FirstPart(new StepContext(Run, step));
 
     /// <param name="acting">the organisation from which "above" is counted</param>
     /// <param name="before">the organisation that handled the previous step</param>
@@ -320,28 +320,28 @@ internal sealed class Routing(Run run) : RunPart(run)
             : null;
 
     /// <summary>A colleague who got the work by name keeps it while able to open it. The other assignees follow their posts.</summary>
-    internal ImmutableArray<Assignee> HoldersAndColleagues(WorkItem item)
+    internal ImmutableArray<Assignee> AssigneesWithColleagues(WorkItem item)
     {
         var named = item.Assignees.RemoveAll(holder => holder.How != Holder.Colleague);
         var colleagues = named.RemoveAll(colleague => !HasAccess(colleague));
         var isTheirsAlone = !colleagues.IsEmpty && named.Length == item.Assignees.Length;
         if (isTheirsAlone)
             return colleagues;
-        var holders = HoldersToday(item)
+        var holders = AssigneesToday(item)
             .ExceptBy(colleagues.Select(assignee => assignee.Person), holder => holder.Person);
         return [.. holders, .. colleagues];
     }
 
     /// <exception cref="RuleFaultException">the rules name nobody</exception>
-    internal ImmutableArray<Assignee> HoldersByRules(WorkItem item) =>
+    internal ImmutableArray<Assignee> AssigneesByRules(WorkItem item) =>
         Assignees(Definition.Step(item.Step), State.Tokens[item.Token]);
 
     /// <summary>Returns today's assignees. If the rules name nobody, the work stays with those who have it.</summary>
-    internal ImmutableArray<Assignee> HoldersToday(WorkItem item)
+    internal ImmutableArray<Assignee> AssigneesToday(WorkItem item)
     {
         try
         {
-            return HoldersByRules(item);
+            return AssigneesByRules(item);
         }
         catch (RuleFaultException)
         {

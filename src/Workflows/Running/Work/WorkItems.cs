@@ -49,9 +49,9 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
             Emit(new TokenPlaced(side with { Host = id }));
         replaced = null;
         Run.Deadlines.StartFor(id, step);
-        Run.Reminders.RememberRows(id, step);
-        if (step.DoneByItselfOn(new StepContext(Run, step, State.WorkItems[id])) is { } day)
-            Run.Reminders.Remember(day, Deadline.ByItself, State.WorkItems[id]);
+        Run.Reminders.ScheduleRows(id, step);
+        if (step.AutomaticCompletionDate(new StepContext(Run, step, State.WorkItems[id])) is { } day)
+            Run.Reminders.Schedule(day, Deadline.ByItself, State.WorkItems[id]);
     }
 
     internal void Close(WorkItem item, string reason)
@@ -83,7 +83,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
     {
         foreach (var item in State.WorkItems.Values.Where(IsPlain))
         {
-            var holders = move.IsByHand ? Run.Routing.HoldersByRules(item) : Run.Routing.HoldersToday(item);
+            var holders = move.IsByHand ? Run.Routing.AssigneesByRules(item) : Run.Routing.AssigneesToday(item);
             Emit(new WorkItemAssigned(item.Id, "rerouted", holders, null, null, move.Reason));
             Run.SharedSheets.FollowSheet(item);
         }
@@ -127,7 +127,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
     void IWaiting.OnPeopleChange(WorkItem item, string reason)
     {
         if (IsPlain(item))
-            Run.Rerouting.FollowHolders(item, reason);
+            Run.Rerouting.UpdateAssignees(item, reason);
     }
 
     /// <summary>Whether the item waits for its assignees, and not for a second person or for written answers.</summary>

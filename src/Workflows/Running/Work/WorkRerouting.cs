@@ -16,21 +16,21 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
     {
         if (Run.Moves.FollowMerger(reroute.Reason))
             return Accept(Nothing);
-        if (reroute.Moved && Run.Moves.MovedAway() is { } cell && Run.Moves.FollowsTo(cell, reroute.Reason))
+        if (reroute.Moved && Run.Moves.NewCellOfSubject() is { } cell && Run.Moves.TryFollowTo(cell, reroute.Reason))
             return Accept(Nothing);
         Run.Disturbances.FollowPeople(reroute.Reason);
         Run.TakingBack.KeepTakeBack();
         return Accept(Nothing);
     }
 
-    internal void FollowHolders(WorkItem item, string reason)
+    internal void UpdateAssignees(WorkItem item, string reason)
     {
         var step = Definition.Step(item.Step);
         foreach (var @event in step.FollowRoll(new StepContext(Run, step, item)))
             Emit(@event);
         var assignees = item.ClaimedBy is null
-            ? Run.Routing.HoldersAndColleagues(item)
-            : Run.Routing.HoldersToday(item);
+            ? Run.Routing.AssigneesWithColleagues(item)
+            : Run.Routing.AssigneesToday(item);
         if (item.ClaimedBy is { } claimant && CanKeepClaim(claimant, item, assignees))
             KeepClaim(item, assignees, reason);
         else if (item.ClaimedBy is not null || !assignees.SequenceEqual(item.Assignees))

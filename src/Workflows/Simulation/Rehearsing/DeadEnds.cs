@@ -47,7 +47,7 @@ internal sealed class DeadEnds(Walk walk)
         if (HasOtherPath || endsByTime)
             return Stop(step, refusal);
         if (
-            step.Outcomes.All(FormReader.Demands)
+            step.Outcomes.All(FormReader.RequiresCompleteForm)
             && step.Fields.Except(step.OwnFields).FirstOrDefault(HasNoAnswer) is { } field
         )
         {
@@ -150,7 +150,7 @@ internal sealed class DeadEnds(Walk walk)
             .OfType<Condition>()
             .Where(condition => !condition.References.Any(path => path.IsRule))
             .Where(condition => Definition.Expand(condition.References).All(path => IsSettled(path, [step.Id])))
-            .FirstOrDefault(condition => !walk.Province.See(walk.Case, run => condition.Holds(run.Values())));
+            .FirstOrDefault(condition => !walk.Province.Evaluate(walk.Case, run => condition.Holds(run.Values())));
     }
 
     private bool IsSettled(Reference path, HashSet<string> stepsAhead) =>
@@ -158,7 +158,7 @@ internal sealed class DeadEnds(Walk walk)
 
     private bool IsEmpty((HumanStep Step, Field Field)? found) =>
         found is var (step, field)
-        && walk.Province.See(walk.Case, run => run.Values().At($"{step.Id}.{field.Id}").IsEmpty);
+        && walk.Province.Evaluate(walk.Case, run => run.Values().At($"{step.Id}.{field.Id}").IsEmpty);
 
     private static bool IsTyped((HumanStep Step, Field Field)? found) =>
         found?.Field is { Prefill: null, ReadOnly: false, IsFedByKind: false };

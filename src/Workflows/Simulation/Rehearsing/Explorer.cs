@@ -19,7 +19,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     /// <summary>A step may have to wait for a planned day, or for a period of notice.</summary>
     private static readonly int[] DaysToWait = [10, 45, 400];
 
-    private readonly Turns turns = new(definition);
+    private readonly PossibleTurns turns = new(definition);
     private readonly Queue<(Walk From, Turn Turn)> forks = [];
     private readonly Dictionary<string, int> attempts = [];
     private readonly HashSet<string> playedTurns = [];
@@ -62,7 +62,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         if (!positions.Add(walk.Position))
             return StopAt(walk, new DeadEnds(walk).OfLoop());
         if (walk.State.Suspension is { } suspension)
-            return NullIfFailed(Play(walk, new() { Do = "resume", By = Turns.Person(suspension.By) }));
+            return NullIfFailed(Play(walk, new() { Do = "resume", By = PossibleTurns.Person(suspension.By) }));
 
         PlanInterrupts(walk);
         // the path of a missed deadline comes first, because it ends with the step that was late
@@ -81,7 +81,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         Plan(walk, turns.Outcomes(walk, item).Concat(turns.Lateness(walk, item)));
         if (forms.Add($"{item.Step}/{item.Part}"))
             Plan(walk, turns.Counts(walk, item).Concat(turns.Answers(walk, item)));
-        var usual = Turns.Usual(item);
+        var usual = PossibleTurns.Usual(item);
         // a check may demand a field that the form calls optional
         return NullIfFailed(Play(walk, usual)) ?? NullIfFailed(Play(walk, usual with { RequiredOnly = false }));
     }
@@ -89,7 +89,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
     /// <summary>The usual input is refused. Tries it later, and then any other outcome or answer.</summary>
     private Walk? TryAlternatives(Walk walk, WorkItem item)
     {
-        var usual = Turns.Usual(item);
+        var usual = PossibleTurns.Usual(item);
         var later = DaysToWait
             .Select(days => Play(walk, walk.WaitUntil(walk.Province.Today.AddDays(days))))
             .TakeWhile(waited => waited.Failure is null)
@@ -120,7 +120,7 @@ internal sealed class Explorer(Definition definition, CancellationToken cancel)
         );
         try
         {
-            Plan(walk, untried.Select(interrupt => Turns.Raising(interrupt, walk)).OfType<Turn>());
+            Plan(walk, untried.Select(interrupt => PossibleTurns.Raising(interrupt, walk)).OfType<Turn>());
         }
         catch (RuleFaultException)
         {

@@ -64,7 +64,7 @@ public sealed class Rehearsal
     /// <summary>Whether two versions have the same forms, conditions and lines. Then the later one brings no new dead end.</summary>
     public static bool HaveSamePaths(Definition version, Definition next)
     {
-        return DrawnNodes.AreSame(version, next) && Routes(version).SetEquals(Routes(next));
+        return NodeSources.AreSame(version, next) && Routes(version).SetEquals(Routes(next));
 
         static HashSet<string> Routes(Definition drawing) =>
             [

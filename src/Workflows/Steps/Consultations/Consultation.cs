@@ -7,7 +7,7 @@ namespace Procedures.Steps;
 
 /// <summary>
 /// Asks others for an answer and waits for enough of them. The small procedure of an answer is configured in the step itself; see
-/// <see cref="AnswerDrawing"/>.
+/// <see cref="AnswerWorkflow"/>.
 /// </summary>
 public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 {
@@ -43,7 +43,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     internal override HumanStep Within(ProcedureHead procedure)
     {
-        var definition = AnswerDrawing.Read(Asked, procedure.Of(Id));
+        var definition = AnswerWorkflow.Read(Asked, procedure.Of(Id));
         return this with
         {
             Opened = Opened with
@@ -61,8 +61,8 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         {
             Period = null,
             Given = launched
-                .Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(After(today, values)))
-                .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement(NumberOfRound(@case)))
+                .Given.SetItem(AnswerWorkflow.Until, JsonSerializer.SerializeToElement(After(today, values)))
+                .SetItem(AnswerWorkflow.Number, JsonSerializer.SerializeToElement(NumberOfRound(@case)))
                 .SetItem(AskedBy, JsonSerializer.SerializeToElement(Asker(@case, facts))),
         };
     }
@@ -71,7 +71,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     private string NumberOfRound(CaseState @case)
     {
         var ended = @case
-            .Visits.Where(visit => visit.Value.Record?.TryGetProperty(AnswerDrawing.Silent, out _) == true)
+            .Visits.Where(visit => visit.Value.Record?.TryGetProperty(AnswerWorkflow.Silent, out _) == true)
             .Select(visit => visit.Key);
         var running = @case
             .WorkItems.Values.Where(item => item.Assignees.IsEmpty || item.Part == Adjusting)
@@ -95,7 +95,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         var silent = Math.Max(0, counts.Scope - counts.Done);
         var record = JsonSerializer.SerializeToNode(counts, CaseJson.Options)!.AsObject();
         record["answered"] = counts.Done;
-        record[AnswerDrawing.Silent] = silent;
+        record[AnswerWorkflow.Silent] = silent;
         return new(counts.Open == 0 || isEnough ? Complete : Incomplete, Words(counts, silent))
         {
             Record = JsonSerializer.SerializeToElement(record),
@@ -117,14 +117,14 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             ? null
             : new(
                 Id,
-                AnswerDrawing.Answered,
+                AnswerWorkflow.Answered,
                 Opened.Milestones[0].Label,
                 last,
                 to,
                 reason,
                 launch with
                 {
-                    Given = launch.Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(to)),
+                    Given = launch.Given.SetItem(AnswerWorkflow.Until, JsonSerializer.SerializeToElement(to)),
                 }
             );
     }
@@ -139,7 +139,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     private DateOnly? LastDay(StepContext context) =>
         context.Facts.Launched(context.Case.Id, Id) is { } launch
-        && launch.Given.TryGetValue(AnswerDrawing.Until, out var until)
+        && launch.Given.TryGetValue(AnswerWorkflow.Until, out var until)
             ? Value.From(until).Day
             : null;
 
@@ -180,7 +180,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths =>
         [
-            .. Found.Where(path => path.Path != "areas"),
+            .. ResultPaths.Where(path => path.Path != "areas"),
             .. OfAnswers,
             .. Answers.Select(answer => OfResults.Of(answer.Id, answer.Label)),
             .. Form.Where(formField => formField is { Type: FieldType.Number, ReadOnly: false })
@@ -189,12 +189,12 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
                 ?
                 [
                     new RecordPath(
-                        $"sum.{AnswerDrawing.Reached}",
+                        $"sum.{AnswerWorkflow.Reached}",
                         RecordPath.Number,
                         new("Đảng viên đã được phổ biến", "Members reached")
                     ),
                     new(
-                        $"sum.{AnswerDrawing.Expected}",
+                        $"sum.{AnswerWorkflow.Expected}",
                         RecordPath.Number,
                         new("Đảng viên phải được phổ biến", "Members to be reached")
                     ),
@@ -232,11 +232,11 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal static readonly ImmutableArray<RecordPath> OfAnswers =
     [
         new("answered", RecordPath.Number, new("Đã trả lời", "Answered")),
-        new(AnswerDrawing.Silent, RecordPath.Number, new("Im lặng", "Silent")),
+        new(AnswerWorkflow.Silent, RecordPath.Number, new("Im lặng", "Silent")),
     ];
 
     // if the scenario gives no counts, everybody has given the same answer
-    internal override Command? Automatic(WorkItem item, JsonObject? shortForm)
+    internal override Command? AutomaticCommand(WorkItem item, JsonObject? shortForm)
     {
         if (!AtOnce && item.Part != Adjusting)
             return null;
@@ -309,7 +309,7 @@ internal static class ConsultationKind
         Ports = StepKind.Overdue,
         Paths =
         [
-            .. SubCases.Found.Where(path => path.Path != "areas"),
+            .. SubCases.ResultPaths.Where(path => path.Path != "areas"),
             .. Consultation.OfAnswers,
             SubCases.OfResults with
             {
@@ -409,7 +409,7 @@ internal static class ConsultationKind
     private static Consultation Read(Source activity, string id, Text label)
     {
         var answers = Items(activity["answers"].Input);
-        var form = FormReading.Fields(activity["fields"].Input);
+        var form = FieldReader.Fields(activity["fields"].Input);
         var scope = CampaignReader.Scope(activity["for"].Input);
         var asked = new AskedAnswer(
             label,
@@ -459,11 +459,11 @@ internal static class ConsultationKind
                 Milestones =
                 [
                     new(
-                        AnswerDrawing.Answered,
+                        AnswerWorkflow.Answered,
                         new("Trả lời", "Answered"),
                         new("Chưa trả lời", "Not answered"),
-                        new PathTerm(AnswerDrawing.Until),
-                        [AnswerDrawing.Answer],
+                        new PathTerm(AnswerWorkflow.Until),
+                        [AnswerWorkflow.Answer],
                         [],
                         null
                     ),
@@ -471,16 +471,16 @@ internal static class ConsultationKind
                 Done = asked.Receipts is null
                     ? Condition.Parse(
                         JsonElement.Parse(
-                            $$"""{ "field": "visits.{{AnswerDrawing.Answer}}", "op": "at-least", "value": 1 }"""
+                            $$"""{ "field": "visits.{{AnswerWorkflow.Answer}}", "op": "at-least", "value": 1 }"""
                         ),
                         "done"
                     )
                     : null,
-                Until = new PathTerm(AnswerDrawing.Until),
+                Until = new PathTerm(AnswerWorkflow.Until),
                 Told = [.. ColumnsOf(form, asked)],
                 Read =
                 [
-                    Reference.Path(AnswerDrawing.Number),
+                    Reference.Path(AnswerWorkflow.Number),
                     Reference.Path(Consultation.AskedBy),
                     .. form.SelectMany(ReferencesOf),
                 ],
@@ -492,14 +492,14 @@ internal static class ConsultationKind
     private static IEnumerable<UnitColumn> ColumnsOf(ImmutableArray<Field> form, AskedAnswer asked)
     {
         if (asked.Receipts is null)
-            yield return Column(GivenAnswer.Answer, new("Trả lời", "Answer"), $"{AnswerDrawing.Answer}.outcome");
+            yield return Column(GivenAnswer.Answer, new("Trả lời", "Answer"), $"{AnswerWorkflow.Answer}.outcome");
         else
-            foreach (var term in new[] { AnswerDrawing.Reached, AnswerDrawing.Expected })
+            foreach (var term in new[] { AnswerWorkflow.Reached, AnswerWorkflow.Expected })
                 yield return Column(term, new(term), $"terms.{term}");
         foreach (
             var field in form.Where(field => field is { ReadOnly: false, Private: false, Type: not FieldType.File })
         )
-            yield return Column(field.Id, field.Label, $"{AnswerDrawing.Answer}.{field.Id}");
+            yield return Column(field.Id, field.Label, $"{AnswerWorkflow.Answer}.{field.Id}");
     }
 
     private static UnitColumn Column(string id, Text label, string of) => new(id, label, of, of);

@@ -8,7 +8,7 @@ public sealed record FlowFork(string Id, Text Label, ImmutableArray<string> Bran
     public override string Kind => "fork";
     public override string TypeName => "Elsa.FlowFork";
     public override ImmutableArray<string> Ports => Branches;
-    internal override IEnumerable<ImmutableArray<string>> Ways => [Branches];
+    internal override IEnumerable<ImmutableArray<string>> PortCombinations => [Branches];
 
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Branch(token, Branches, token.From);
 }

@@ -21,15 +21,15 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     /// <summary>
     /// Returns the combinations of ports to try. When many cases may match together, it tries only each case alone and all of them at once.
     /// </summary>
-    internal override IEnumerable<ImmutableArray<string>> Ways =>
-        !MatchAny || Cases.Length < 2 ? base.Ways
+    internal override IEnumerable<ImmutableArray<string>> PortCombinations =>
+        !MatchAny || Cases.Length < 2 ? base.PortCombinations
         : Cases.Length <= MaxCombinedCases
             ?
             [
                 [Default],
                 .. SubsetsOf([.. Cases.Select(branch => branch.Port)]),
             ]
-        : [.. base.Ways, [.. Cases.Select(branch => branch.Port)]];
+        : [.. base.PortCombinations, [.. Cases.Select(branch => branch.Port)]];
 
     /// <summary>Returns every non-empty subset of the ports.</summary>
     private static IEnumerable<ImmutableArray<string>> SubsetsOf(ImmutableArray<string> ports) =>

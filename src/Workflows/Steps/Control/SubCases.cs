@@ -40,8 +40,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     private bool OfBoth => OfMembers && Opened.Opens.Any(opens => opens.For is OrganisationsIn);
 
     /// <summary>A case that returns after the last day continues with adjusting, because the scope is fixed only once.</summary>
-    internal override Part? First(StepContext context) =>
-        context.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.First(context);
+    internal override Part? FirstPart(StepContext context) =>
+        context.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.FirstPart(context);
 
     internal override ImmutableArray<Part> OwnParts =>
         AtOnce
@@ -124,7 +124,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             Campaign.None => Opened.Until is null,
             var rule => counts.Done >= context.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
         };
-        var isOver = Opened.Until?.Of(context.Standing).Day is { } until && until <= context.Today;
+        var isOver = Opened.Until?.Of(context.StoredValues).Day is { } until && until <= context.Today;
         return !isEnough && !isOver
             ? null
             : new(
@@ -149,7 +149,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             throw new RefusedException(
                 CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate)
             );
-        if (Launch.Disorder([.. Launch.Days(Opened, context.Facts, context.Values)]) is { } refusal)
+        if (Launch.CheckOrder([.. Launch.Days(Opened, context.Facts, context.Values)]) is { } refusal)
             throw new RefusedException(refusal);
         return errors.IsEmpty
             ? Settled.Then(
@@ -236,7 +236,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         };
 
     // if the scenario gives no counts, all sub-cases are done
-    internal override Command? Automatic(WorkItem item, JsonObject? shortForm) =>
+    internal override Command? AutomaticCommand(WorkItem item, JsonObject? shortForm) =>
         !AtOnce && item.Part != Adjusting
             ? null
             : new EndCampaign(
@@ -285,15 +285,15 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     public override ImmutableArray<RecordPath> Paths =>
-        [.. Found, .. Opened.Results.Select(result => OfResults.Of(result.Id, result.Label))];
+        [.. ResultPaths, .. Opened.Results.Select(result => OfResults.Of(result.Id, result.Label))];
 
     /// <summary>
     /// Adds a path for each result to the campaign's figures. Its label names the subjects, because several procedures may have a result
     /// with the same name.
     /// </summary>
-    internal override IEnumerable<RecordPath> PaperWords =>
+    internal override IEnumerable<RecordPath> MergeFields =>
         [
-            .. Found,
+            .. ResultPaths,
             .. Opened.Results.Select(result =>
                 OfResults.Of(
                     result.Id,
@@ -304,7 +304,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             ),
         ];
 
-    internal static readonly ImmutableArray<RecordPath> Found =
+    internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("scope", "number", new("Phạm vi", "Scope")),
         new("scopeAtLaunch", "number", new("Phạm vi lúc phát động", "Scope at the launch")),
@@ -368,7 +368,7 @@ internal static class SubCasesKind
             new(SubCases.Incomplete, new("Hết hạn", "Time is up")) { Computed = true },
         ],
         Ports = StepKind.Overdue,
-        Paths = [.. SubCases.Found, SubCases.OfResults],
+        Paths = [.. SubCases.ResultPaths, SubCases.OfResults],
         Asks = new Dictionary<string, Asked>
         {
             ["opens.for.organisations"] = Asked.EachInScope,

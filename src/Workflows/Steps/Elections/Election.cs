@@ -64,7 +64,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths => [.. ElectionRecord.Paths, .. ElectionRecord.OnPaper];
 
-    internal override IEnumerable<RecordPath> PaperWords => [.. base.PaperWords, .. MinutesPaths.OfElection];
+    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. MinutesPaths.OfElection];
 
     public override IEnumerable<Use> Uses =>
         [
@@ -90,7 +90,8 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     internal override DateOnly DayOfEvent(StepContext context) =>
         context.Values.At($"{Meeting}.meetingDate").Day ?? context.On;
 
-    internal override ImmutableArray<Field> Sheet(StepContext context) => Work(context).Sheet(context.Step.Fields);
+    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
+        Work(context).Sheet(context.Step.Fields);
 
     internal override JsonObject Prefill(StepContext context) => Work(context).Prefill();
 
@@ -109,7 +110,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     /// Applies a scenario's short form, <c>{"of": 17, "votes": [16, 14, 11, 8]}</c>: the ballots issued (all valid by default), and the
     /// votes for each name in the order of the list.
     /// </summary>
-    internal override void Lay(JsonObject example, JsonObject shortForm)
+    internal override void ApplyShortForm(JsonObject example, JsonObject shortForm)
     {
         foreach (var (name, value) in shortForm)
             if (name is not ("of" or "votes"))

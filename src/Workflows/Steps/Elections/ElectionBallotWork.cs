@@ -36,11 +36,11 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     public ImmutableArray<Field> Sheet(ImmutableArray<Field> fields)
     {
-        var lacksQuorum = day.TooFew() is not null;
+        var lacksQuorum = day.QuorumError() is not null;
         var nextRound = Counted(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
         return
         [
-            .. day.Asked(fields)
+            .. day.AdaptFields(fields)
                 .Where(IsAsked)
                 .Select(field =>
                     field.Id switch
@@ -127,7 +127,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     public OfferedSheet Offer()
     {
         if (@base.Size == 0)
-            return new() { Trouble = day.TooFew() };
+            return new() { Trouble = day.QuorumError() };
         var needed = threshold.Threshold.Threshold.VotesNeeded(@base.Size);
         var after = Counted(context.Typed);
         return new()
@@ -168,7 +168,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 ),
             ],
             Result = after is null ? null : ElectionWords.Of(after, threshold),
-            Trouble = day.TooFew(),
+            Trouble = day.QuorumError(),
         };
     }
 
@@ -198,7 +198,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     public Settled? Settle(Errors errors)
     {
-        if (day.TooFew() is { } noQuorum)
+        if (day.QuorumError() is { } noQuorum)
             return new(Election.NoMeeting, noQuorum)
             {
                 TookPlace = false,
@@ -231,7 +231,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                     "The second teller is one of the counting board."
                 )
             );
-        if (day.Absence(second) is { } absence)
+        if (day.AbsenceError(second) is { } absence)
             errors.Add(ElectionFields.SecondPerson, absence);
     }
 
@@ -287,7 +287,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     /// <summary>Returns the election's course after the round as typed so far; null while counts are missing or do not add up.</summary>
     private ElectionCourse? Counted(JsonElement data)
     {
-        if (IsVoid || day.TooFew() is not null || Counts(data) is not { } votes)
+        if (IsVoid || day.QuorumError() is not null || Counts(data) is not { } votes)
             return null;
         var count = Count(votes);
         if (!CurrentRound.Check(count).IsEmpty)
@@ -388,7 +388,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                         ),
                 ],
             }
-        ).Printing(course);
+        ).WithNextBallot(course);
     }
 
     /// <summary>Returns an elected member with the details that the level above asks for.</summary>
@@ -410,7 +410,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             },
             record is null ? null : Ethnicities.NameOf(record.Ethnicity),
             record?.Joined?.ToString(),
-            day.Sat(step, member.Member) ? "tái cử" : null
+            day.WasIncumbent(step, member.Member) ? "tái cử" : null
         );
     }
 

@@ -56,7 +56,7 @@ internal sealed class ElectionDay
             )),
         ]);
 
-        Before =
+        EarlierElections =
         [
             .. context
                 .Definition.Nodes.Values.OfType<Election>()
@@ -68,7 +68,7 @@ internal sealed class ElectionDay
         ];
         var present = roll.Attendance.Came.ToBuilder();
         var attended = present.ToImmutable().ToBuilder();
-        foreach (var change in Before.SelectMany(other => other.Record.Changes).Concat(changes))
+        foreach (var change in EarlierElections.SelectMany(other => other.Record.Changes).Concat(changes))
         {
             if (change.Came)
             {
@@ -88,22 +88,22 @@ internal sealed class ElectionDay
     public ImmutableHashSet<PersonId> Here { get; }
 
     /// <summary>The elections that this meeting held before.</summary>
-    public ImmutableArray<(Election Step, ElectionRecord Record)> Before { get; }
+    public ImmutableArray<(Election Step, ElectionRecord Record)> EarlierElections { get; }
     public ImmutableArray<RollMember> Members => [.. roll.Rows.Select(row => row.Member)];
 
     public RuleValue Rule(string id) => context.Rule(id);
 
     /// <summary>Everybody who belongs to the meeting, including temporary members.</summary>
-    public ImmutableArray<RollMember> Everybody => IsOfCell ? context.Facts.WhoMeets(Organisation, On) : Members;
+    public ImmutableArray<RollMember> Everybody => IsOfCell ? context.Facts.MeetingMembers(Organisation, On) : Members;
 
     /// <summary>
     /// Adapts the fields, which by default offer the people of the cell. In any other meeting, its own members count the ballots, and
     /// anybody of its organisation may be nominated.
     /// </summary>
-    public ImmutableArray<Field> Asked(IEnumerable<Field> fields) =>
-        [.. fields.Select(field => IsOfCell ? field : Asked(field, null))];
+    public ImmutableArray<Field> AdaptFields(IEnumerable<Field> fields) =>
+        [.. fields.Select(field => IsOfCell ? field : AdaptFields(field, null))];
 
-    private Field Asked(Field field, string? repeat) =>
+    private Field AdaptFields(Field field, string? repeat) =>
         field with
         {
             OptionsFrom = null,
@@ -112,7 +112,7 @@ internal sealed class ElectionDay
                 && (field.OptionsFrom == "cell-officials" || repeat == ElectionFields.RollChanges)
                     ? Choices
                     : field.Options,
-            Fields = [.. field.Fields.Select(column => Asked(column, field.Id))],
+            Fields = [.. field.Fields.Select(column => AdaptFields(column, field.Id))],
         };
 
     public ImmutableArray<FieldOption> Choices =>
@@ -173,7 +173,7 @@ internal sealed class ElectionDay
     }
 
     /// <summary>Returns why a member of the meeting cannot count ballots now; null: the member is present.</summary>
-    public Text? Absence(PersonId person) =>
+    public Text? AbsenceError(PersonId person) =>
         !Here.Contains(person) && Members.FirstOrDefault(member => member.Person == person) is { } absentee
             ? MeetingDuties.Absent(absentee.Name)
             : null;
@@ -182,7 +182,7 @@ internal sealed class ElectionDay
     public int Present(VoteBase @base) => @base.Counted.Count(member => Here.Contains(member.Member));
 
     /// <summary>Returns the message that too few are left to vote; null: enough are present.</summary>
-    public Text? TooFew()
+    public Text? QuorumError()
     {
         var rule = Rule(quorum ?? threshold);
         var summoned = Base(rule);
@@ -205,7 +205,7 @@ internal sealed class ElectionDay
     /// Checks whether the person sat in the body, or held the post, on the day before. A cell's secretary and deputy count as members of
     /// its committee, even if the register gives them no seat.
     /// </summary>
-    public bool Sat(Election step, PersonId person)
+    public bool WasIncumbent(Election step, PersonId person)
     {
         var roles = context
             .Facts.Organisations.PostsOf(person, On.AddDays(-1))

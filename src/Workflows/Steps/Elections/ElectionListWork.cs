@@ -29,7 +29,9 @@ internal sealed class ElectionListWork : IElectionWork
         var electable = day.Electable(nominees);
         var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
         var alreadyElected = day
-            .Before.Where(earlier => step.Role is null ? earlier.Step.Body == step.Body : earlier.Step.Role is not null)
+            .EarlierElections.Where(earlier =>
+                step.Role is null ? earlier.Step.Body == step.Body : earlier.Step.Role is not null
+            )
             .SelectMany(earlier => earlier.Record.Elected);
         electorate = new(day.OrganisationName, day.On, electable, day.Present(@base), @base.Size)
         {
@@ -37,7 +39,7 @@ internal sealed class ElectionListWork : IElectionWork
             Among = among.IsEmpty ? null : among.ToImmutableHashSet(),
             Posts = alreadyElected.Select(winner => winner.Member).ToImmutableHashSet(),
             NameElsewhere = day.NameOf,
-            Barred = nominees.Where(context.MayHoldNoPost).ToImmutableHashSet(),
+            Barred = nominees.Where(context.IsBarredFromPosts).ToImmutableHashSet(),
         };
         rules = new(threshold.Threshold.Threshold)
         {
@@ -81,7 +83,7 @@ internal sealed class ElectionListWork : IElectionWork
         if (IsNobodyLeft)
             return [.. allFields.Where(field => field.Id == ElectionFields.MeetingDate)];
         var list = ReadList(context.Typed);
-        var fields = day.Asked(allFields)
+        var fields = day.AdaptFields(allFields)
             .Where(field => field.Id != ElectionFields.Seats || AsksSeats)
             .Where(field => field.Id != ElectionFields.Keep || list.IsTooLong);
         return [.. fields.Select(Adapt)];
@@ -124,7 +126,7 @@ internal sealed class ElectionListWork : IElectionWork
         if (AsksSeats && step.Seats?.Of(context.Values).Number is { } seats)
             data[ElectionFields.Seats] = seats;
         // start with the counting board of the previous list, without those who are candidates or absent
-        var earlier = day.Before.Reverse().Select(other => other.Step.Id);
+        var earlier = day.EarlierElections.Reverse().Select(other => other.Step.Id);
         var elections = IsReopened ? earlier.Prepend(step.Id) : earlier;
         var board = elections.Select(AvailableTellers).FirstOrDefault(rows => rows.Length > 0);
         data[ElectionFields.Board] = board is null
@@ -138,7 +140,7 @@ internal sealed class ElectionListWork : IElectionWork
         var board = context.Values.At($"{election}.{ElectionFields.Board}").Items.OfType<ObjectValue>();
         return [.. board.Where(row => ElectionForm.Person(row.Json, "member") is { } teller && IsAvailable(teller))];
 
-        bool IsAvailable(PersonId teller) => !Proposed.Contains(teller) && day.Absence(teller) is null;
+        bool IsAvailable(PersonId teller) => !Proposed.Contains(teller) && day.AbsenceError(teller) is null;
     }
 
     /// <summary>In the example everybody agrees, and the floor nominates as many names as the list lacks.</summary>
@@ -184,14 +186,14 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     private bool HasWonAPost(PersonId person) =>
-        day.Before.Any(other =>
+        day.EarlierElections.Any(other =>
             other.Step.Role is not null && other.Record.Elected.Any(winner => winner.Member == person)
         );
 
     public OfferedSheet Offer()
     {
         if (@base.Size == 0)
-            return new() { Trouble = day.TooFew() };
+            return new() { Trouble = day.QuorumError() };
         if (IsNobodyLeft)
             return new() { Result = NobodyLeft };
         var list = ReadList(context.Typed);
@@ -231,7 +233,7 @@ internal sealed class ElectionListWork : IElectionWork
 
     public Settled? Settle(Errors errors)
     {
-        if (day.TooFew() is { } noQuorum)
+        if (day.QuorumError() is { } noQuorum)
             return new(Election.NoMeeting, noQuorum) { TookPlace = false, Record = Settled.Recorded(before) };
         if (IsNobodyLeft)
             return new(Election.Incomplete, NobodyLeft)
@@ -243,7 +245,7 @@ internal sealed class ElectionListWork : IElectionWork
         foreach (var problem in list.Problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
         foreach (var (index, row) in ElectionForm.Rows(context.Typed, ElectionFields.Board).Index())
-            if (ElectionForm.Person(row, "member") is { } teller && day.Absence(teller) is { } absent)
+            if (ElectionForm.Person(row, "member") is { } teller && day.AbsenceError(teller) is { } absent)
                 errors.Add($"{ElectionFields.Board}[{index}].member", absent);
         if (!errors.IsEmpty)
             return null;
@@ -267,7 +269,10 @@ internal sealed class ElectionListWork : IElectionWork
             Shares = day.Shares(day.Rule(step.Threshold)),
             Course = course,
         };
-        return Settled.Then(Election.Ballot, Words(list)) with { Record = Settled.Recorded(record.Printing(course)) };
+        return Settled.Then(Election.Ballot, Words(list)) with
+        {
+            Record = Settled.Recorded(record.WithNextBallot(course)),
+        };
     }
 
     /// <summary>As papers name it: "chi ủy", "bí thư chi bộ".</summary>

@@ -103,7 +103,7 @@ internal sealed record ElectionRecord
     public ElectionCourse Course { get; init; } = new();
 
     /// <summary>Returns this record with the content of the next round's ballots.</summary>
-    public ElectionRecord Printing(ElectionCourse course) =>
+    public ElectionRecord WithNextBallot(ElectionCourse course) =>
         course is { Stage: ElectionStage.Ballot, Next: { } round }
             ? this with
             {

@@ -13,7 +13,7 @@ internal static class DayNames
         {
             PathTerm { Path: "today" } => new("hôm nay", "today"),
             PathTerm { Path: var path } => beside.FirstOrDefault(field => field.Id == path) is { } own
-                ? Within(own.Label)
+                ? InSentence(own.Label)
                 : values.NameOf(path) ?? SomeDay,
             LatestTerm { Paths: var paths } => paths
                 .Select(path => new PathTerm(path))
@@ -34,5 +34,5 @@ internal static class DayNames
         };
 
     /// <summary>A label inside a sentence.</summary>
-    public static Text Within(Text label) => new(label.Vi.LowerFirst(), label.En.LowerFirst());
+    public static Text InSentence(Text label) => new(label.Vi.LowerFirst(), label.En.LowerFirst());
 }

@@ -17,9 +17,9 @@ internal sealed class FieldChecks(
     public IFormDirectory Directory => directory;
 
     /// <summary>The chosen outcome asks for a whole form.</summary>
-    public bool Demands => demands;
+    public bool RequiresCompleteForm => demands;
 
-    public void Group(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)
+    public void CheckGroup(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)
     {
         foreach (var field in fields)
         {
@@ -40,13 +40,16 @@ internal sealed class FieldChecks(
             var kind = FieldKind.Of(field.Type);
             if (data[field.Id] is { } value)
                 kind.Check(value, new CheckedField(field, path, values, fields, this));
-            else if (!unread.Contains(path) && (Demands && field.Required || field.RequiredWhen?.Holds(values) == true))
+            else if (
+                !unread.Contains(path)
+                && (RequiresCompleteForm && field.Required || field.RequiredWhen?.Holds(values) == true)
+            )
                 Refuse(path, kind.Missing(field.Label));
         }
     }
 
-    public void Row(ImmutableArray<Field> columns, JsonObject row, IValues form, string prefix) =>
-        Group(columns, row, new RowInForm(form, row), prefix);
+    public void CheckRow(ImmutableArray<Field> columns, JsonObject row, IValues form, string prefix) =>
+        CheckGroup(columns, row, new RowInForm(form, row), prefix);
 
     public void Refuse(string path, Text sentence) => errors.Add(new FieldError(path, sentence));
 
@@ -131,7 +134,7 @@ internal readonly record struct CheckedField(
 
     public void CheckCount(int count, Text items)
     {
-        if (Form.Demands && Field.MinItems is { } min && count < min)
+        if (Form.RequiresCompleteForm && Field.MinItems is { } min && count < min)
             Refuse($"cần ít nhất {min} {items.Vi}.", $"at least {min} {items.En} are needed.");
         if (Field.MaxItems is { } max && count > max)
             Refuse($"nhiều nhất {max} {items.Vi}.", $"at most {max} {items.En} are allowed.");

@@ -10,7 +10,7 @@ internal static partial class FieldConversion
         LongTextLength = 10_000;
 
     /// <summary>Larger than anything that an office counts, and small enough that sums do not overflow.</summary>
-    internal const decimal MostNumber = 1_000_000_000_000_000;
+    internal const decimal MaxNumber = 1_000_000_000_000_000;
 
     /// <summary>Pages and papers print a number with at most this many decimals.</summary>
     private const int PrintedDecimals = 2;

@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 public static class FormLimits
 {
     /// <summary>How many free passages and blanks one step can have together.</summary>
-    public const int MostPassages = TypedPassages.Most + TypedPassages.MostBlanks;
+    public const int MostPassages = TypedPassages.MaxPassages + TypedPassages.MaxBlanks;
 
     /// <summary>Refuses texts that are too long, and too many rows or passages, each at its path. Null: everything fits.</summary>
     public static Refusal? Check(

@@ -38,8 +38,8 @@ public static class FormReader
         data = CarriedRows.Restore(step.Fields, data, values, errors);
         // Convert all values first and check the conditions afterwards, because a field may depend on a field below it.
         form.Data = FieldConversion.Group(step.Fields, data, "", errors);
-        var check = new FieldChecks(today, directory, Demands(outcome), errors);
-        check.Group(step.Fields, form.Data, form, "");
+        var check = new FieldChecks(today, directory, RequiresCompleteForm(outcome), errors);
+        check.CheckGroup(step.Fields, form.Data, form, "");
         return new FormResult(JsonSerializer.SerializeToElement(form.Data), errors.ToImmutable());
     }
 
@@ -50,7 +50,7 @@ public static class FormReader
         );
 
     /// <summary>Whether an outcome asks for a whole form.</summary>
-    internal static bool Demands(Outcome? outcome) =>
+    internal static bool RequiresCompleteForm(Outcome? outcome) =>
         outcome is not ({ ReturnsTo.IsEmpty: false } or { Supplement: true } or { Unfinished: true });
 
     /// <summary>What may be chosen in a field: its options, those of the register, or the rows of an earlier repeat (id: its number from 1).</summary>
@@ -155,7 +155,7 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
         row.ValueKind == JsonValueKind.Object && row.TryGetProperty(path, out var value) ? Value.From(value) : null;
 
     public Text? NameOf(string path) =>
-        step.Field(WithoutStepId(path)) is { } field ? DayNames.Within(field.Label) : @case.NameOf(path);
+        step.Field(WithoutStepId(path)) is { } field ? DayNames.InSentence(field.Label) : @case.NameOf(path);
 
     public Value Rule(string id) => @case.Rule(id);
 

@@ -36,7 +36,7 @@ internal sealed class GradedBallot
                 step.ListsEverybody
             )
             .Without(VoteSheetFields.ExcludedIn(context.Typed));
-        barred = step.Gates is { } gates ? context.Barred(gates) : ImmutableSortedDictionary<string, Text>.Empty;
+        barred = step.Gates is { } gates ? context.BarredGrades(gates) : ImmutableSortedDictionary<string, Text>.Empty;
         powerOf = context.PowersOf(step.Body);
     }
 
@@ -53,14 +53,14 @@ internal sealed class GradedBallot
     private int NeededBy(RuleValue rule) => rule.Threshold.Threshold.VotesNeeded(Math.Max(1, BaseSize));
 
     /// <summary>The grades that may be marked.</summary>
-    public ImmutableArray<BallotGrade> Open =>
+    public ImmutableArray<BallotGrade> OpenGrades =>
         [.. ListedGrades.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
 
     /// <summary>The grades that the competence table gives to this body, including barred ones.</summary>
     private IEnumerable<Grade> ListedGrades => grades.Grades.Where(grade => powerOf(grade.Id) is not null);
 
     /// <summary>A row with zero votes for each open grade.</summary>
-    public JsonArray NoVotes => GradedFields.Rows(Open.Select(option => KeyValuePair.Create(option.Grade.Id, 0)));
+    public JsonArray NoVotes => GradedFields.Rows(OpenGrades.Select(option => KeyValuePair.Create(option.Grade.Id, 0)));
 
     private BallotGrade OnBallot(Grade grade) =>
         powerOf(grade.Id) == Power.Decide
@@ -74,13 +74,13 @@ internal sealed class GradedBallot
         return votes.All(vote => vote.Count == 0)
             ? null
             : GradedCounting.Count(
-                Open,
+                OpenGrades,
                 votes.GroupBy(vote => vote.Grade).ToDictionary(same => same.Key, same => same.Sum(vote => vote.Count)),
                 Needed
             );
     }
 
-    public OfferedSheet Offered() =>
+    public OfferedSheet BuildOffer() =>
         new()
         {
             Numbers =
@@ -152,7 +152,7 @@ internal sealed class GradedBallot
         foreach (var second in others.Skip(2).Concat(others).Where(person => person != context.By.Person).Take(1))
             sheet[VoteSheetFields.SecondPerson] = second.Value;
         sheet[GradedFields.Votes] = GradedFields.Rows(
-            Open.Select((option, index) => KeyValuePair.Create(option.Grade.Id, index == 0 ? present : 0))
+            OpenGrades.Select((option, index) => KeyValuePair.Create(option.Grade.Id, index == 0 ? present : 0))
         );
         if (others.Length > 0)
             sheet[GradedFields.Tellers] = new JsonArray(new JsonObject { [GradedFields.Member] = others[^1].Value });
@@ -235,7 +235,7 @@ internal sealed class GradedBallot
             );
         if (!errors.IsEmpty)
             return null;
-        var result = Count() ?? GradedCounting.Count(Open, ImmutableDictionary<string, int>.Empty, Needed);
+        var result = Count() ?? GradedCounting.Count(OpenGrades, ImmutableDictionary<string, int>.Empty, Needed);
         return SettleWith(
             result.Result,
             result.How,
@@ -252,7 +252,7 @@ internal sealed class GradedBallot
             return Refuse(errors, GradedFields.Listed, reason);
         var votes = TypedCount(GradedFields.ListFor);
         var against = TypedCount(GradedFields.ListAgainst);
-        var option = Open.First(grade => grade.Grade.Id == listed);
+        var option = OpenGrades.First(grade => grade.Grade.Id == listed);
         if ((long)votes + against > Present)
             return Refuse(
                 errors,
@@ -281,7 +281,7 @@ internal sealed class GradedBallot
             result is not null
             && Value.At(context.Typed, GradedFields.Down).YesNo == true
             && result.Grade.Id == step.Quota?.Grade
-            && Open.SkipWhile(option => option.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
+            && OpenGrades.SkipWhile(option => option.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
         )
         {
             result = lower;

@@ -61,7 +61,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     public override string? DecidesWith => Body.CompetentAs == Places.Decider ? Decided : null;
 
-    internal override LastBallot? Voted(Visit visit)
+    internal override LastBallot? BallotOf(Visit visit)
     {
         if (visit.Record is not { } record)
             return null;
@@ -80,7 +80,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             );
     }
 
-    internal override Refusal? NotByChoice(StepContext context, string outcome) =>
+    internal override Refusal? RefusalToChoose(StepContext context, string outcome) =>
         outcome == Decided
         && StepContext.Try(() => new GradedBallot(this, context with { Typed = Fill(context) }), out _) is { } ballot
         && ballot.Count()?.Result is { Decides: false } found
@@ -135,7 +135,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override IEnumerable<(string Path, Text? Words)> Texts =>
         Asked is { } question ? [("question", question.Label)] : [];
 
-    internal static readonly ImmutableArray<RecordPath> Found =
+    internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("grade", RecordPath.Text, new("Mức", "Grade")),
         new("gradeName", RecordPath.Text, new("Mức, bằng chữ", "Grade in words")),
@@ -167,14 +167,14 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     ];
 
     /// <summary>Adds the merge fields that the minutes of a graded ballot need.</summary>
-    internal override IEnumerable<RecordPath> PaperWords =>
-        [.. base.PaperWords, MinutesPaths.Tally, MinutesPaths.Removal, .. MinutesPaths.OfList];
+    internal override IEnumerable<RecordPath> MergeFields =>
+        [.. base.MergeFields, MinutesPaths.Tally, MinutesPaths.Removal, .. MinutesPaths.OfList];
 
     public override ImmutableArray<RecordPath> Paths =>
-        [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
+        [.. ResultPaths, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
 
     /// <summary>The tellers are not required when no ballot was held.</summary>
-    internal override ImmutableArray<Field> Sheet(StepContext context) =>
+    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
         StepContext.Try(() => new GradedBallot(this, context), out _) is { IsHeld: false }
             ?
             [
@@ -192,7 +192,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     {
         var counted = byGrade.Select(vote => vote.Key).Where(grade => !VotesFor(grade).IsEmpty).ToArray();
         var ballot = IsList || counted is [] ? null : StepContext.Try(() => new GradedBallot(this, context), out _);
-        var onPaper = ballot?.Open.Select(open => open.Grade.Id).ToArray() ?? [];
+        var onPaper = ballot?.OpenGrades.Select(open => open.Grade.Id).ToArray() ?? [];
         var fitsPaper = counted.All(grade => onPaper.Contains(grade) && VotesFor(grade).Whole >= 0);
         return new JsonArray([.. (fitsPaper ? onPaper : counted).Select(RowOf)]);
 
@@ -215,7 +215,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             IsList
             && Proposed is { } path
             && context.Values.At(path).Print() is { Length: > 0 } proposed
-            && ballot.Open.Any(option => option.Grade.Id == proposed)
+            && ballot.OpenGrades.Any(option => option.Grade.Id == proposed)
         )
             prefill[GradedFields.Listed] = proposed;
         return prefill;
@@ -276,7 +276,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     internal override OfferedSheet Offer(StepContext context)
     {
         context = context with { Typed = Fill(context) };
-        if (StepContext.Try(() => new GradedBallot(this, context).Offered(), out var error) is not { } offered)
+        if (StepContext.Try(() => new GradedBallot(this, context).BuildOffer(), out var error) is not { } offered)
             return new() { Trouble = error };
         var isCounted =
             GradedFields.VotesIn(context.Typed).Any(vote => vote.Count > 0)
@@ -309,7 +309,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     /// Applies a scenario's short form: <c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>. It may also contain fields
     /// of the sheet.
     /// </summary>
-    internal override void Lay(JsonObject example, JsonObject shortForm)
+    internal override void ApplyShortForm(JsonObject example, JsonObject shortForm)
     {
         var votes = shortForm
             .Where(pair => Field(pair.Key) is null && pair.Key is not ("of" or "invalid"))
@@ -355,7 +355,7 @@ internal static class GradedVoteKind
         Paths =
         [
             new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
-            .. GradedVote.Found,
+            .. GradedVote.ResultPaths,
         ],
         Outcomes =
         [

@@ -146,7 +146,7 @@ internal sealed class ScoreSheet(
         Bands.FirstOrDefault(band => !barred.ContainsKey(band.Id));
 
     /// <summary>The field as it is stored: what was typed, and what follows from it.</summary>
-    public JsonObject Found(JsonElement given)
+    public JsonObject ToStored(JsonElement given)
     {
         // lines that no longer apply are left out
         var lines = Lines

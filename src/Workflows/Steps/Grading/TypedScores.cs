@@ -27,7 +27,7 @@ internal static class TypedScores
                 return;
             if (value.ValueKind is JsonValueKind.True or JsonValueKind.False)
                 given[line] = value.GetBoolean();
-            else if (FieldConversion.NumberOf(value) is { } points && Math.Abs(points) < FieldConversion.MostNumber)
+            else if (FieldConversion.NumberOf(value) is { } points && Math.Abs(points) < FieldConversion.MaxNumber)
                 given[line] = FieldConversion.AsPrinted(points);
             else
                 errors.Add(

@@ -50,14 +50,14 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Rule<DurationRule>("notice", Notice),
         ];
 
-    internal static readonly ImmutableArray<RecordPath> Found =
+    internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("invited", RecordPath.Number, new("Số lần mời có giấy tờ chứng minh", "Invitations that are proved")),
         new("body", RecordPath.Text, new("Tập thể cử người nghe", "Body that hears")),
         new("person", RecordPath.Text, new("Người trình bày", "Who is heard")),
     ];
 
-    public override ImmutableArray<RecordPath> Paths => Found;
+    public override ImmutableArray<RecordPath> Paths => ResultPaths;
 
     /// <summary>
     /// With these outcomes the person was heard, or had the chance. Any other configured outcome postpones the hearing and requires no
@@ -65,7 +65,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     private static bool IsFinal(string outcome) => outcome is Heard or Written or Declined or Absent;
 
-    internal override ImmutableArray<Field> Sheet(StepContext context)
+    internal override ImmutableArray<Field> CurrentFields(StepContext context)
     {
         var hearers = StepContext.Try(() => BodyOf(context), out _)
             is { Members: { Length: > 0 and <= MaxListedHearers } members }
@@ -176,7 +176,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         {
             Numbers =
             [
-                new("invited", Found[0].Label, CountMissed(context, context.Typed)),
+                new("invited", ResultPaths[0].Label, CountMissed(context, context.Typed)),
                 new(
                     "needed",
                     new("Số lần mời cần có để ghi vắng mặt", "Needed to record absence"),
@@ -185,7 +185,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             ],
             Rows =
             [
-                new("person", Found[2].Label, [new(NameOf(context))]),
+                new("person", ResultPaths[2].Label, [new(NameOf(context))]),
                 new(
                     "hearers",
                     new($"Người nghe: thành viên của {body.Name.Vi}", $"Who may hear: members of {body.Name.En}"),
@@ -376,7 +376,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (Person is not { } path)
             return context.Concerned is { } concerned ? [concerned] : [];
-        var ids = context.Standing.At(path).Items.Select(item => item.Whole).OfType<int>();
+        var ids = context.StoredValues.At(path).Items.Select(item => item.Whole).OfType<int>();
         return [.. ids.Select(id => new PersonId(id))];
     }
 
@@ -409,7 +409,7 @@ internal static class HearingKind
         Icon = "ear",
         IsHuman = true,
         DrawsOutcomes = true,
-        Paths = [new(HearingFields.HeardOn, RecordPath.Date, HearingFields.All[1].Label), .. Hearing.Found],
+        Paths = [new(HearingFields.HeardOn, RecordPath.Date, HearingFields.All[1].Label), .. Hearing.ResultPaths],
         Outcomes =
         [
             new(Hearing.Heard, new("Đã nghe trình bày", "Heard")),

@@ -89,7 +89,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                         ConvenePart with
                         {
                             Fields = IsSitting
-                                ? SittingFields.Fitted(MeetingFields.OfConvening)
+                                ? SittingFields.Adapt(MeetingFields.OfConvening)
                                 : MeetingFields.OfConvening,
                             Due = Convening.Due,
                             Act = new("Triệu tập", "Convene"),
@@ -98,7 +98,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             HoldPart with
             {
                 Fields = IsSitting
-                    ? [.. SittingFields.Fitted(MeetingFields.OfHolding(this)), .. SittingFields.Added]
+                    ? [.. SittingFields.Adapt(MeetingFields.OfHolding(this)), .. SittingFields.Added]
                     : MeetingFields.OfHolding(this),
                 EventDate = MeetingFields.MeetingDate,
             },
@@ -108,16 +108,16 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// Starts with the invitation, also after a postponement. Skips it when the planned date is today or earlier, or when the last meeting
     /// had no quorum.
     /// </summary>
-    internal override Part? First(StepContext context) =>
+    internal override Part? FirstPart(StepContext context) =>
         Convening is not null
         && context.Case.Visits.GetValueOrDefault(Id)?.Outcome != NoMeeting
-        && (Planned(context) is not { } day || day > context.Today)
+        && (PlannedDate(context) is not { } day || day > context.Today)
             ? Part(Convene)
             : Part(Hold);
 
-    internal override DateOnly? DoneByItselfOn(StepContext context)
+    internal override DateOnly? AutomaticCompletionDate(StepContext context)
     {
-        if (IsConvened(context) || Convening?.ByItself is not { } rule || Planned(context) is not { } day)
+        if (IsConvened(context) || Convening?.ByItself is not { } rule || PlannedDate(context) is not { } day)
             return null;
         var on = context.Values.LastWorkingDayOnOrBefore(context.Before(day, rule));
         // if it is too late to invite anybody, the part ends on the meeting's day, and the step then waits for the result
@@ -128,7 +128,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths => MeetingFields.PathsOf(this);
 
-    internal override IEnumerable<RecordPath> PaperWords => [.. base.PaperWords, .. MinutesPaths.OfMeeting];
+    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. MinutesPaths.OfMeeting];
 
     public override IEnumerable<Use> Uses =>
         [
@@ -153,7 +153,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override JsonObject Prefill(StepContext context)
     {
-        var start = IsConvened(context) ? MeetingForm.Holding(this, context) : MeetingForm.Convening(this, context);
+        var start = IsConvened(context)
+            ? MeetingForm.ResultPrefill(this, context)
+            : MeetingForm.InvitationPrefill(this, context);
         return IsSitting ? SittingForm.Start(this, context, start) : start;
     }
 
@@ -167,14 +169,14 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     internal override JsonObject Example(StepContext context)
     {
         if (!IsConvened(context))
-            return MeetingForm.Announced(this, context);
-        var example = MeetingForm.EverybodyCame(this, context);
+            return MeetingForm.InvitationExample(this, context);
+        var example = MeetingForm.ResultExample(this, context);
         MeetingForm.NameDuties(example, this, context);
         return IsSitting ? SittingForm.Example(example) : example;
     }
 
     internal override JsonElement Fill(StepContext context) =>
-        IsConvened(context) && context.Chosen is null ? MeetingForm.Filled(this, context) : context.Typed;
+        IsConvened(context) && context.Chosen is null ? MeetingForm.WithDefaults(this, context) : context.Typed;
 
     internal override OfferedSheet? Offer(StepContext context) =>
         IsConvened(context) ? MeetingOffer.Of(this, context) : null;
@@ -187,10 +189,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         return IsSitting && settled is not null ? SittingForm.WithAgenda(settled, this, context, data) : settled;
     }
 
-    internal override void Lay(JsonObject example, JsonObject shortForm)
+    internal override void ApplyShortForm(JsonObject example, JsonObject shortForm)
     {
         var members = MeetingDuties.MembersOn(example);
-        base.Lay(example, shortForm);
+        base.ApplyShortForm(example, shortForm);
         MeetingDuties.GiveToPresent(example, shortForm, members);
     }
 
@@ -200,7 +202,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     internal override ImmutableArray<CaseEvent> FollowRoll(StepContext context) =>
         Convening is null ? [] : MeetingInvitation.CancelledForLeavers(this, context);
 
-    internal override void Miss(StepContext context, JsonElement data, Errors errors)
+    internal override void ReportMissing(StepContext context, JsonElement data, Errors errors)
     {
         if (
             IsConvened(context)
@@ -214,7 +216,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     private static bool IsConvened(StepContext context) => context.Part?.Id != Convene;
 
     /// <summary>Returns the planned date, from the last invitation, a postponement or the workflow.</summary>
-    internal DateOnly? Planned(StepContext context)
+    internal DateOnly? PlannedDate(StepContext context)
     {
         if (context.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
             return Value.At(invited.Data, MeetingFields.PlannedOn).Day;
@@ -265,7 +267,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : new(chosen.Id)
             {
                 // keep the participants' attendance counts, although this meeting does not take place
-                Record = Rows is null ? null : MeetingRecord.Kept(context.Visit(Id)?.Record),
+                Record = Rows is null ? null : MeetingRecord.SessionsOnly(context.Visit(Id)?.Record),
                 // notify the people who were invited to a day that has not passed, or who must come on a new date
                 Brings =
                     LastInvitation(context) is { } invited
@@ -282,7 +284,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Refuses a day outside the case's period before anybody is invited, because the result would be refused for that day.</summary>
     private static bool IsOutOfPeriod(StepContext context, JsonElement data, string field, Text name, Errors errors)
     {
-        if (Value.At(data, field).Day is not { } day || context.Case.Occasion?.Refuses(name, day) is not { } refusal)
+        if (Value.At(data, field).Day is not { } day || context.Case.Occasion?.DateError(name, day) is not { } refusal)
             return false;
         errors.Add(field, refusal);
         return true;
@@ -308,7 +310,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Adds a note to the attendance sentence when the meeting was too short.</summary>
-    internal Text Measured(StepContext context, JsonElement data, Text words)
+    internal Text WithLengthNote(StepContext context, JsonElement data, Text words)
     {
         var typed = Value.At(data, MeetingFields.Length).Print();
         var isCombined = Value.At(data, MeetingFields.Combined).YesNo == true;
@@ -349,7 +351,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (IsSitting)
             count = SittingForm.Counted(count, context);
         var motions = Motions
-            .Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, context, motion, data, roll, summoned)))
+            .Select(motion =>
+                (Motion: motion, Count: MeetingForm.CountMotion(this, context, motion, data, roll, summoned))
+            )
             .Where(entry => entry.Count is not null)
             .ToArray();
         foreach (var (motion, counted) in motions.Where(motion => count.IsValid && !motion.Count!.AddsUp))
@@ -358,7 +362,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         return new Settled(
             count.IsValid ? Held : NoMeeting,
-            count.IsValid ? Measured(context, data, count.Words) : count.Words
+            count.IsValid ? WithLengthNote(context, data, count.Words) : count.Words
         )
         {
             TookPlace = count.IsValid,
@@ -409,7 +413,7 @@ internal static class MeetingKind
         Paths =
         [
             new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
-            .. MeetingFields.Found,
+            .. MeetingFields.ResultPaths,
             .. MeetingFields.OfMotions,
         ],
         Outcomes =

@@ -184,7 +184,7 @@ public static class MeetingFields
     }
 
     /// <summary>The values that are computed from the roll.</summary>
-    internal static readonly ImmutableArray<RecordPath> Found =
+    internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("summoned", "number", new("Số được tính để họp", "Counted for the quorum")),
         new("present", "number", new("Có mặt trong số được tính", "Present of those")),
@@ -211,7 +211,7 @@ public static class MeetingFields
 
     internal static ImmutableArray<RecordPath> PathsOf(Meeting meeting) =>
         [
-            .. Found,
+            .. ResultPaths,
             .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
             .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),

@@ -12,9 +12,9 @@ internal static class MeetingForm
     /// Returns the invitation's initial values: the planned date, and the rest from an earlier invitation. Time and place default to those
     /// of the last meeting.
     /// </summary>
-    public static JsonObject Convening(Meeting meeting, StepContext context)
+    public static JsonObject InvitationPrefill(Meeting meeting, StepContext context)
     {
-        var before = Earlier(meeting, context);
+        var before = EarlierInvitation(meeting, context);
         var prefill = new JsonObject();
         foreach (var field in MeetingFields.OfConvening.Where(field => field.Id != MeetingFields.PlannedOn))
             if (Value.At(before, field.Id) is { IsEmpty: false } value)
@@ -24,15 +24,15 @@ internal static class MeetingForm
                 && context.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
             )
                 prefill[field.Id] = usual.ToJson();
-        if (meeting.Planned(context) is { } day && day >= context.Today)
+        if (meeting.PlannedDate(context) is { } day && day >= context.Today)
             prefill[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
         return prefill;
     }
 
     /// <summary>Returns the invitation's initial values. If the planned date has passed, it uses the last day of the period.</summary>
-    public static JsonObject Announced(Meeting meeting, StepContext context)
+    public static JsonObject InvitationExample(Meeting meeting, StepContext context)
     {
-        var prefill = Convening(meeting, context);
+        var prefill = InvitationPrefill(meeting, context);
         if (!prefill.ContainsKey(MeetingFields.PlannedOn) && LastDay(context) is var last && last >= context.Today)
             prefill[MeetingFields.PlannedOn] = Value.Of(last).ToJson();
         return prefill;
@@ -43,7 +43,7 @@ internal static class MeetingForm
         context.Case.Occasion is { Planned: not null, Period.End: var end } ? end : context.Today;
 
     /// <summary>The last invitation that went out in this case and does not hold any more.</summary>
-    internal static JsonElement Earlier(Meeting meeting, StepContext context) =>
+    internal static JsonElement EarlierInvitation(Meeting meeting, StepContext context) =>
         context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Data
         ?? context.Visit(meeting.Id)?.Data
         ?? CaseJson.Empty;
@@ -52,10 +52,10 @@ internal static class MeetingForm
     /// Returns the initial values of the result: the day and place of the invitation or of the last meeting, and the whole roll with the
     /// states that are already known. Nobody is marked present in advance.
     /// </summary>
-    public static JsonObject Holding(Meeting meeting, StepContext context)
+    public static JsonObject ResultPrefill(Meeting meeting, StepContext context)
     {
         var latest = LastDay(context) is var last && last < context.Today ? last : context.Today;
-        var day = meeting.Planned(context) is { } planned && planned <= latest ? planned : latest;
+        var day = meeting.PlannedDate(context) is { } planned && planned <= latest ? planned : latest;
         var members = Members(meeting, context with { On = day });
         var prefill = new JsonObject
         {
@@ -176,7 +176,7 @@ internal static class MeetingForm
         ]);
     }
 
-    public static JsonObject EverybodyCame(Meeting meeting, StepContext context) =>
+    public static JsonObject ResultExample(Meeting meeting, StepContext context) =>
         new()
         {
             [MeetingFields.Roll] = new JsonArray([
@@ -207,7 +207,7 @@ internal static class MeetingForm
     /// Fills in missing roll states from the register, or from the state given for everybody else. If no motions are given, all motions
     /// were put.
     /// </summary>
-    public static JsonElement Filled(Meeting meeting, StepContext context)
+    public static JsonElement WithDefaults(Meeting meeting, StepContext context)
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
             return context.Typed;
@@ -368,7 +368,7 @@ internal static class MeetingForm
     }
 
     /// <summary>Returns the counts of a motion; null: it was not put.</summary>
-    public static MotionCount? Counted(
+    public static MotionCount? CountMotion(
         Meeting meeting,
         StepContext context,
         Motion motion,

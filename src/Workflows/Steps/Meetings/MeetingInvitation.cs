@@ -18,7 +18,7 @@ internal static class MeetingInvitation
     /// <summary>The invitation; one that takes the place of another says what has changed, and why.</summary>
     public static MeetingCalled Convened(Meeting meeting, StepContext context, JsonElement data)
     {
-        var before = MeetingForm.Earlier(meeting, context);
+        var before = MeetingForm.EarlierInvitation(meeting, context);
         return Of(meeting, context, MeetingNews.Convened, Value.At(data, MeetingFields.PlannedOn).Day!.Value, data) with
         {
             Changed = Value.At(before, MeetingFields.PlannedOn).IsEmpty ? null : Changes(before, data),
@@ -157,7 +157,7 @@ internal static class MeetingInvitation
 
     /// <summary>"ngày họp 03/01/2027 → 05/01/2027".</summary>
     private static Text Change(Text label, Value before, Value now) =>
-        DayNames.Within(label) is var name && before.IsEmpty
+        DayNames.InSentence(label) is var name && before.IsEmpty
             ? new($"{name.Vi} {now.Print()}", $"{name.En} {now.Print()}")
             : new($"{name.Vi} {before.Print()} → {now.Print()}", $"{name.En} {before.Print()} → {now.Print()}");
 

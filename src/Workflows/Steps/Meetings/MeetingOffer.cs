@@ -14,7 +14,7 @@ internal static class MeetingOffer
     private static OfferedSheet Build(Meeting meeting, StepContext context)
     {
         var errors = new Errors([]);
-        var roll = MeetingForm.Roll(meeting, context, MeetingForm.Filled(meeting, context), errors);
+        var roll = MeetingForm.Roll(meeting, context, MeetingForm.WithDefaults(meeting, context), errors);
         var members = MeetingForm.Members(meeting, context);
         var quorum = meeting.Quorum is { } share ? context.Rule(share).Threshold : null;
         var baseIfAbsent = MeetingForm.Base(meeting, context, quorum?.Base, RollWith(members, RollStates.Absent));
@@ -91,7 +91,7 @@ internal static class MeetingOffer
             // the items of a sitting have their own quorums
             Result =
                 errors.IsEmpty && context.Case.Agenda is not { IsEmpty: false }
-                    ? meeting.Measured(context, context.Typed, count.Words)
+                    ? meeting.WithLengthNote(context, context.Typed, count.Words)
                     : null,
         };
     }
@@ -109,6 +109,6 @@ internal static class MeetingOffer
         {
             { TemporaryHere: true } => new("sinh hoạt tạm thời", "here for a time"),
             { State: MemberStates.Probationary } => new("dự bị", "probationary"),
-            _ => RollStates.KnownOf(member) is { } state ? DayNames.Within(RollStates.Of(state)) : null,
+            _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Of(state)) : null,
         };
 }

@@ -82,6 +82,6 @@ internal static class MeetingPack
         {
             { TemporaryHere: true } => "sinh hoạt tạm thời, không bầu",
             { State: MemberStates.Probationary } => "dự bị, không bầu",
-            _ => RollStates.KnownOf(member) is { } state ? DayNames.Within(RollStates.Of(state)).Vi : null,
+            _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Of(state)).Vi : null,
         };
 }

@@ -56,7 +56,7 @@ internal static class MeetingRecord
     }
 
     /// <summary>Returns the part of the record that is kept when the next meeting does not take place.</summary>
-    public static JsonElement? Kept(JsonElement? before) =>
+    public static JsonElement? SessionsOnly(JsonElement? before) =>
         before is { } record && Value.At(record, Sessions) is { IsEmpty: false } sessions
             ? JsonSerializer.SerializeToElement(new JsonObject { [Sessions] = sessions.ToJson() })
             : null;

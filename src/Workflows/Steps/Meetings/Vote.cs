@@ -35,7 +35,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override VotingBody Voters => Body;
 
-    internal override ImmutableArray<Field> Sheet(StepContext context) =>
+    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
         Forms.IsEmpty ? Fields : [.. Fields.Select(WithPermittedForms)];
 
     private Field WithPermittedForms(Field field) =>
@@ -68,16 +68,16 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Step("reroute", Reroute),
         ];
 
-    internal static readonly ImmutableArray<RecordPath> Found =
+    internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("base", RecordPath.Number, new("Số người được tính", "Members counted")),
         new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
         new("presentNeeded", RecordPath.Number, new("Số người cần có mặt", "Members who must be present")),
     ];
 
-    public override ImmutableArray<RecordPath> Paths => Found;
+    public override ImmutableArray<RecordPath> Paths => ResultPaths;
 
-    internal override IEnumerable<RecordPath> PaperWords => [.. base.PaperWords, .. OnPaper, .. MinutesPaths.OfVote];
+    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, .. OnPaper, .. MinutesPaths.OfVote];
 
     private static readonly ImmutableArray<RecordPath> OnPaper =
     [
@@ -145,9 +145,9 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             Vote = vote,
             Numbers =
             [
-                new("base", Found[0].Label, vote.Base.Size),
-                new("needed", Found[1].Label, vote.Needed),
-                new("presentNeeded", Found[2].Label, vote.QuorumNeeded),
+                new("base", ResultPaths[0].Label, vote.Base.Size),
+                new("needed", ResultPaths[1].Label, vote.Needed),
+                new("presentNeeded", ResultPaths[2].Label, vote.QuorumNeeded),
             ],
             Rows = OfferedRows.Of(vote.Base),
             Result = Value.At(context.Typed, VoteSheetFields.For).IsEmpty
@@ -240,7 +240,8 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         return new Settled(outcome, words) { Vote = record, TookPlace = outcome != NoMeeting };
     }
 
-    internal override void Lay(JsonObject example, JsonObject shortForm) => VoteSheetFields.Lay(example, shortForm);
+    internal override void ApplyShortForm(JsonObject example, JsonObject shortForm) =>
+        VoteSheetFields.ApplyShortForm(example, shortForm);
 }
 
 internal static class VoteKind
@@ -275,7 +276,7 @@ internal static class VoteKind
         Paths =
         [
             new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
-            .. Vote.Found,
+            .. Vote.ResultPaths,
         ],
         IsHuman = true,
         Outcomes =

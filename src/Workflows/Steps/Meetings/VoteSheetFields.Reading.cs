@@ -60,7 +60,7 @@ public static partial class VoteSheetFields
     }
 
     /// <summary>Applies a scenario's short form of the counts: <c>for</c>, <c>of</c> and any other field that differs.</summary>
-    internal static void Lay(JsonObject example, JsonObject shortForm)
+    internal static void ApplyShortForm(JsonObject example, JsonObject shortForm)
     {
         string[] ballots = [Present, Issued, Collected, Valid];
         if (shortForm[Form]?.GetValue<string>() == MemberCard)

@@ -72,11 +72,11 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
             ?
             [
                 .. context
-                    .Standing.At(rows)
+                    .StoredValues.At(rows)
                     .Items.OfType<ObjectValue>()
                     .Select(row => Value.At(row.Json, path[(rows.Length + 1)..])),
             ]
-            : context.Standing.At(path).Items;
+            : context.StoredValues.At(path).Items;
 
     /// <summary>Returns a contender for each row that has a name.</summary>
     public ImmutableArray<Contender> In(StepContext context)
@@ -100,7 +100,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         var places =
             Places is PathTerm { Path: var path } && RowsOf(path) is not null && RowOf(context, group) is { } row
                 ? Cells(context, path).ElementAtOrDefault(row)
-                : Places.Of(context.Standing.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
+                : Places.Of(context.StoredValues.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
         return Math.Max(0, places?.Whole ?? 0);
     }
 

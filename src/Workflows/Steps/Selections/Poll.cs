@@ -38,9 +38,9 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override Text? Act => new("Ký và chuyển kết quả lấy phiếu", "Sign and send the result of the poll");
-    internal override IEnumerable<RecordPath> PaperWords => [.. base.PaperWords, MinutesPaths.Tally];
+    internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, MinutesPaths.Tally];
 
-    public override ImmutableArray<RecordPath> Paths => PollKind.Found;
+    public override ImmutableArray<RecordPath> Paths => PollKind.ResultPaths;
 
     internal override ImmutableArray<Field> OwnFields =>
         Candidates.Group is not null
@@ -73,7 +73,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         return form;
     }
 
-    internal override ImmutableArray<Field> Sheet(StepContext context) =>
+    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
         TieChoice.Ask(
             Fields,
             StepContext.Try(() => HasQuorum(context, context.Typed) ? Shortlists(context, context.Typed) : null, out _)
@@ -105,7 +105,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     }
 
     /// <summary>Applies a scenario's short form: <c>summoned</c>, <c>present</c> and the <c>votes</c> in the order of the names.</summary>
-    internal override void Lay(JsonObject example, JsonObject shortForm)
+    internal override void ApplyShortForm(JsonObject example, JsonObject shortForm)
     {
         JsonNode? total = null;
         foreach (var id in PollFields.Totals)
@@ -116,7 +116,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             )
         )
             row![PollFields.Votes] = votes?.DeepClone();
-        base.Lay(example, shortForm);
+        base.ApplyShortForm(example, shortForm);
         example.Remove(PollFields.Votes);
     }
 

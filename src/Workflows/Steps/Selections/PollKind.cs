@@ -7,7 +7,7 @@ internal static class PollKind
     private const string One = "one";
     private const string Each = "each";
 
-    public static readonly ImmutableArray<RecordPath> Found =
+    public static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
         new("advises", RecordPath.YesNo, new("Phiếu chỉ để tham khảo", "The poll only advises")),
@@ -37,7 +37,11 @@ internal static class PollKind
         Icon = "user-check",
         IsHuman = true,
         ToldAs = "poll",
-        Paths = [new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")), .. Found],
+        Paths =
+        [
+            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            .. ResultPaths,
+        ],
         Outcomes =
         [
             new(Poll.Passed, new("Có người đạt", "Somebody passed")) { Computed = true },

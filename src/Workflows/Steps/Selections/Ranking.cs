@@ -27,7 +27,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     public override bool StandsAlone => true;
     public override bool HasPrivateRecord => true;
     public override Text? Act => new("Xác nhận bảng xếp hạng", "Confirm the ranking");
-    public override ImmutableArray<RecordPath> Paths => RankingKind.Found;
+    public override ImmutableArray<RecordPath> Paths => RankingKind.ResultPaths;
     internal override ImmutableArray<Field> OwnFields =>
         [.. TieChoice.Fields.Select(tieField => tieField with { Private = true })];
 
@@ -43,7 +43,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             .. Use.Rule<CountRule>("minimum", Minimum),
         ];
 
-    internal override ImmutableArray<Field> Sheet(StepContext context) =>
+    internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
         TieChoice.Ask(Fields, StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
 
     internal override JsonObject Example(StepContext context) =>
@@ -189,7 +189,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             :
             [
                 .. FromLastVisit(context, "droppedOut")
-                    .Union(Without.Of(context.Standing).Items.Select(code => code.Print())),
+                    .Union(Without.Of(context.StoredValues).Items.Select(code => code.Print())),
             ];
 
     private IEnumerable<string> FromLastVisit(StepContext context, string path) =>

@@ -27,7 +27,7 @@ internal static class RankingKind
         Label = new("Người đủ điểm xếp sau", "Who comes next"),
     };
 
-    public static readonly ImmutableArray<RecordPath> Found =
+    public static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("candidates", RecordPath.Number, new("Số người được xét", "Candidates")),
         Passed,
@@ -46,7 +46,7 @@ internal static class RankingKind
     {
         Icon = "list-checks",
         IsHuman = true,
-        Paths = Found,
+        Paths = ResultPaths,
         Outcomes = [.. PollKind.Kind.Outcomes.Where(outcome => outcome.Id != Outcome.NoMeeting)],
         Ports = StepKind.Overdue,
         Inputs =

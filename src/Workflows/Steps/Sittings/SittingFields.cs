@@ -100,7 +100,7 @@ public static class SittingFields
     ];
 
     /// <summary>A meeting's fields as a sitting asks them.</summary>
-    internal static ImmutableArray<Field> Fitted(ImmutableArray<Field> ofMeeting) =>
+    internal static ImmutableArray<Field> Adapt(ImmutableArray<Field> ofMeeting) =>
         [
             .. ofMeeting
                 .Where(field =>

@@ -11,7 +11,7 @@ internal static class SittingForm
     public static JsonObject Start(Meeting meeting, StepContext context, JsonObject ofMeeting)
     {
         var agenda = new Sitting(context.Case, meeting).AgendaForm;
-        var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.Earlier(meeting, context);
+        var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.EarlierInvitation(meeting, context);
         foreach (var field in (string[])[MeetingFields.Time, MeetingFields.Place, MeetingFields.Agenda])
             if (Value.At(invitation, field).IsEmpty && Value.At(agenda, field) is { IsEmpty: false } planned)
                 ofMeeting[field] = planned.ToJson();

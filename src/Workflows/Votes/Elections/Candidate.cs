@@ -63,7 +63,7 @@ public static class Standing
     }
 
     /// <summary>"{name} không được ứng cử, nhận đề cử: {reasons}."</summary>
-    internal static TurnedAway Away(Candidate who, IEnumerable<string> reasons, DateOnly on, string organisation)
+    internal static TurnedAway Reject(Candidate who, IEnumerable<string> reasons, DateOnly on, string organisation)
     {
         // a barred person gets only this neutral sentence, without any other reason
         if (reasons.Contains(Barred))

@@ -83,7 +83,7 @@ public sealed record CandidateList(
     {
         var reasons = electorate.ReasonsAgainst(person);
         if (!reasons.IsEmpty)
-            rejected.Add(Standing.Away(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
+            rejected.Add(Standing.Reject(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
         return reasons.IsEmpty;
     }
 

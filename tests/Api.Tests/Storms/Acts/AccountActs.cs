@@ -90,7 +90,7 @@ internal static class AccountActs
         await turn.PostAsync(
             turn.Dice.OneOf([turn.Staff.Approver, .. heads]),
             "/api/approvals/confirm-account",
-            new { userName = account?.UserName, code = account is null ? "" : Confirmations.CodeOf(account) }
+            new { userName = account?.UserName, code = account is null ? "" : AccountConfirmations.CodeOf(account) }
         );
     }
 

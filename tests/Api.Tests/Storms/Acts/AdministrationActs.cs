@@ -208,7 +208,7 @@ internal static class AdministrationActs
 
     private static Task<Reply> UseAgainAsync(Turn turn)
     {
-        var retired = ShippedProcedure.Ids.Where(id => turn.Office.Reference.Definitions.LatestDrawn(id) is null);
+        var retired = ShippedProcedure.Ids.Where(id => turn.Office.Reference.Definitions.LatestEvenIfOff(id) is null);
         return turn.AdministerAsync($"/api/designer/procedures/{turn.Dice.Pick(retired) ?? "none"}/use-again");
     }
 

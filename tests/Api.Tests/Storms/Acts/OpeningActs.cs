@@ -64,12 +64,12 @@ internal static class OpeningActs
     /// <summary>Nothing is sent while the procedure is retired.</summary>
     public static async Task OpenAsync(Turn turn, string procedure)
     {
-        if (turn.Office.Reference.Definitions.LatestDrawn(procedure) is { } drawing)
+        if (turn.Office.Reference.Definitions.LatestEvenIfOff(procedure) is { } drawing)
             await OpenAsync(turn, drawing);
     }
 
     public static IEnumerable<Definition> Drawings(Turn turn) =>
-        turn.Office.Reference.Definitions.Drawn.OrderBy(drawn => drawn.Id, StringComparer.Ordinal);
+        turn.Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(drawn => drawn.Id, StringComparer.Ordinal);
 
     private static int SizeOfReach(Turn turn, PersonId person) =>
         turn.Tree.PostsOf(person, turn.Today).Max(post => turn.Tree.WithinAt(post.Organisation, turn.Today).Count());

@@ -65,17 +65,17 @@ internal sealed class IssuedPapers(Office office)
     {
         var seen = (
             await office.Get<CaseStore>().FindAsync(new Staff(office).ViewerOf(reader).ForReads(), @case)
-        )?.Drawings;
+        )?.Definitions;
         return JsonSerializer.Serialize(
             new
             {
-                seen?.Whole,
+                seen?.ShowsSecrets,
                 seen?.Only,
-                Disclosed = seen?.Whole == true ? null : seen?.Disclosed,
+                Disclosed = seen?.ShowsSecrets == true ? null : seen?.Disclosed,
             }
         );
     }
 
     private Task<PrintedPaperView?> PrintAsync(CaseId @case, PersonId reader, string paper) =>
-        office.Get<PaperQueries>().OneAsync(new Staff(office).ViewerOf(reader), @case, paper, Language.Vietnamese);
+        office.Get<PaperQueries>().FindAsync(new Staff(office).ViewerOf(reader), @case, paper, Language.Vietnamese);
 }

@@ -5,11 +5,11 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <summary>Collects what a reader should see first: remarks, returns, corrections, and answers that were not plain agreement.</summary>
 internal static class Attention
 {
-    public static IReadOnlyList<AttentionView> Of(Recorded recorded, FieldWords words, ViewContext context)
+    public static IReadOnlyList<AttentionView> Of(RecordedContent recorded, FieldWords words, ViewContext context)
     {
-        var opinions = Saying
+        var opinions = Opinion
             .In(recorded, words, context)
-            .Where(opinion => opinion.Own || !opinion.Agrees && opinion.Step?.Last.Straight != false)
+            .Where(opinion => opinion.IsComment || !opinion.Agrees && opinion.Step?.Last.IsOnMainPath != false)
             .Select(opinion => new AttentionView(
                 opinion.Verdict is null ? opinion.By : $"{opinion.By} – {opinion.Verdict}",
                 opinion.Words,
@@ -27,7 +27,7 @@ internal static class Attention
 
     private static AttentionView? DescribeCorrection(RecordedStep step, FieldWords words, ViewContext context)
     {
-        if (step.Rounds is not [.., var before, var last])
+        if (step.Submissions is not [.., var before, var last])
             return null;
         var changed = last
             .Fields.Where(field =>
@@ -37,7 +37,7 @@ internal static class Attention
             )
             .Select(field => context.Say(field.Label))
             .ToArray();
-        var name = Words.Step(last.Step, last.Drawn, context).Name;
+        var name = CaseLabels.Step(last.Step, last.Definition, context).Name;
         return changed.Length == 0
             ? null
             : new AttentionView(

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Cases.Content;
 /// Reads the recorded content of a case for one viewer. It reads the case once, with storage's access check, and takes missing names from
 /// the register.
 /// </summary>
-public sealed class ContentQueries(CaseStore cases, MemberStore members, FileStore files, Views views)
+public sealed class ContentQueries(CaseStore cases, MemberStore members, FileStore files, ViewContexts views)
 {
     public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
@@ -36,9 +36,9 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
             || !found.State.WorkItems.TryGetValue(key.Item, out var item)
         )
             return null;
-        return (await LoadContentAsync(found, views.Context(viewer, language))).Before(
+        return (await LoadContentAsync(found, views.Context(viewer, language))).ForDecision(
             item.Step,
-            DossierViews.Of(found.State, found.Drawing, views.Context(viewer, language))
+            DossierViews.Of(found.State, found.Definition, views.Context(viewer, language))
         );
     }
 
@@ -57,9 +57,9 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
 
     private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context)
     {
-        var definition = found.Drawing;
-        var recorded = Recorded.Of(found.Entries, definition, found.Drawings.Find);
-        var people = await members.NamesAsync(FieldWords.Strangers(recorded, context));
+        var definition = found.Definition;
+        var recorded = RecordedContent.Of(found.Entries, definition, found.Definitions.Find);
+        var people = await members.NamesAsync(FieldWords.UnnamedMembers(recorded, context));
         var names = HasFiles(recorded)
             ? await files.NamesAsync(found.State.Id)
             : ImmutableDictionary<string, string>.Empty;
@@ -76,9 +76,9 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
         );
     }
 
-    private static bool HasFiles(Recorded recorded) =>
+    private static bool HasFiles(RecordedContent recorded) =>
         recorded
-            .Steps.SelectMany(step => step.Rounds)
+            .Steps.SelectMany(step => step.Submissions)
             .Any(round =>
                 round.Fields.Any(field =>
                     (

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <param name="files">names of files by their ids</param>
 /// <param name="papers">by the entry that made them</param>
 internal sealed class ContentViews(
-    Recorded recorded,
+    RecordedContent recorded,
     CaseState @case,
     ViewContext context,
     FieldWords words,
@@ -23,7 +23,7 @@ internal sealed class ContentViews(
     public ContentView All()
     {
         var opening = Opening;
-        var byContent = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.Says);
+        var byContent = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.HasContent);
         return new ContentView(
             Attention.Of(recorded, words, context),
             SubjectSection(),
@@ -32,7 +32,7 @@ internal sealed class ContentViews(
                 .. byContent[false]
                     .Reverse()
                     .Select(step => new BareStepView(
-                        Words.Step(step.Last.Step, step.Last.Drawn, context).Name,
+                        CaseLabels.Step(step.Last.Step, step.Last.Definition, context).Name,
                         step.Last.Entry.At.Day
                     )),
             ]
@@ -46,14 +46,15 @@ internal sealed class ContentViews(
 
     /// <summary>Returns what was sent with one task, without later changes.</summary>
     public ContentStepView? Sent(int workItem) =>
-        recorded.Steps.SelectMany(step => step.Rounds).LastOrDefault(round => round.WorkItem == workItem) is { } round
+        recorded.Steps.SelectMany(step => step.Submissions).LastOrDefault(round => round.WorkItem == workItem)
+            is { } round
             ? Describe(new RecordedStep(round.Step, [round]))
             : null;
 
     /// <summary>Returns what a person should read before deciding at a step.</summary>
-    public DecisionView Before(string decisionStep, DossierView dossier)
+    public DecisionView ForDecision(string decisionStep, DossierView dossier)
     {
-        var opinions = Saying
+        var opinions = Opinion
             .In(recorded, words, context)
             .Select(opinion => new SaidView(opinion.Words, opinion.By, opinion.Verdict, opinion.Agrees))
             .Distinct()
@@ -61,7 +62,7 @@ internal sealed class ContentViews(
         var last = recorded
             .Steps.TakeLast(MaxRecentSteps)
             .Select(step =>
-                $"{Words.Step(step.Last.Step, step.Last.Drawn, context).Name} {step.Last.Entry.At.Day.Print()}"
+                $"{CaseLabels.Step(step.Last.Step, step.Last.Definition, context).Name} {step.Last.Entry.At.Day.Print()}"
             );
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(field => field is { Type: FieldType.File, Private: false })
@@ -136,7 +137,7 @@ internal sealed class ContentViews(
     private IEnumerable<RecordedStep> StepsBefore(string at) =>
         recorded
             .Steps.Reverse()
-            .Where(step => step is { Says: true, Last.Node: { Opens: false } node } && node.Id != at);
+            .Where(step => step is { HasContent: true, Last.Node: { Opens: false } node } && node.Id != at);
 
     /// <param name="brief">leaves out identity fields and private fields, because no decision depends on them</param>
     public ContentStepView Describe(RecordedStep step, bool brief = false)
@@ -150,8 +151,8 @@ internal sealed class ContentViews(
                 );
         return new ContentStepView(
             step.Id,
-            Words.Step(last.Step, last.Drawn, context),
-            [.. step.Rounds.Reverse().Select(Describe)],
+            CaseLabels.Step(last.Step, last.Definition, context),
+            [.. step.Submissions.Reverse().Select(Describe)],
             [
                 .. last
                     .Fields.Where(field => !brief || field is { Identity: false, Private: false })
@@ -160,7 +161,11 @@ internal sealed class ContentViews(
                 .. AnswersOf(step),
             ],
             last.Explanation is { } words ? context.Say(words) : null,
-            [.. step.Rounds.SelectMany(round => papers[round.Entry.Number]).Where(paper => paper.Step == last.Step)],
+            [
+                .. step
+                    .Submissions.SelectMany(round => papers[round.Entry.Number])
+                    .Where(paper => paper.Step == last.Step),
+            ],
             replaced
         );
     }
@@ -170,7 +175,7 @@ internal sealed class ContentViews(
     {
         ContentRowView[] rows =
         [
-            .. Saying
+            .. Opinion
                 .Answers(step, words, context)
                 .Select(answer => new ContentRowView(
                     [Cell(answer.By), Cell(answer.Verdict), Cell(answer.Words)],
@@ -196,22 +201,22 @@ internal sealed class ContentViews(
         static ContentValueView Cell(string? text) => new(text ?? "", null, []);
     }
 
-    private ContentRoundView Describe(Round round) =>
+    private ContentRoundView Describe(StepSubmission round) =>
         new(
             round.Entry.At.Day,
             round.Author.Person is null ? context.Say(round.Author.PersonName, "System") : round.Author.PersonName,
             round.Author.Role is { } role ? context.Role(role) : null,
             round.OnBehalf,
-            round.Ended is { } outcome ? context.Say(outcome.Label) : null,
+            round.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null,
             round.Comment is { Length: > 0 } comment ? comment : null,
-            round.ReturnTo is { } to ? Words.Step(to, round.Drawn, context).Name : null
+            round.ReturnTo is { } to ? CaseLabels.Step(to, round.Definition, context).Name : null
         );
 
     private ContentFieldView? Describe(Field field, RecordedStep step)
     {
         var last = step.Last;
-        var earlier = step.Rounds.Reverse().Skip(1);
-        var label = context.Say(context.Worded(field, @case, last.Drawn).Label);
+        var earlier = step.Submissions.Reverse().Skip(1);
+        var label = context.Say(context.WithSafeLabels(field, @case, last.Definition).Label);
         if (field.Type != FieldType.Repeat)
         {
             var value = Describe(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
@@ -237,7 +242,7 @@ internal sealed class ContentViews(
     }
 
     /// <param name="before">the values in earlier rounds, newest first</param>
-    private ContentValueView Describe(Field field, JsonElement data, Round round, IEnumerable<string> before)
+    private ContentValueView Describe(Field field, JsonElement data, StepSubmission round, IEnumerable<string> before)
     {
         var text = words.Of(field, data, round);
         var old = before.FirstOrDefault(earlier => earlier != text);
@@ -254,7 +259,7 @@ internal sealed class ContentViews(
     }
 
     /// <summary>Returns the rows of a repeat. Each row is compared with the earlier row that has the most cells in common with it.</summary>
-    private List<ContentRowView> Rows(Field repeat, Round last, Round? earlier)
+    private List<ContentRowView> Rows(Field repeat, StepSubmission last, StepSubmission? earlier)
     {
         var old = RowsAt(repeat, earlier)
             .Select(
@@ -304,7 +309,7 @@ internal sealed class ContentViews(
         return views;
     }
 
-    private static JsonElement[] RowsAt(Field repeat, Round? round) =>
+    private static JsonElement[] RowsAt(Field repeat, StepSubmission? round) =>
         round?.At(repeat.Id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
 
     private string Heading() =>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <param name="people">names of members who hold no post</param>
 /// <param name="case">people who have work in this case may see private values</param>
 internal sealed class FieldWords(
-    Recorded recorded,
+    RecordedContent recorded,
     ViewContext context,
     IReadOnlyDictionary<PersonId, string> people,
     CaseState @case
@@ -19,7 +19,7 @@ internal sealed class FieldWords(
     private const int UnmaskedLength = 4;
 
     /// <summary>Returns the field's value as text; empty if it has no value.</summary>
-    public string Of(Field field, JsonElement data, Round round)
+    public string Of(Field field, JsonElement data, StepSubmission round)
     {
         if (FieldViews.At(data, field.Id) is not { } value)
             return "";
@@ -42,18 +42,18 @@ internal sealed class FieldWords(
         : "••••";
 
     /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
-    public static IReadOnlyCollection<PersonId> Strangers(Recorded recorded, ViewContext context) =>
+    public static IReadOnlyCollection<PersonId> UnnamedMembers(RecordedContent recorded, ViewContext context) =>
         FormMembers.WithoutKnownName(
-            recorded.Steps.SelectMany(step => step.Rounds).Select(round => (round.Fields, round.Data)),
+            recorded.Steps.SelectMany(step => step.Submissions).Select(round => (round.Fields, round.Data)),
             context
         );
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
-    private string? ChoiceLabel(string from, JsonElement value, Round round)
+    private string? ChoiceLabel(string from, JsonElement value, StepSubmission round)
     {
         var id = Value.From(value).Print();
         if (from == "dossier-codes")
-            return context.Say(round.Drawn.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Another paper"));
+            return context.Say(round.Definition.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Another paper"));
         if (
             from.Split('.') is not [var step, var repeat]
             || !int.TryParse(id, CultureInfo.InvariantCulture, out var number)
@@ -62,7 +62,7 @@ internal sealed class FieldWords(
         if (step == "from")
             step = round.From ?? "";
         var source = recorded
-            .Steps.SelectMany(recordedStep => recordedStep.Rounds)
+            .Steps.SelectMany(recordedStep => recordedStep.Submissions)
             .Where(earlier => earlier.Step == step && earlier.Entry.Number < round.Entry.Number)
             .MaxBy(earlier => earlier.Entry.Number);
         if (

@@ -14,7 +14,7 @@ internal static class KeyFacts
 
     /// <param name="decisionStep">the step that is being decided</param>
     public static IReadOnlyList<KeyFactView> Of(
-        Recorded recorded,
+        RecordedContent recorded,
         CaseState @case,
         string decisionStep,
         FieldWords words,
@@ -45,7 +45,7 @@ internal static class KeyFacts
             ];
     }
 
-    private static IEnumerable<KeyFactView> MarkedFacts(Round round, FieldWords words, ViewContext context)
+    private static IEnumerable<KeyFactView> MarkedFacts(StepSubmission round, FieldWords words, ViewContext context)
     {
         if (round.Node is { Key: true } && Result(round, context) is { } result)
             yield return result;
@@ -61,9 +61,9 @@ internal static class KeyFacts
                 yield return new(context.Say(keyField.Label), text, Name(round, context));
     }
 
-    private static KeyFactView? Result(Round round, ViewContext context)
+    private static KeyFactView? Result(StepSubmission round, ViewContext context)
     {
-        if (round.Ended is not { } outcome)
+        if (round.ChosenOutcome is not { } outcome)
             return null;
         var result = round switch
         {
@@ -75,7 +75,7 @@ internal static class KeyFacts
     }
 
     /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>
-    private static DateOnly DayOf(Round round) =>
+    private static DateOnly DayOf(StepSubmission round) =>
         round.Entry.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == round.Step)?.On
         ?? round.Entry.At.Day;
 
@@ -88,7 +88,7 @@ internal static class KeyFacts
     /// <summary>
     /// Counts the rows of a repeat by answer: "3/3 Rõ", "2 Tán thành, 1 Ý kiến khác". For a list of people, returns their names.
     /// </summary>
-    private static string SummariseRows(Field repeat, Round round, FieldWords words)
+    private static string SummariseRows(Field repeat, StepSubmission round, FieldWords words)
     {
         if (round.At(repeat.Id) is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() == 0)
             return "";
@@ -109,5 +109,6 @@ internal static class KeyFacts
             : string.Join(", ", answers.Select(pair => $"{pair.Value} {pair.Key}"));
     }
 
-    private static string Name(Round round, ViewContext context) => Words.Step(round.Step, round.Drawn, context).Name;
+    private static string Name(StepSubmission round, ViewContext context) =>
+        CaseLabels.Step(round.Step, round.Definition, context).Name;
 }

@@ -18,7 +18,7 @@ public sealed class StartQueries(
     CaseStore cases,
     MemberStore members,
     ChoiceQueries choices,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>Returns the procedures that the viewer's posts may start somewhere. It does not read the database.</summary>
@@ -90,7 +90,7 @@ public sealed class StartQueries(
             Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? periods.LastOrDefault(),
             MayStart = places.Length > 0,
             IsInUse = context.Uses(candidate => candidate.Id == definition.Id),
-            Starters = string.Join(", ", roles.Select(context.RoleWithin)),
+            Starters = string.Join(", ", roles.Select(context.RoleInSentence)),
         };
         if (!form.MayStart)
             return form;

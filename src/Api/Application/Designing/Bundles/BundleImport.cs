@@ -15,7 +15,7 @@ public sealed class BundleImport(
     ReferenceDataCache referenceData,
     OverrideExchange overrides,
     ScenarioStore scenarios,
-    DefinitionWork definitions,
+    DefinitionCommands definitions,
     CaseClock clock
 )
 {
@@ -108,7 +108,7 @@ public sealed class BundleImport(
         var reason = $"Nhập cùng quy trình “{incoming.Name}”";
         var refusal =
             lines.Length == 0 ? null : await overrides.EnterAsync(viewer, lines, reason, CancellationToken.None);
-        var awaitsApproval = refusal?.Code == TwoPersonRule.Waits.Code;
+        var awaitsApproval = refusal?.Code == TwoPersonRule.AwaitsApproval.Code;
         return refusal is null || awaitsApproval
             ? (new(procedure, awaitsApproval, saved.Stored!.Version.Revision), null)
             : (null, refusal);

@@ -42,7 +42,7 @@ internal sealed class PendingOverrides
         Entries =
         [
             .. OverrideFileReader
-                .EntriesOf(changes, current.Own)
+                .EntriesOf(changes, current.Overrides)
                 .Select(entry => Completed(entry, ReasonOf(draft), context)),
         ];
     }
@@ -59,7 +59,7 @@ internal sealed class PendingOverrides
     /// <summary>Returns the entries that restore what a publication has replaced. A later entry for the same day stays.</summary>
     public static OwnEntry[] Undoing(Definition published, ReferenceData current, DateOnly today)
     {
-        var layer = current.Own;
+        var layer = current.Overrides;
         var entered = layer.Entries.Where(entry => entry.Reason == ReasonOf(published)).ToArray();
         var layerBefore = OwnLayer.Empty.With(layer.Entries.Except(entered));
         var context = current.ContextOn(today);

@@ -43,11 +43,13 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         var rehearsal = RehearsalPlaces
             .SampleSubjects(definition, Simulations.TablesOf(data), office.Today)
             .Select(subject => new ScenarioGiven(office.Today, Subject: subject))
-            .Select(given => Rehearsal.Of(definition, given, GroundOf(given), data.Definitions.Drawn, default))
+            .Select(given =>
+                Rehearsal.Of(definition, given, GroundOf(given), data.Definitions.PublishedOrSwitchedOff, default)
+            )
             .FirstOrDefault(opened => opened is not null);
         if (rehearsal is null)
             return [NotRehearsed];
-        var gaps = new PaperGaps(definition, office.Press.On(data.Own, office.Today), office.Press.Citations);
+        var gaps = new PaperGaps(definition, office.Press.On(data.Overrides, office.Today), office.Press.Citations);
         return from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
             let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
             select procedure.File.At(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
@@ -77,7 +79,13 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         try
         {
             var ground = GroundOf(variant.Given);
-            var run = ScenarioRun.Of(file.Scenario!, variant, ground, data.Definitions.Drawn, checksReplay: false);
+            var run = ScenarioRun.Of(
+                file.Scenario!,
+                variant,
+                ground,
+                data.Definitions.PublishedOrSwitchedOff,
+                checksReplay: false
+            );
             var failures =
                 from failure in run.Failures
                 let step = $"{path}.steps[{failure.Step - 1}]"

@@ -24,7 +24,7 @@ internal sealed class SampleOffice
             new Calendars(files.Calendar, []),
             shipped.Rules,
             shipped.Competence,
-            DefinitionBook.Empty,
+            DefinitionCatalogue.Empty,
             Province: null
         )
         {
@@ -35,7 +35,7 @@ internal sealed class SampleOffice
         Today = today;
     }
 
-    public PaperPress Press { get; }
+    public TemplateCatalogue Press { get; }
     public DateOnly Today { get; }
 
     public PendingOverrides OverridesIn(Definition definition) => new(definition, data, Today);
@@ -46,7 +46,7 @@ internal sealed class SampleOffice
         var others = procedures.Where(other => other.Id != definition.Id);
         return OverridesIn(definition).Applied with
         {
-            Definitions = DefinitionBook.Empty.With([.. others, definition]),
+            Definitions = DefinitionCatalogue.Empty.With([.. others, definition]),
         };
     }
 }

@@ -82,7 +82,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         };
     }
 
-    private DescribedWay[] PathsOf(NumberedStep step)
+    private DescribedPath[] PathsOf(NumberedStep step)
     {
         var node = definition[step.Id];
         var exits = node.Ports.SelectMany(port =>
@@ -92,7 +92,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         [
             .. exits
                 .GroupBy(exit => exit.To, exit => StepWords.PortName(definition, node, exit.Port, context))
-                .Select(path => new DescribedWay(
+                .Select(path => new DescribedPath(
                     string.Join("; ", path),
                     steps[path.Key].Number,
                     definition[path.Key].Label.Vi,

@@ -32,7 +32,7 @@ public sealed record DescribedList(string Title, IReadOnlyList<string> Items);
 
 public sealed record DescribedPhase(string Title, IReadOnlyList<DescribedStep> Steps);
 
-public sealed record DescribedStep(string Number, string Name, bool IsMain, IReadOnlyList<DescribedWay> Ways)
+public sealed record DescribedStep(string Number, string Name, bool IsMain, IReadOnlyList<DescribedPath> Ways)
 {
     public required string Who { get; init; }
 
@@ -45,7 +45,7 @@ public sealed record DescribedStep(string Number, string Name, bool IsMain, IRea
 
 /// <summary>The outcomes of a step that lead to one target.</summary>
 /// <param name="Branch">the numbers of the lettered steps that leave the main path here</param>
-public sealed record DescribedWay(
+public sealed record DescribedPath(
     string Outcomes,
     string Number,
     string Name,

@@ -10,7 +10,7 @@ public sealed class ProcedureDescriptions(
     DefinitionStore definitions,
     DefinitionVersionStore versions,
     VersionComparison comparison,
-    Views views
+    ViewContexts views
 )
 {
     /// <param name="draft">the latest version, published or not, with its restricted steps</param>

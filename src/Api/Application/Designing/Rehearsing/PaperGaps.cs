@@ -8,7 +8,7 @@ using Procedures.Simulation;
 namespace Procedures.Api.Application.Designing.Rehearsing;
 
 /// <summary>Prints the papers of a rehearsal, and finds the fields of forms that leave a dotted line.</summary>
-internal sealed partial class PaperGaps(Definition draft, PaperType templates, Citations citations)
+internal sealed partial class PaperGaps(Definition draft, TemplateSet templates, Citations citations)
 {
     private const int MaxNamedFields = 4;
     private const int MaxPaths = 6;
@@ -27,11 +27,16 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
             var papers = SimulatedPapers
                 .Of(moment.Run.Province, citations, moment.Run.Case)
                 .Where(printed => printed.Paper.Step == moment.Node);
-            foreach (var (_, paper, writer) in papers.Where(printed => !reported.Contains(printed.Paper.Drawn)))
+            foreach (var (_, paper, writer) in papers.Where(printed => !reported.Contains(printed.Paper.Definition)))
             {
-                var gaps = GapsIn(paper.Drawn, writer);
-                if (gaps.Length > 0 && reported.Add(paper.Drawn))
-                    yield return new(FindingKind.GapInPaper, moment.Node, Sentence(paper.Drawn, gaps), moment.Steps);
+                var gaps = GapsIn(paper.Definition, writer);
+                if (gaps.Length > 0 && reported.Add(paper.Definition))
+                    yield return new(
+                        FindingKind.GapInPaper,
+                        moment.Node,
+                        Sentence(paper.Definition, gaps),
+                        moment.Steps
+                    );
             }
         }
     }
@@ -40,13 +45,13 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
     private static IEnumerable<PaperMoment> Shortest(IEnumerable<PaperMoment> moments) =>
         moments.OrderBy(moment => moment.Steps.Count).Take(MaxPaths);
 
-    private PaperField[] GapsIn(PrintedPaper paper, PaperWriter writer)
+    private PaperField[] GapsIn(PrintedPaper paper, MergeFieldBuilder writer)
     {
         if (!prepared.TryGetValue(paper, out var template))
             prepared[paper] = template = Prepare(paper);
         if (template.Fields.Length == 0)
             return [];
-        var printed = template.Engine.PrintMarked(TemplateTexts.Plain, writer.Write()).Html ?? "";
+        var printed = template.Engine.PrintMarked(TemplateTexts.Plain, writer.Build()).Html ?? "";
         var missing = BlankMarks.In(printed).Where(place => place is { IsBlank: true, IsExpected: false });
         return [.. template.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
     }

@@ -16,7 +16,7 @@ public sealed class Rehearsals(
     Simulations simulations,
     ReferenceDataCache referenceData,
     PersonStore people,
-    PaperPress press,
+    TemplateCatalogue press,
     CaseClock clock
 )
 {
@@ -79,7 +79,7 @@ public sealed class Rehearsals(
         && Rehearsal.HaveSamePaths(last.Draft, draft);
 
     private bool MayBlock(Definition draft) =>
-        referenceData.Current.Definitions.LatestDrawn(draft.Id) is not { } inForce
+        referenceData.Current.Definitions.LatestEvenIfOff(draft.Id) is not { } inForce
         || !Rehearsal.HaveSamePaths(inForce, draft);
 
     private static bool MayBlock(Definition draft, MoveRehearsal move) =>
@@ -155,7 +155,7 @@ public sealed class Rehearsals(
         string[] outcomes = [.. Rehearsal.OutcomesOf(draft)];
         if (run is not var (rehearsal, given))
             return new(Places.Length, null, [], outcomes.Length, outcomes, CutShort: false);
-        var templates = press.On(simulations.DataFor(draft).Own, clock.Today);
+        var templates = press.On(simulations.DataFor(draft).Overrides, clock.Today);
         var findings = rehearsal
             .Findings.Select(finding =>
                 finding.Kind == FindingKind.DeadEnd && !mayBlock ? finding with { Kind = FindingKind.Stop } : finding

@@ -14,14 +14,14 @@ internal static class SampleScenario
         var isDaily = definition.Start.Daily is not null;
         var subject = new JsonObject();
         if (isDaily)
-            subject["joinDate"] = Written.Iso(today.AddMonths(-11));
+            subject["joinDate"] = DisplayFormat.Iso(today.AddMonths(-11));
         else if (definition.SubjectKind == Subject.Member)
             subject["official"] = 5;
         var opening = isDaily ? WaitUntil(today.AddMonths(1)) : new JsonObject { ["do"] = "open" };
         var variant = new JsonObject
         {
             ["name"] = "preview",
-            ["given"] = new JsonObject { ["clock"] = Written.Iso(today), ["subject"] = subject },
+            ["given"] = new JsonObject { ["clock"] = DisplayFormat.Iso(today), ["subject"] = subject },
             ["steps"] = new JsonArray([opening, .. steps.Select(step => step.DeepClone())]),
         };
         var scenario = new JsonObject
@@ -52,5 +52,5 @@ internal static class SampleScenario
             ["outcome"] = outcome,
         };
 
-    public static JsonObject WaitUntil(DateOnly day) => new() { ["at"] = Written.Iso(day) };
+    public static JsonObject WaitUntil(DateOnly day) => new() { ["at"] = DisplayFormat.Iso(day) };
 }

@@ -23,12 +23,12 @@ internal sealed class SimulatedEmails(
         Calendars.Of(province.Calendar),
         province.Rules,
         province.Competence,
-        DefinitionBook.Empty,
+        DefinitionCatalogue.Empty,
         office.Province
     )
     {
         Shipped = office.Shipped,
-        Own = office.Own,
+        Overrides = office.Overrides,
     };
 
     /// <summary>One email for each recipient, who is named with their post.</summary>
@@ -39,7 +39,7 @@ internal sealed class SimulatedEmails(
     {
         var definition = mail.Case.Definition;
         var secrecy = Projection.ClassOf(mail.Of, mail.State.Class, definition);
-        var about = new MailSubject(
+        var about = new MailContext(
             mail.State,
             definition,
             referenceData,

@@ -23,7 +23,7 @@ public sealed class SimulationViews(
     Language language,
     MailAddresses addresses,
     ReferenceData current,
-    PaperPress press
+    TemplateCatalogue press
 )
 {
     private readonly Dictionary<PersonId, string> memberNames = run
@@ -67,7 +67,7 @@ public sealed class SimulationViews(
             Tokens = @case is null
                 ? []
                 : [.. @case.State.Tokens.Values.Select(token => new TokenView(token.Node, token.Fault))],
-            Coverage = Cover(
+            Coverage = CoverageOf(
                 Coverage.Of(
                     definition,
                     Province
@@ -121,7 +121,7 @@ public sealed class SimulationViews(
                 )),
         ];
 
-    public static CoverageView Cover(Coverage coverage) => new(coverage.Nodes, coverage.Ports);
+    public static CoverageView CoverageOf(Coverage coverage) => new(coverage.Nodes, coverage.Ports);
 
     /// <summary>Creates the view context of this viewer inside the simulation.</summary>
     private ViewContext ContextOf(Viewer viewer) =>
@@ -163,15 +163,15 @@ public sealed class SimulationViews(
             state.Number,
             CaseViews.Title(state, @case.Definition, context),
             context.Organisation(state.Organisation),
-            Words.Id(state.Status),
-            Words.State(state.Status, context),
+            CaseLabels.Id(state.Status),
+            CaseLabels.State(state.Status, context),
             state.Outcome,
-            Words.Outcome(state, @case.Definition, context),
-            [.. waiting.Select(step => Words.Step(step, @case.Definition, context))],
+            CaseLabels.Outcome(state, @case.Definition, context),
+            [.. waiting.Select(step => CaseLabels.Step(step, @case.Definition, context))],
             [
                 .. state.Faults.Select(token => new FaultView(
                     token.Id,
-                    Words.Step(token.Node, @case.Definition, context),
+                    CaseLabels.Step(token.Node, @case.Definition, context),
                     token.Fault!
                 )),
             ]
@@ -250,18 +250,18 @@ public sealed class SimulationViews(
             .. issued.Concat(unnumbered).OrderBy(paper => @case.State.Written.GetValueOrDefault(paper.Step)?.Number),
         ];
 
-        string Print(CasePaper paper, PaperWriter writer) =>
+        string Print(CasePaper paper, MergeFieldBuilder writer) =>
             press
-                .On(current.Own, paper.Date)
-                .For(paper.Drawn, @case.Definition)
-                .Print(paper.Drawn.Template, writer.Write());
+                .On(current.Overrides, paper.Date)
+                .For(paper.Definition, @case.Definition)
+                .Print(paper.Definition.Template, writer.Build());
     }
 
     /// <summary>A paper that is printed from what a step has recorded, such as minutes.</summary>
     private static SimulatedPaperView Unnumbered(CasePaper paper, string html, ViewContext context) =>
         new(
-            paper.Drawn.Code,
-            context.Say(paper.Drawn.Name),
+            paper.Definition.Code,
+            context.Say(paper.Definition.Name),
             Number: "",
             paper.Date,
             context.OrganisationName(paper.Issuer),

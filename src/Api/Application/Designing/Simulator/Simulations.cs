@@ -98,7 +98,11 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         var earlier = given.Version is null ? null : current.Definitions.Find(given.Version);
         if (given.Version is not null && earlier?.Id != definition.Id)
             return (null, DefinitionRefusals.NoSuchDefinition);
-        Definition[] definitions = [.. current.Definitions.Drawn.Where(other => other.Id != definition.Id), definition];
+        Definition[] definitions =
+        [
+            .. current.Definitions.PublishedOrSwitchedOff.Where(other => other.Id != definition.Id),
+            definition,
+        ];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(TimeLimit);
         try

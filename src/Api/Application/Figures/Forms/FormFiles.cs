@@ -34,7 +34,7 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
             now,
             viewer.Person,
             viewer.Name,
-            TakenLists.Act,
+            ListExporter.Act,
             new(Other: "biểu thống kê", Detail: $"{tree.NameOf(unit)}, {period.Name.Vi}"),
             cancel
         );

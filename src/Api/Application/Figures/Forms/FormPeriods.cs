@@ -46,7 +46,7 @@ public static class FormPeriods
         Current(today) is var period && period.Last < today ? period : null;
 
     /// <summary>Returns the periods offered for choice: this year, last year and their halves, the latest first.</summary>
-    public static IEnumerable<FigurePeriod> Near(DateOnly today) =>
+    public static IEnumerable<FigurePeriod> Recent(DateOnly today) =>
         new[] { today.Year, today.Year - 1 }
             .SelectMany(year =>
                 new[] { FigurePeriod.Year(year), FigurePeriod.HalfYear(year, 2), FigurePeriod.HalfYear(year, 1) }

@@ -17,7 +17,7 @@ public sealed class FormQueries(
     FormReports reports,
     FigureLockStore locks,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     private const string SmallGroup = GuardedOverrides.SmallGroup;
@@ -49,8 +49,8 @@ public sealed class FormQueries(
             || !ReportingUnits.Reports(unit, tree, period.Last)
         )
             return null;
-        var now = await reports.ShownBookAsync(period, cancel);
-        var before = await reports.ShownBookAsync(period.YearBefore, cancel);
+        var now = await reports.CachedAsync(period, cancel);
+        var before = await reports.CachedAsync(period.YearBefore, cancel);
         var locked = await locks.OfAsync(unit, period, cancel);
         var below = await locks.AllAsync(period, cancel);
         var mayKeep = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);

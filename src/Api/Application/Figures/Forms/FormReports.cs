@@ -20,11 +20,11 @@ public sealed class FormReports(
 )
 {
     /// <summary>Returns what every organisation reports for a period, counted afresh.</summary>
-    public async Task<ReportBook> BookAsync(FigurePeriod period, CancellationToken cancel = default) =>
+    public async Task<ReportBook> ReadAsync(FigurePeriod period, CancellationToken cancel = default) =>
         await WithReportsAsync(await CountAsync(period, cancel), cancel);
 
     /// <summary>The same for display: the register's count may come from the cache.</summary>
-    public async Task<ReportBook> ShownBookAsync(FigurePeriod period, CancellationToken cancel) =>
+    public async Task<ReportBook> CachedAsync(FigurePeriod period, CancellationToken cancel) =>
         await WithReportsAsync(await sums.GetAsync(period, () => CountAsync(period, cancel)), cancel);
 
     private async Task<PeriodBook> CountAsync(FigurePeriod period, CancellationToken cancel)

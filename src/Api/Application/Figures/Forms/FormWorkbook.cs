@@ -83,9 +83,9 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColum
     private static string StateOf(FormsView forms)
     {
         if (forms.LockedAt is { } at)
-            return $"Số liệu đã chốt lúc {Written.Moment(at)}";
+            return $"Số liệu đã chốt lúc {DisplayFormat.Timestamp(at)}";
         var below = forms.Below.Count == 0 ? "" : $"; {forms.LockedBelow}/{forms.Below.Count} đơn vị cấp dưới đã chốt";
-        return $"Số liệu chưa chốt, tính đến {Written.Moment(forms.At)}{below}";
+        return $"Số liệu chưa chốt, tính đến {DisplayFormat.Timestamp(forms.At)}{below}";
     }
 
     private void Write(FormLineView line)

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Figures.Forms;
 /// <summary>Prints the board as the report “Số liệu 6 tháng”, with a template like any paper. One field is left to be typed.</summary>
 public sealed class HalfYearPapers(
     BoardFigures board,
-    PaperPress press,
+    TemplateCatalogue press,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -47,7 +47,7 @@ public sealed class HalfYearPapers(
             })
             .ToList();
         return press
-            .On(current.Own, now.Day)
+            .On(current.Overrides, now.Day)
             .Print(
                 Template,
                 new Dictionary<string, object?>

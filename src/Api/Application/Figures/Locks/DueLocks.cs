@@ -20,7 +20,7 @@ public sealed record DueLockView(
 );
 
 /// <summary>Reminds the keeper of an organisation's figures that a report is due. Returns nothing between two reports.</summary>
-public sealed class DueLocks(FigureLockStore locks, Views views)
+public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
 {
     private const string HalfYearRule = "figures.lock",
         YearRule = "figures.year-lock";

@@ -63,7 +63,7 @@ public sealed class LockCommands(
         while (true)
         {
             // Counting is slow, so it runs outside the transaction. If somebody has locked figures meanwhile, count again.
-            var report = await reports.BookAsync(period, cancel);
+            var report = await reports.ReadAsync(period, cancel);
             var decision = FigureLocking.Decide(report, unit, forThoseBelow, clock.Today);
             if (
                 decision.Refusal is null
@@ -99,7 +99,7 @@ public sealed class LockCommands(
                 await AuditLog.LockAsync(session);
                 var now = clock.Now;
                 var tree = referenceData.Current.Directory;
-                var locked = await FigureLockStore.WhoAsync(period, session.ReadAsync);
+                var locked = await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync);
                 if (await WasAnsweredAsync(idempotency, session.ReadAsync))
                     return null;
                 if (!locked.Contains(unit))
@@ -150,7 +150,11 @@ public sealed class LockCommands(
                 var now = clock.Now;
                 if (await WasAnsweredAsync(idempotency, session.ReadAsync))
                     return 0;
-                if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(report.Locked))
+                if (
+                    !(await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync)).SetEquals(
+                        report.Locked
+                    )
+                )
                     return null;
                 var tree = report.Register.Tree;
                 var others = decision.Units.Length - 1;
@@ -158,7 +162,7 @@ public sealed class LockCommands(
                 var detail =
                     others == 0
                         ? null
-                        : $"chốt thay {Written.Number(others)} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
+                        : $"chốt thay {DisplayFormat.Number(others)} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
                 await session.CommitAsync([
                     .. decision
                         .Units.SelectMany(entry => report.MergedInto(entry.Unit))
@@ -177,7 +181,7 @@ public sealed class LockCommands(
     {
         var answered = false;
         if (idempotency is not null)
-            await read([AuditLog.Answered(idempotency, (_, _, _) => answered = true)]);
+            await read([AuditLog.ReadingEarlierRequest(idempotency, (_, _, _) => answered = true)]);
         return answered;
     }
 

@@ -60,7 +60,7 @@ public sealed class StepStatistics(
     DefinitionStore definitions,
     StepTimeStore times,
     ReferenceDataCache referenceData,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The shares of late handlings from which a step counts as "sometimes" and "often" late.</summary>
@@ -102,7 +102,7 @@ public sealed class StepStatistics(
             filter,
             viewer.ForReads() with
             {
-                IsOpenOnly = true,
+                HidesRestricted = true,
             },
             context.Today,
             cancel
@@ -203,7 +203,7 @@ public sealed class StepStatistics(
     }
 
     /// <summary>Returns the diagram with the times on its steps.</summary>
-    public Flowchart Drawing(StepStatisticsView statistics, StatisticsQuery query, Viewer viewer, Language language)
+    public Flowchart Diagram(StepStatisticsView statistics, StatisticsQuery query, Viewer viewer, Language language)
     {
         var definition = definitions
             .Get(statistics.Procedure, statistics.Versions.Single(version => version.Shown).Id)

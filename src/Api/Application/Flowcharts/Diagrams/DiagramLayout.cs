@@ -60,7 +60,7 @@ internal sealed class DiagramLayout
         var limits = grid
             .Links.Where(link => link.To.Row == rows.First() && link.From.Row.Band < rows.Key)
             .Select(link => LeftOf(link.From.Column + 1));
-        var titleLines = Lettering.Name.Wrap(title, limits.Append(width).Min() - Left);
+        var titleLines = TextMetrics.Name.Wrap(title, limits.Append(width).Min() - Left);
         var y = top + BandPadding + titleLines.Count * Diagram.LineHeight;
         foreach (var row in rows)
         {
@@ -83,7 +83,7 @@ internal sealed class DiagramLayout
         var y = card.Box.Bottom;
         foreach (var chip in stepChips.Under(cell))
         {
-            var lines = Lettering.Small.Wrap(chip.Text, CardWidth - 2 * DiagramChip.Padding);
+            var lines = TextMetrics.Small.Wrap(chip.Text, CardWidth - 2 * DiagramChip.Padding);
             var box = ChipAround(lines) with { X = place.X, Y = y + ChipGap };
             chips.Add(chip with { Lines = lines, Box = box });
             y = box.Bottom;
@@ -96,7 +96,7 @@ internal sealed class DiagramLayout
     {
         var chip = stepChips.On(link);
         var room = CardWidth - ArrowRoutes.Channel - 2 * DiagramChip.Padding;
-        var lines = Lettering.Small.Wrap(chip.Text, room, MostLabelLines);
+        var lines = TextMetrics.Small.Wrap(chip.Text, room, MostLabelLines);
         var size = ChipAround(lines);
         var x = LeftOf(link.To.Column) - ArrowRoutes.Gutter - size.Width;
         var y = tops[link.To.Row] + ArrowRoutes.Anchor - size.Height / 2;
@@ -105,7 +105,7 @@ internal sealed class DiagramLayout
 
     private static Bounds ChipAround(List<string> lines)
     {
-        var textWidth = lines.Select(Lettering.Small.WidthOf).DefaultIfEmpty().Max();
+        var textWidth = lines.Select(TextMetrics.Small.WidthOf).DefaultIfEmpty().Max();
         var height = Math.Max(LeastChipHeight, lines.Count * Diagram.LineHeight + ChipGap);
         return new(0, 0, textWidth + 2 * DiagramChip.Padding, height);
     }

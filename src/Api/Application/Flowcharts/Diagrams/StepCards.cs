@@ -21,19 +21,19 @@ internal static class StepCards
     {
         var room = place.Width - DiagramCard.Padding - RightPadding;
         var sign = step.Node is FlowDecision or FlowSwitch ? "◇ " : "";
-        var actor = step.IsControl ? null : Actor.Of(step.Node);
+        var actor = step.IsControl ? null : ActorCategory.Of(step.Node);
         var who = actor is null ? "" : context.Say(actor.Name);
         var details = note.Line.Length > 0 ? note.Line : TimeOrKind(step.Node, context);
         var card = new DiagramCard(step.Id, step.Number, note, place)
         {
             Actor = actor?.Id,
             IsEnd = step.IsEnd,
-            NameLines = Lettering.Name.Wrap(sign + context.Say(step.Node.Label), room),
-            CaptionLines = Lettering.Small.Wrap(
+            NameLines = TextMetrics.Name.Wrap(sign + context.Say(step.Node.Label), room),
+            CaptionLines = TextMetrics.Small.Wrap(
                 StepWords.Joined(who, details, Answer(definition, step, context)),
                 room
             ),
-            NoteLines = Lettering.Name.Wrap(note.Note, room),
+            NoteLines = TextMetrics.Name.Wrap(note.Note, room),
         };
         var height = Math.Max(place.Height, card.TextHeight + 2 * VerticalPadding);
         return card with { Box = place with { Height = height } };

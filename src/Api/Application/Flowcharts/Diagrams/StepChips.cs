@@ -27,7 +27,7 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
             return jumps;
         if (!cell.IsUnfolded)
             return [new(Summary(step, jumps.Length), step.Id) { Unfolding = unfolding.With(step) }];
-        if (!unfolding.Names(step))
+        if (!unfolding.Includes(step))
             return jumps;
         var fold = context.Say("− Thu gọn", "− Fold");
         return [new(fold, step.Id) { Unfolding = unfolding.Without(step) }, .. jumps];

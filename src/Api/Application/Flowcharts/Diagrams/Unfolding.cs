@@ -12,7 +12,7 @@ public sealed record Unfolding(string Value)
 
     private string[] Numbers => this == None ? [] : Value.Split(Separator);
 
-    internal bool Names(PathStep step) => Numbers.Contains(step.Number);
+    internal bool Includes(PathStep step) => Numbers.Contains(step.Number);
 
     internal Unfolding With(PathStep step) => Of([.. Numbers, step.Number]);
 

@@ -13,11 +13,11 @@ namespace Procedures.Api.Application.Leading.FigureUrgings;
 public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)
 {
     /// <summary>The figure that was asked for, then the unit's problems, then its other figures.</summary>
-    internal async Task<FigureChoice[]> OfAsync(Situation situation, FigureUrgingQuery query)
+    internal async Task<FigureChoice[]> OfAsync(Situation situation, FigureFollowUpQuery query)
     {
         var top = situation.Top;
         var problems =
-            from problem in situation.Heat.TroublesOf(top.Unit)
+            from problem in situation.Heat.ProblemsOf(top.Unit)
             select new FigureChoice(problem.Figure, problem.Words, problem.Address)
             {
                 Signal = problem.Signal,
@@ -27,8 +27,8 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         var requested = query.Figure?.Split('/') switch
         {
             null => problems,
-            [FigureUrgingQuery.Board, ..] => await OfBoardAsync(query, top.Context),
-            [FigureUrgingQuery.Records, var kind, ..] => await OfRecordsAsync(kind, query, top.Context),
+            [FigureFollowUpQuery.Board, ..] => await OfBoardAsync(query, top.Context),
+            [FigureFollowUpQuery.Records, var kind, ..] => await OfRecordsAsync(kind, query, top.Context),
             _ => Find(situation, top.Unit, query) is { } found ? [ChoiceOf(found, top)] : [],
         };
         var first = requested.Select(choice => choice with { IsSuggested = (query.Figure ?? choice.Id) == choice.Id });
@@ -36,23 +36,23 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
     }
 
     /// <summary>The units directly below, each with its own number, or else with its worst problem.</summary>
-    internal static IEnumerable<CountLink> Below(Situation situation, FigureUrgingQuery query)
+    internal static IEnumerable<CountLink> Below(Situation situation, FigureFollowUpQuery query)
     {
         var context = situation.Top.Context;
         return from unit in situation.Heat.UnitsByWeakness()
             let figure = Find(situation, unit, query)
             let name = context.Organisation(unit).Name
             let number = figure is null
-                ? situation.Heat.TroublesOf(unit).FirstOrDefault()?.Words
+                ? situation.Heat.ProblemsOf(unit).FirstOrDefault()?.Words
                 : ChoiceOf(figure, situation.Top).Words
             let words = number is null ? name : $"{name} · {number}"
             orderby figure?.Score ?? decimal.MaxValue
             select new CountLink(words, (query with { Unit = unit.Value }).Address);
     }
 
-    private static UnitFigure? Find(Situation situation, OrganisationId unit, FigureUrgingQuery query)
+    private static UnitFigure? Find(Situation situation, OrganisationId unit, FigureFollowUpQuery query)
     {
-        var meetings = situation.Top.Book.Meetings;
+        var meetings = situation.Top.Metrics.Meetings;
         var month = meetings.Months.FirstOrDefault(period => period.Id == query.Period);
         return query.Figure switch
         {
@@ -70,7 +70,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         return new(view.Id, $"{view.Name}: {view.Number}{note}", view.Address ?? $"/units/{top.Unit}");
     }
 
-    private async Task<IEnumerable<FigureChoice>> OfBoardAsync(FigureUrgingQuery query, ViewContext context)
+    private async Task<IEnumerable<FigureChoice>> OfBoardAsync(FigureFollowUpQuery query, ViewContext context)
     {
         if (await board.BoardAsync(context.Viewer, new(query.Unit, query.Period), context.Language) is not { } view)
             return [];
@@ -78,7 +78,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         return from line in view.Lines.Concat(view.Kinds)
             where line is { Id: not Figure.Disciplined, NotInUse: false }
             select new FigureChoice(
-                $"{FigureUrgingQuery.Board}/{line.Id}",
+                $"{FigureFollowUpQuery.Board}/{line.Id}",
                 $"{line.Name}, {view.Period}: {line.Number}",
                 line.List ?? page
             );
@@ -86,19 +86,19 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
 
     private async Task<IEnumerable<FigureChoice>> OfRecordsAsync(
         string kind,
-        FigureUrgingQuery query,
+        FigureFollowUpQuery query,
         ViewContext context
     )
     {
         if (!IsOpenKind(kind, context.Today))
             return [];
-        var books = await records.BooksAsync(context.Viewer, query.Unit, query.Period, context.Language) ?? [];
+        var books = await records.ReportsAsync(context.Viewer, query.Unit, query.Period, context.Language) ?? [];
         var period = context.Say(FigureQueries.PeriodOf(query.Period, context.Today).Name);
         return from book in books
             where book.Kind == kind
             from figure in book.Figures.Index()
             select new FigureChoice(
-                $"{FigureUrgingQuery.Records}/{kind}/{figure.Index}",
+                $"{FigureFollowUpQuery.Records}/{kind}/{figure.Index}",
                 $"{figure.Item.Name}, {period}: {figure.Item.Words}",
                 figure.Item.Address ?? book.Address
             );

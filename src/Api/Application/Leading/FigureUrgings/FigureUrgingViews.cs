@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Leading.FigureUrgings;
 /// <summary>The unit that a leader follows up, and the figure from which they came.</summary>
 /// <param name="Figure">a figure of the unit's page, "board/proposals" or "records/regulation/0"; null: what is wrong</param>
 /// <param name="Period">as the figure's list names it: a month, a period of the board, or a lapsed duty</param>
-public sealed record FigureUrgingQuery(int Unit, string? Figure = null, string? Period = null)
+public sealed record FigureFollowUpQuery(int Unit, string? Figure = null, string? Period = null)
 {
     public const string Board = "board";
     public const string Records = "records";

@@ -12,11 +12,11 @@ internal static class DutyNews
         var context = top.Context;
         var count = duty.Organisations.Count;
         var peers = context.PeersIn(top.Unit, duty.Organisations[0]);
-        var isWidespread = top.Book.Thresholds.OfMeetings(new(peers - count, peers)) == Signal.Poor;
+        var isWidespread = top.Metrics.Thresholds.OfMeetings(new(peers - count, peers)) == Signal.Poor;
         var name = duty.Figure.Name;
         var place = context.Organisation(count == 1 ? duty.Organisations[0] : top.Unit).Label;
-        var countText = Written.Number(count);
-        var duration = SituationWords.Lasted(duty.Since, context.Today);
+        var countText = DisplayFormat.Number(count);
+        var duration = SituationWords.DurationSince(duty.Since, context.Today);
         return new(
             isWidespread ? Signal.Poor : Signal.Watch,
             context.Say($"{place}: {name.Vi} ở {countText} tổ chức", $"{place}: {name.En} ({countText})"),
@@ -38,7 +38,7 @@ internal static class DutyNews
         var name = duty.Procedure.Name;
         var year = duty.Year.Name;
         var lead = context.Say($"Chưa ai mở “{name.Vi}” {year.Vi}", $"Nobody has launched “{name.En}” for {year.En}");
-        var duration = SituationWords.Lasted(duty.Since ?? duty.Year.End.AddDays(1), context.Today);
+        var duration = SituationWords.DurationSince(duty.Since ?? duty.Year.End.AddDays(1), context.Today);
         var detail = duty.Since is null
             ? context.Say($"năm đã hết {duration.Vi}", $"the year ended {duration.En} ago")
             : context.Say($"đến kỳ đã {duration.Vi}", $"it has been due for {duration.En}");
@@ -57,7 +57,7 @@ internal static class DutyNews
             .Any(holder => holder.Person == reader);
         if (isOfficer && duty.Since is not null)
             return line with { Button = context.Say("Mở đợt", "Launch it"), Address = "/suggestions" };
-        var post = context.RoleWithin(role);
+        var post = context.RoleInSentence(role);
         return line with { Detail = detail + context.Say($", việc của {post}", $", and falls to the {post}") };
     }
 }

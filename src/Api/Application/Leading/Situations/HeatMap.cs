@@ -12,26 +12,26 @@ internal sealed partial class HeatMap
     private const int MostNamed = 3;
 
     private readonly Overview top;
-    private readonly IReadOnlyList<Aspect> aspects;
-    private readonly UrgingResults followUps;
+    private readonly IReadOnlyList<Indicator> aspects;
+    private readonly FollowUpResults followUps;
 
     /// <summary>In the order of the tree.</summary>
     private readonly JudgedUnit[] units;
 
     /// <param name="sources">a cache key for the indicators' other inputs</param>
-    public HeatMap(Overview top, IReadOnlyList<Aspect> aspects, object sources, UrgingResults followUps)
+    public HeatMap(Overview top, IReadOnlyList<Indicator> aspects, object sources, FollowUpResults followUps)
     {
         this.top = top;
         this.aspects = aspects;
         this.followUps = followUps;
-        units = top.Book.Derived<JudgedUnit[]>((top.Unit, top.Late, sources), () =>
+        units = top.Metrics.GetOrCompute<JudgedUnit[]>((top.Unit, top.Late, sources), () =>
             [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))]
         );
     }
 
     private ViewContext Context => top.Context;
 
-    public TileView[] Tiles() => top.Book.Derived((units, Context.English), NewTiles);
+    public TileView[] Tiles() => top.Metrics.GetOrCompute((units, Context.English), NewTiles);
 
     private TileView[] NewTiles() =>
         [
@@ -89,17 +89,17 @@ internal sealed partial class HeatMap
     }
 
     /// <summary>The worst first. Overdue tasks come last among equals, because they often follow from other problems.</summary>
-    public Trouble[] TroublesOf(OrganisationId unit) =>
+    public UnitProblem[] ProblemsOf(OrganisationId unit) =>
         [
             .. aspects
-                .Select(aspect => aspect.TroubleOf(unit))
-                .OfType<Trouble>()
+                .Select(aspect => aspect.ProblemOf(unit))
+                .OfType<UnitProblem>()
                 .OrderByDescending(problem => (problem.Signal, problem.Figure != UnitFigure.Late)),
         ];
 
     private NewsLine HeadlineOf(OrganisationId unit)
     {
-        var problems = TroublesOf(unit);
+        var problems = ProblemsOf(unit);
         var worst = problems[0];
         return worst.AsNewsOf(unit, Context) with
         {
@@ -107,7 +107,7 @@ internal sealed partial class HeatMap
                 problems.Skip(1).Select(other => other.Words).Prepend(worst.Detail).Append(followUps.NoteOn(unit))
             ),
             Button = Context.Say("Xem và đôn đốc", "Follow up"),
-            Address = worst.Figure == UnitFigure.Late ? worst.Address : new FigureUrgingQuery(unit.Value).Address,
+            Address = worst.Figure == UnitFigure.Late ? worst.Address : new FigureFollowUpQuery(unit.Value).Address,
         };
     }
 
@@ -127,7 +127,7 @@ internal sealed partial class HeatMap
     {
         return new(Context.Organisation(unit.Id), [.. aspects.Zip(unit.Cells, CellOf)], followUp);
 
-        HeatCellView CellOf(Aspect aspect, Judgement judgement) =>
+        HeatCellView CellOf(Indicator aspect, Judgement judgement) =>
             judgement.Signal != Signal.NotInUse && aspect.FigureOf(unit.Id) is { } figure
                 ? new(judgement.Signal, top.View(figure), [.. aspect.MonthsOf(unit.Id)])
                 : new(judgement.Signal, Figure: null, Months: []);
@@ -136,12 +136,12 @@ internal sealed partial class HeatMap
     private FollowUpView? OfferFollowUp(JudgedUnit unit)
     {
         var hasWeakFigure = aspects
-            .Where((aspect, index) => aspect is not LateAspect && unit.Cells[index].IsTrouble)
+            .Where((aspect, index) => aspect is not OverdueIndicator && unit.Cells[index].IsProblem)
             .Any();
         if (hasWeakFigure && Context.Leads(unit.Id))
-            return Offer(new FigureUrgingQuery(unit.Id.Value).Address);
+            return Offer(new FigureFollowUpQuery(unit.Id.Value).Address);
         var filter = new LateFilter(unit.Id) { WhereHeld = true };
-        return Context.ToActOn(top.Late.List(filter), filter).Any() ? Offer(filter.UrgeAddress) : null;
+        return Context.Actionable(top.Late.List(filter), filter).Any() ? Offer(filter.FollowUpAddress) : null;
 
         FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Urge"), address) { IsOffer = true };
     }

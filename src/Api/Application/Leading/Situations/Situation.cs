@@ -8,13 +8,13 @@ namespace Procedures.Api.Application.Leading.Situations;
 internal sealed class Situation
 {
     public required Overview Top { get; init; }
-    public required DutyBook Duties { get; init; }
+    public required DutyStatus Duties { get; init; }
     public required IReadOnlyList<UnlaunchedDuty> Unlaunched { get; init; }
-    public required UrgingResults Urgings { get; init; }
+    public required FollowUpResults FollowUps { get; init; }
     public required IReadOnlyList<CampaignListView> Campaigns { get; init; }
 
     /// <summary>The campaign with most cases behind a milestone; null if none is running.</summary>
-    public required CampaignAspect? Campaign { get; init; }
+    public required CampaignIndicator? Campaign { get; init; }
 
     /// <summary>The figures of the last brief of each month. Only the curves need them.</summary>
     public required IReadOnlyList<WeekFigures> MonthEnds { get; init; }
@@ -22,21 +22,21 @@ internal sealed class Situation
     public HeatMap Heat =>
         field ??= new(
             Top,
-            [.. new Aspect?[] { Meetings, Admissions, Late, Campaign }.OfType<Aspect>()],
-            (Duties, Campaign?.Source),
-            Urgings
+            [.. new Indicator?[] { Meetings, Admissions, Late, Campaign }.OfType<Indicator>()],
+            (Duties, Campaign?.CacheKey),
+            FollowUps
         );
 
-    public UrgingTally? UrgingTally => Urgings.TallyOf(Top.Unit);
+    public UrgingTally? UrgingTally => FollowUps.TallyOf(Top.Unit);
 
-    private MeetingAspect Meetings => new(Top, Duties.Use);
-    private AdmissionAspect Admissions => new(Top, Duties.Use);
-    private LateAspect Late => new(Top, Duties.Use, MonthEnds);
+    private MeetingIndicator Meetings => new(Top, Duties.Use);
+    private AdmissionIndicator Admissions => new(Top, Duties.Use);
+    private OverdueIndicator Late => new(Top, Duties.Use, MonthEnds);
 
     /// <summary>Everything that is wrong today, whether or not it is new. What is poor comes first.</summary>
     public IReadOnlyList<NewsLine> News(PersonId reader)
     {
-        var lapsed = Duties.Lapses.Latest(Top.Unit, Top.Context.Today.AddDays(-Top.Book.Thresholds.LapseDays));
+        var lapsed = Duties.Lapses.Latest(Top.Unit, Top.Context.Today.AddDays(-Top.Metrics.Thresholds.LapseDays));
         NewsLine?[] byWeight =
         [
             Meetings.News(),

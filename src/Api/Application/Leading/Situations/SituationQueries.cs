@@ -11,37 +11,37 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <summary>Reads a <see cref="Situation"/>. The public queries answer null for a unit that the viewer does not see.</summary>
 public sealed class SituationQueries(
     UnitQueries units,
-    UnitBooks metrics,
-    DutyBooks duties,
+    UnitMetricsReader metrics,
+    DutyStatusReader duties,
     CampaignQueries campaigns,
-    UrgedWorkStore followUpStore,
+    FollowedUpTaskStore followUpStore,
     WeekFigureStore weeks,
     ProvinceSums sums,
-    Views views
+    ViewContexts views
 )
 {
     public async Task<HeatTableView?> TableAsync(Viewer viewer, int id, HeatFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
         return FigureQueries.UnitOf(viewer, id, context) is { } unit
-            ? (await ShownAsync(unit, context)).Heat.Table(filter)
+            ? (await CachedAsync(unit, context)).Heat.Table(filter)
             : null;
     }
 
-    public async Task<UrgedListView?> UrgedAsync(Viewer viewer, int id, Language language)
+    public async Task<FollowUpListView?> FollowUpListAsync(Viewer viewer, int id, Language language)
     {
         var context = views.Context(viewer, language);
         if (FigureQueries.UnitOf(viewer, id, context) is not { } unit)
             return null;
-        var results = new UrgingResults(await FollowUpsAsync(unit, context, metrics.Thresholds), context);
+        var results = new FollowUpResults(await FollowUpsAsync(unit, context, metrics.Thresholds), context);
         return new(context.Organisation(unit), results.TallyOf(unit), [.. results.PeopleOf(unit)]);
     }
 
     /// <summary>For pages. The sums of a large province may be a minute old; the answers to follow-ups never are.</summary>
-    internal async Task<Situation> ShownAsync(OrganisationId unit, ViewContext context)
+    internal async Task<Situation> CachedAsync(OrganisationId unit, ViewContext context)
     {
         var thresholds = metrics.Thresholds;
-        var readingDuties = duties.ShownAsync(unit);
+        var readingDuties = duties.CachedAsync(unit);
         var readingCampaigns = units.CampaignsAsync(unit);
         var readingFollowUps = FollowUpsAsync(unit, context, thresholds);
         var top = await units.OverviewAsync(unit, context, allMonths: false);
@@ -52,25 +52,25 @@ public sealed class SituationQueries(
             Top = top,
             Duties = dutyStatus,
             Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, thresholds),
-            Urgings = new(await readingFollowUps, context),
+            FollowUps = new(await readingFollowUps, context),
             Campaigns = running,
             Campaign = await CampaignAsync(top, running, campaign =>
                 sums.ForLeadersOfAsync(unit, (campaign.Id, campaign.Step), () => campaigns.BelowAsync(unit, campaign))
             ),
             MonthEnds = await sums.OfPastAsync(unit, () =>
-                weeks.MonthEndsAsync(unit, top.Book.Meetings.Months[0].Start)
+                weeks.MonthEndsAsync(unit, top.Metrics.Meetings.Months[0].Start)
             ),
         };
     }
 
     /// <summary>For emails, which never use the cache. It counts the province once for all these committees.</summary>
-    internal async Task<List<Situation>> ReadAsync(IEnumerable<OrganisationId> committees, LateWork late)
+    internal async Task<List<Situation>> ReadAsync(IEnumerable<OrganisationId> committees, OverdueTasks late)
     {
         var province = views.Context(views.ProvinceReader(), Language.Vietnamese);
         var root = province.Organisations.Root;
         var figures = await metrics.ReadAsync(root);
         var dutyStatus = await duties.ReadAsync(root);
-        var followUps = new UrgingResults(await FollowUpsAsync(root, province, figures.Thresholds), province);
+        var followUps = new FollowUpResults(await FollowUpsAsync(root, province, figures.Thresholds), province);
         var situations = new List<Situation>();
         foreach (var unit in committees)
         {
@@ -82,7 +82,7 @@ public sealed class SituationQueries(
                     Top = top,
                     Duties = dutyStatus,
                     Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, figures.Thresholds),
-                    Urgings = followUps,
+                    FollowUps = followUps,
                     Campaigns = running,
                     Campaign = await CampaignAsync(top, running, campaign => campaigns.BelowAsync(unit, campaign)),
                     MonthEnds = [],
@@ -92,20 +92,24 @@ public sealed class SituationQueries(
         return situations;
     }
 
-    private async Task<List<UrgedWork>> FollowUpsAsync(OrganisationId unit, ViewContext context, Thresholds thresholds)
+    private async Task<List<FollowedUpTask>> FollowUpsAsync(
+        OrganisationId unit,
+        ViewContext context,
+        Thresholds thresholds
+    )
     {
         var tree = context.Organisations;
-        var since = context.Today.AddDays(-thresholds.UrgingDays);
+        var since = context.Today.AddDays(-thresholds.FollowUpDays);
         var ofWork = await followUpStore.WithinAsync(tree.ReachAt(unit, context.Today), since, context.Today);
         var ofFigures =
             from sent in await followUpStore.OfFiguresAsync(since)
             let place = new OrganisationId(sent.Urging.Figures[0].Unit)
             where tree.Find(place) is not null
-            select new UrgedWork(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsLate: true);
+            select new FollowedUpTask(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsLate: true);
         return [.. ofWork, .. ofFigures];
     }
 
-    private static async Task<CampaignAspect?> CampaignAsync(
+    private static async Task<CampaignIndicator?> CampaignAsync(
         Overview top,
         IEnumerable<CampaignListView> running,
         Func<CampaignListView, Task<Dictionary<OrganisationId, Tally>>> countBelow

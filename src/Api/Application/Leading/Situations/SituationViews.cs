@@ -65,7 +65,7 @@ public sealed record HeatFilter(string? By = null, Signal? Only = null, int? Til
 /// <summary>The recipient of a follow-up about a unit.</summary>
 /// <param name="Day">of the latest follow-up</param>
 /// <param name="Answer">shown only while the work is late, as in the list of overdue tasks</param>
-public sealed record UrgedPersonView(
+public sealed record FollowUpPersonView(
     string Name,
     OrganisationReference Place,
     DateOnly Day,
@@ -84,8 +84,8 @@ public sealed record UrgedPersonView(
 
 /// <param name="Tally">null if nobody was followed up lately</param>
 /// <param name="People">missed promises first</param>
-public sealed record UrgedListView(
+public sealed record FollowUpListView(
     OrganisationReference Unit,
     UrgingTally? Tally,
-    IReadOnlyList<UrgedPersonView> People
+    IReadOnlyList<FollowUpPersonView> People
 );

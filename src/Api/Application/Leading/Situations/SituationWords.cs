@@ -39,7 +39,7 @@ public static class SituationWords
         string.Join("; ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
     /// <summary>"3 ngày", "6 tuần". Both days count.</summary>
-    internal static Text Lasted(DateOnly since, DateOnly today)
+    internal static Text DurationSince(DateOnly since, DateOnly today)
     {
         var days = today.DayNumber - since.DayNumber + 1;
         var weeks = days / DaysOfWeek;

@@ -100,7 +100,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
     {
         var status = (int)response.StatusCode;
         var words = $"HTTP {status}";
-        var retryAfter = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
+        var retryAfter = WebhookTarget.RetryAfter(response, time.GetUtcNow());
         var pause = TimeSpan.FromTicks(Math.Clamp(retryAfter.Ticks, SendingRound.Pause.Ticks, LongestPause.Ticks));
         return status switch
         {

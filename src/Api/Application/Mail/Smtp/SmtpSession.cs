@@ -18,7 +18,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     /// RFC 5321 4.5.3.2.6: a server may take ten minutes to confirm a complete email. Hanging up earlier would send it
     /// twice.
     /// </summary>
-    internal static readonly TimeSpan ForTheWholeMail = TimeSpan.FromMinutes(10);
+    internal static readonly TimeSpan ContentTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan QuitTimeout = TimeSpan.FromSeconds(2);
 
     private readonly SmtpOptions options;
@@ -176,7 +176,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         if (stage == MailStage.Content)
             return;
         stage = MailStage.Content;
-        SetTimeout(ForTheWholeMail);
+        SetTimeout(ContentTimeout);
     }
 
     private void SetTimeout(TimeSpan timeout) => Timeout = (int)timeout.TotalMilliseconds;

@@ -14,7 +14,7 @@ using Procedures.Deadlines;
 using Procedures.Papers;
 using Procedures.Rules;
 using Procedures.Running;
-using static Procedures.Api.Application.Papers.Books.PaperWriting;
+using static Procedures.Api.Application.Papers.Books.PaperLineInput;
 
 namespace Procedures.Api.Application.Papers.Books;
 
@@ -79,17 +79,17 @@ public sealed partial class PaperCommands(
         return await WriteAsync(viewer, place, note.Numbers, idempotency, book => AddNoteAsync(book, place, note));
     }
 
-    private static async Task<Refusal?> AddNoteAsync(PaperBookKeeping book, PaperPlace place, PaperNote note)
+    private static async Task<Refusal?> AddNoteAsync(PaperBookEdit book, PaperPlace place, PaperNote note)
     {
         var numbers = BookNumber.Read(note.Numbers, place.Series);
         if (note.State == PaperNote.Before)
             return SetStartingNumber(book, numbers);
-        if (note.Wrong(book.Today) is { } invalid)
+        if (note.Validate(book.Today) is { } invalid)
             return invalid;
         if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal)
             return refusal;
         var day = note.State == PaperStates.Outside ? note.Date!.Value : book.Today;
-        if (note.State == PaperStates.Outside && await book.OnAsync(day) != book.Ledger.Book)
+        if (note.State == PaperStates.Outside && await book.BookOnAsync(day) != book.Ledger.Book)
             return Refusal.At(
                 "date",
                 "invalid",
@@ -119,13 +119,13 @@ public sealed partial class PaperCommands(
                 Remark = Tidy(note.Remark),
                 Entry = book.Entry,
             };
-            book.Add(PaperLedgerStore.Noting(row));
+            book.Add(PaperLedgerStore.Recording(row));
             var booked = new BookedNumber(row.Number, row.Serial, note.State, day, new(""));
             if (book.Ledger.OutOfOrder(booked) is { } warning)
-                book.Odd.Add(warning);
+                book.Warnings.Add(warning);
         }
-        book.Says(
-            PaperWords.Noted,
+        book.Audit(
+            PaperAuditActs.Noted,
             numbers,
             $"{PaperStates.NameOf(note.State).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}",
             note.Remark
@@ -157,7 +157,7 @@ public sealed partial class PaperCommands(
                 current.CalendarOf(place.Issuer, book.Today)
             );
             book.Add(
-                PaperLedgerStore.Noting(
+                PaperLedgerStore.Recording(
                     new PaperRow
                     {
                         Issuer = place.Issuer,
@@ -175,7 +175,7 @@ public sealed partial class PaperCommands(
                     }
                 )
             );
-            book.Says(PaperWords.Held, [number], $"Đến hết ngày {until.Print()}", reason);
+            book.Audit(PaperAuditActs.Held, [number], $"Đến hết ngày {until.Print()}", reason);
             return null;
         });
 
@@ -196,17 +196,17 @@ public sealed partial class PaperCommands(
             return (null, ReasonMissing);
         var query = new PaperQuery(place.Issuer.Value, place.Series, place.Book);
         if (
-            await queries.OneAsync(viewer, query, number, Language.Vietnamese) is not var (line, _)
+            await queries.FindLineAsync(viewer, query, number, Language.Vietnamese) is not var (line, _)
             || line.IsRestricted
         )
             return (null, NoSuchNumber);
         if (
             line is { State: PaperStates.Issued }
-            && await queries.ChosenAsync(viewer, query) is { } chosen
+            && await queries.FindBookAsync(viewer, query) is { } chosen
             && await PaperLedgerStore.FindAsync(Read, chosen, number) is { CaseId: { } @case } issued
         )
         {
-            var result = await cases.DoAsync(
+            var result = await cases.RunAsync(
                 viewer,
                 @case,
                 by => new CancelPaper(issued.Code, issued.Number, reason) { By = by, Date = issued.PaperDate },
@@ -222,7 +222,7 @@ public sealed partial class PaperCommands(
                 || row.RevokedBy is not null
             )
                 return (row, Refusal.AlreadyDone);
-            book.Says(PaperWords.Cancelled, row.Number, row.About, reason);
+            book.Audit(PaperAuditActs.Cancelled, row.Number, row.About, reason);
             return (row with { State = PaperStates.Cancelled, Remark = Tidy(reason) }, null);
         });
     }
@@ -283,7 +283,7 @@ public sealed partial class PaperCommands(
                 .ToArray();
             if (changes.Length == 0)
                 return (row, new Refusal("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
-            book.Says(PaperWords.Corrected, row.Number, string.Join("; ", changes), correction.Reason);
+            book.Audit(PaperAuditActs.Corrected, row.Number, string.Join("; ", changes), correction.Reason);
             return (corrected, null);
         });
 
@@ -304,7 +304,7 @@ public sealed partial class PaperCommands(
                 is not (PaperStates.Issued or PaperStates.Outside)
             )
                 return Refusal.AlreadyDone;
-            if (await book.OtherAsync(by?.Trim() ?? "") is not { } other || other == row)
+            if (await book.FindByFullNumberAsync(by?.Trim() ?? "") is not { } other || other == row)
                 return Refusal.At(
                     "by",
                     "invalid",
@@ -319,7 +319,7 @@ public sealed partial class PaperCommands(
                 PaperLedgerStore.Changing(row with { RevokedBy = revoking, Entry = book.Entry }),
                 PaperLedgerStore.Changing(other with { Revokes = revoked, Entry = book.Entry }),
             ]);
-            book.Says(PaperWords.Revoked, row.Number, $"Bãi bỏ bằng {revoking}", null);
+            book.Audit(PaperAuditActs.Revoked, row.Number, $"Bãi bỏ bằng {revoking}", null);
             return null;
         });
 
@@ -350,8 +350,8 @@ public sealed partial class PaperCommands(
                     "This line stays in the register. Correct it, or cancel the number."
                 );
             book.Add([PaperLedgerStore.Dropping(row)]);
-            book.Says(
-                PaperWords.Dropped,
+            book.Audit(
+                PaperAuditActs.Dropped,
                 row.Number,
                 string.Join(' ', new[] { PaperStates.NameOf(row.State!).Vi, row.About }.OfType<string>()),
                 reason
@@ -382,7 +382,7 @@ public sealed partial class PaperCommands(
             if (file is null || await files.FindAsync(viewer.ForReads(), file) is not { } scan)
                 return Refusal.At("file", "invalid", new("Đề nghị chọn tệp bản chụp.", "Choose the file of the scan."));
             book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
-            book.Says(PaperWords.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
+            book.Audit(PaperAuditActs.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
             return null;
         });
 
@@ -396,11 +396,11 @@ public sealed partial class PaperCommands(
                 return refusal;
             book.Add([PaperLedgerStore.Closing(book.Ledger.Book, clock.Now, viewer.Name)]);
             var name = await queries.NameAsync(book.Ledger.Book, Language.Vietnamese);
-            book.Says(PaperWords.BookClosed, name, book.Ledger.InAll().Vi, null);
+            book.Audit(PaperAuditActs.BookClosed, name, book.Ledger.InAll().Vi, null);
             return null;
         });
 
-    private static Refusal? SetStartingNumber(PaperBookKeeping book, ImmutableArray<BookNumber> numbers)
+    private static Refusal? SetStartingNumber(PaperBookEdit book, ImmutableArray<BookNumber> numbers)
     {
         if (numbers.IsDefaultOrEmpty)
             return book.Ledger.Notes(numbers, PaperStates.Unused, isSure: true);
@@ -408,7 +408,7 @@ public sealed partial class PaperCommands(
         if (book.Ledger.BeginsAfter(last) is { } refusal)
             return refusal;
         book.Add([PaperBookStore.Setting(book.Ledger.Book, last)]);
-        book.Says(PaperWords.BookBegun, numbers, null, null);
+        book.Audit(PaperAuditActs.BookBegun, numbers, null, null);
         return null;
     }
 
@@ -418,7 +418,7 @@ public sealed partial class PaperCommands(
         string number,
         int? version,
         Idempotency? idempotency,
-        Func<PaperBookKeeping, PaperRow, (PaperRow Row, Refusal? Refusal)> change
+        Func<PaperBookEdit, PaperRow, (PaperRow Row, Refusal? Refusal)> change
     ) => await WriteAsync(viewer, place, number, idempotency, async book =>
         {
             if (await book.FindAsync(number) is not { } row)
@@ -439,7 +439,7 @@ public sealed partial class PaperCommands(
         PaperPlace place,
         string? number,
         Idempotency? idempotency,
-        Func<PaperBookKeeping, Task<Refusal?>> act
+        Func<PaperBookEdit, Task<Refusal?>> act
     )
     {
         if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
@@ -471,7 +471,7 @@ public sealed partial class PaperCommands(
         Viewer viewer,
         PaperPlace place,
         Idempotency? idempotency,
-        Func<PaperBookKeeping, Task<Refusal?>> act
+        Func<PaperBookEdit, Task<Refusal?>> act
     )
     {
         var entry = await AuditLog.LockAsync(session);
@@ -479,12 +479,12 @@ public sealed partial class PaperCommands(
         {
             bool? same = null;
             await session.ReadAsync(
-                AuditLog.Answered(idempotency, (hash, _, _) => same = hash == idempotency.BodyHash)
+                AuditLog.ReadingEarlierRequest(idempotency, (hash, _, _) => same = hash == idempotency.BodyHash)
             );
             if (same is { } repeats)
                 return repeats ? (new([], [], Repeated: true), null) : (null, Idempotency.KeyReused);
         }
-        var book = await PaperBookKeeping.ReadAsync(
+        var book = await PaperBookEdit.ReadAsync(
             session,
             place,
             referenceData.Current.Directory.Find(place.Issuer)?.Term?.From,
@@ -494,7 +494,7 @@ public sealed partial class PaperCommands(
         if (await act(book) is { } refusal)
             return (null, refusal);
         await session.CommitAsync(await book.CallsAsync(clock.Now, viewer, idempotency));
-        return (new([.. book.Named], [.. book.Odd.Select(warning => warning.Vi)]), null);
+        return (new([.. book.AffectedNumbers], [.. book.Warnings.Select(warning => warning.Vi)]), null);
     }
 
     private Task Read(Query[] read) => database.ReadAsync(default, read);

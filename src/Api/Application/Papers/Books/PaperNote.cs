@@ -28,7 +28,7 @@ public sealed record PaperNote(
     public const string Before = "before";
 
     /// <summary>What is missing or too long; null: nothing.</summary>
-    public Refusal? Wrong(DateOnly today)
+    public Refusal? Validate(DateOnly today)
     {
         var errors = ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty;
         if (State is not (PaperStates.Outside or PaperStates.Cancelled or PaperStates.Unused))
@@ -58,7 +58,7 @@ public sealed record PaperNote(
         if (State == PaperStates.Cancelled && string.IsNullOrWhiteSpace(Remark))
             errors = errors.Add("remark", [Refusal.ReasonMissing.Sentence]);
         return errors.IsEmpty
-            ? PaperWriting.TooLong(
+            ? PaperLineInput.TooLong(
                 ("kind", Kind),
                 ("about", About),
                 ("signer", Signer),
@@ -76,7 +76,7 @@ public sealed record PaperNote(
 public sealed record PaperCorrection(string? About, string? Recipients, string? KeptAt, string? Reason);
 
 /// <summary>What people write into a line of a register.</summary>
-internal static class PaperWriting
+internal static class PaperLineInput
 {
     private const int LongestText = 500;
 

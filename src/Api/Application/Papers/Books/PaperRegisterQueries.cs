@@ -119,7 +119,7 @@ public sealed class PaperRegisterQueries(
         CancellationToken cancel = default
     )
     {
-        if (await ChosenAsync(viewer, query, cancel) is not { } book)
+        if (await FindBookAsync(viewer, query, cancel) is not { } book)
             return null;
         await summaries.WriteAsync(book, whole: !FilterOf(query).IsAny || cursor is not null, cancel);
         var ledger = await LedgerAsync(book, cancel);
@@ -151,7 +151,7 @@ public sealed class PaperRegisterQueries(
         [EnumeratorCancellation] CancellationToken cancel = default
     )
     {
-        if (await ChosenAsync(viewer, query, cancel) is not { } book)
+        if (await FindBookAsync(viewer, query, cancel) is not { } book)
             yield break;
         await summaries.WriteAsync(book, whole: true, cancel);
         var ledger = await LedgerAsync(book, cancel);
@@ -160,7 +160,7 @@ public sealed class PaperRegisterQueries(
     }
 
     /// <summary>Returns one number with its history; null if it does not exist or the viewer may not see it.</summary>
-    public async Task<(PaperLineView Line, IReadOnlyList<PaperEntryView> Entries)?> OneAsync(
+    public async Task<(PaperLineView Line, IReadOnlyList<PaperEntryView> Entries)?> FindLineAsync(
         Viewer viewer,
         PaperQuery query,
         string number,
@@ -168,7 +168,7 @@ public sealed class PaperRegisterQueries(
         CancellationToken cancel = default
     )
     {
-        if (await ChosenAsync(viewer, query, cancel) is not { } book)
+        if (await FindBookAsync(viewer, query, cancel) is not { } book)
             return null;
         await summaries.WriteAsync(book, number, cancel);
         if (await lines.FindAsync(viewer.ForReads(), book, number, cancel) is not { } line)
@@ -204,7 +204,7 @@ public sealed class PaperRegisterQueries(
     {
         if (
             line is not { Case: var (id, _), Row.Paper: { } paper }
-            || await papers.OneAsync(viewer, id, paper, language) is not { } printed
+            || await papers.FindAsync(viewer, id, paper, language) is not { } printed
         )
             return [];
         var scans = new List<PaperScanView>();
@@ -230,14 +230,14 @@ public sealed class PaperRegisterQueries(
         string number,
         CancellationToken cancel = default
     ) =>
-        await ChosenAsync(viewer, query, cancel) is { } book
+        await FindBookAsync(viewer, query, cancel) is { } book
         && await lines.FindAsync(viewer.ForReads(), book, number, cancel)
             is { IsRestricted: false, Row: { CaseId: null, File: { } file } }
             ? await files.OfRegisterAsync(file, cancel)
             : null;
 
     /// <summary>Returns the requested book, if the viewer keeps it.</summary>
-    public async Task<PaperBook?> ChosenAsync(Viewer viewer, PaperQuery query, CancellationToken cancel = default)
+    public async Task<PaperBook?> FindBookAsync(Viewer viewer, PaperQuery query, CancellationToken cancel = default)
     {
         var own = viewer.OwnIssuers();
         if (query.Organisation is null && own.IsEmpty)
@@ -256,7 +256,7 @@ public sealed class PaperRegisterQueries(
 
     public async Task<PaperBook> OpenAsync(OrganisationId issuer, string series, CancellationToken cancel = default) =>
         (
-            await PaperBookStore.OpenAsync(
+            await PaperBookStore.CurrentBookAsync(
                 queries => database.ReadAsync(cancel, queries),
                 issuer,
                 series,

@@ -19,7 +19,7 @@ public sealed class PaperSummaries(
     PaperLineStore lines,
     CaseStore cases,
     PaperQueries papers,
-    Views views
+    ViewContexts views
 )
 {
     /// <summary>The size of one page, so that a reader waits only for the rows that are shown.</summary>
@@ -63,16 +63,17 @@ public sealed class PaperSummaries(
         if (await cases.FindAsync(provinceReader.ForReads(), pending.Case, cancel) is not { } found)
             return null;
         var casePaper = CasePapers
-            .Of(found.Entries, found.Drawing, views.Context(provinceReader, Language.Vietnamese))
+            .Of(found.Entries, found.Definition, views.Context(provinceReader, Language.Vietnamese))
             .LastOrDefault(paper =>
                 paper.Number == pending.Number
-                && paper.Drawn.Code == pending.Code
+                && paper.Definition.Code == pending.Code
                 && paper.Step == pending.Step
                 && paper.Date == pending.Date
             );
         if (
             casePaper is null
-            || await papers.OneAsync(provinceReader, pending.Case, casePaper.Id, Language.Vietnamese) is not { } printed
+            || await papers.FindAsync(provinceReader, pending.Case, casePaper.Id, Language.Vietnamese)
+                is not { } printed
         )
             return null;
         var summary = PaperSummary.Of(printed.Html);
@@ -85,8 +86,8 @@ public sealed class PaperSummaries(
             Code = pending.Code,
             Step = pending.Step,
             Paper = casePaper.Id,
-            Kind = summary.Kind ?? casePaper.Drawn.Name.Vi,
-            About = AboutOf(summary.About ?? casePaper.Drawn.Name.Vi, casePaper, found.State),
+            Kind = summary.Kind ?? casePaper.Definition.Name.Vi,
+            About = AboutOf(summary.About ?? casePaper.Definition.Name.Vi, casePaper, found.State),
             Signer = summary.Signer,
             Recipients = summary.Recipients,
             KeptAt = summary.KeptAt,
@@ -97,7 +98,7 @@ public sealed class PaperSummaries(
     private static string AboutOf(string about, CasePaper paper, CaseState state)
     {
         var name = PersonNames.Written(state.Name);
-        return paper.Drawn.List || about.Contains(name, StringComparison.OrdinalIgnoreCase)
+        return paper.Definition.List || about.Contains(name, StringComparison.OrdinalIgnoreCase)
             ? about
             : $"{about}: {name}";
     }

@@ -80,7 +80,7 @@ internal static partial class BlankMarks
         {
             var kind = place.Groups["kind"].Value;
             var html = place.Groups["html"].Value;
-            var isDotted = kind != Value || html == PaperPress.Blank;
+            var isDotted = kind != Value || html == TemplateCatalogue.Blank;
             return new(place.Index, place.Index + place.Length, place.Groups["name"].Value, html)
             {
                 IsLiteral = kind == Literal,

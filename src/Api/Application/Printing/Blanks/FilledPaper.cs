@@ -15,7 +15,7 @@ internal sealed class FilledPaper
     private readonly CasePaper paper;
     private readonly IReadOnlyDictionary<string, string> typedTexts;
     private readonly MarkedPlace[] places;
-    private readonly List<PaperStretch> stretches = [];
+    private readonly List<PaperSegment> stretches = [];
     private readonly OrderedDictionary<string, PaperBlank> blanks = [];
     private readonly Dictionary<string, int> timesPrinted = [];
 
@@ -40,7 +40,7 @@ internal sealed class FilledPaper
 
     public string Html => string.Concat(stretches.Select(stretch => stretch.Html));
 
-    public ImmutableArray<PaperStretch> Stretches => [.. stretches];
+    public ImmutableArray<PaperSegment> Stretches => [.. stretches];
 
     /// <summary>In the order of the paper. Those that were filled or left blank are among them.</summary>
     public ImmutableArray<PaperBlank> Blanks => [.. blanks.Values];
@@ -65,7 +65,7 @@ internal sealed class FilledPaper
         return html.Append(printed, copied, end - copied).ToString();
     }
 
-    private PaperStretch FillPassage(FreeParagraph paragraph)
+    private PaperSegment FillPassage(FreeParagraph paragraph)
     {
         var words = typedTexts.GetValueOrDefault(paragraph.Id);
         var isOneBlank = IsOneBlank(paragraph);
@@ -98,7 +98,7 @@ internal sealed class FilledPaper
         PlacesBetween(paragraph.Start, paragraph.End)
             .Select(place => FreePassages.PlainText(place.Html))
             .Where(value =>
-                value.Any(char.IsLetterOrDigit) && !value.Contains(PaperPress.Blank, StringComparison.Ordinal)
+                value.Any(char.IsLetterOrDigit) && !value.Contains(TemplateCatalogue.Blank, StringComparison.Ordinal)
             )
             .Where(value => !words.Contains(value, StringComparison.OrdinalIgnoreCase))
             .Distinct();
@@ -137,7 +137,7 @@ internal sealed class FilledPaper
     private string NameOf(MarkedPlace place)
     {
         if (place.IsLiteral || place.IsInRepeat)
-            return $"{paper.Drawn.Template ?? TemplateTexts.Plain}:{place.Name}";
+            return $"{paper.Definition.Template ?? TemplateTexts.Plain}:{place.Name}";
         var isOfOwnStep = place.Name.StartsWith($"{paper.Step}.", StringComparison.Ordinal);
         return isOfOwnStep ? $"step{place.Name[paper.Step.Length..]}" : place.Name;
     }
@@ -147,7 +147,7 @@ internal sealed class FilledPaper
     {
         if (place.Name.StartsWith("row.", StringComparison.Ordinal))
             return $"#{paper.Id}";
-        if (paper.Drawn.List || !(place.IsLiteral || place.IsInRepeat))
+        if (paper.Definition.List || !(place.IsLiteral || place.IsInRepeat))
             return "";
         timesPrinted[name] = timesPrinted.GetValueOrDefault(name) + 1;
         return $"#{timesPrinted[name]}";
@@ -158,7 +158,7 @@ internal sealed class FilledPaper
         // the register has no native place, so a step may have a field for it
         if (id == $"{BlankIds.Prefix}subject.{PaperField.NativePlace}")
             return PaperField.NativePlace;
-        return id.StartsWith(OwnWords.OfStep, StringComparison.Ordinal) ? id[OwnWords.OfStep.Length..] : null;
+        return id.StartsWith(TypedTexts.OfStep, StringComparison.Ordinal) ? id[TypedTexts.OfStep.Length..] : null;
     }
 
     private static string Encoded(string words) =>

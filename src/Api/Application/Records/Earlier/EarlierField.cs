@@ -77,7 +77,7 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
     }
 
     private static string? DayIn(string text, DateOnly latest) =>
-        TypedDay.Read(text) is { } day && day <= latest ? Written.Iso(day) : null;
+        TypedDay.Read(text) is { } day && day <= latest ? DisplayFormat.Iso(day) : null;
 
     /// <summary>Lists also write a grade without "nhiệm vụ", or by its initials: "HTTNV".</summary>
     private static bool MatchesOption(string text, FieldOption option)

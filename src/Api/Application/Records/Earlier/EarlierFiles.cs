@@ -127,7 +127,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
     {
         var latest = input.Type == EarlierFieldType.Day ? today.AddYears(YearsAhead) : today;
         if (input.IsDay && DayCells.Read(cell, latest) is { } day)
-            return Written.Iso(day);
+            return DisplayFormat.Iso(day);
         return cell.Text is "" or "-" or "–" ? null : cell.Text;
     }
 

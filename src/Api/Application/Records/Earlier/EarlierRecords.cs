@@ -22,7 +22,7 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
     public const int MostRows = 5_000;
     private static readonly Refusal WrongCount = new(
         "invalid",
-        $"Mỗi lần ghi được từ 1 đến {Written.Number(MostRows)} dòng.",
+        $"Mỗi lần ghi được từ 1 đến {DisplayFormat.Number(MostRows)} dòng.",
         $"Send between 1 and {MostRows} rows at once."
     );
 

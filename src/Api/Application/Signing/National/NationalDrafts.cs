@@ -82,7 +82,7 @@ public sealed class NationalDrafts(
         }
         if (cases.Count == 0 || (given is not null && firstRefusal is not null))
             return (null, firstRefusal);
-        if (!await drafts.GoesOutAsync(cases[0]))
+        if (!await drafts.IsIssuedNationallyAsync(cases[0]))
             return (null, IssuedHere);
         // The engine lets a case join an issued list, but the signed file of that list does not name it.
         if (given is not null && cases[0].Accepted.Events.OfType<PaperIssued>().Any(issued => issued.Again))

@@ -14,7 +14,7 @@ public sealed class NationalQueries(
     PaperDrafts drafts,
     SigningStore signing,
     CaseStore cases,
-    Views views
+    ViewContexts views
 )
 {
     private static readonly Text NotHandedOut = new(
@@ -32,7 +32,7 @@ public sealed class NationalQueries(
         var (ready, refusal) = await waiting.TryAsync(viewer, key);
         var goesOut = ready is null
             ? await LikelyNationalAsync(viewer, key) is not null
-            : await drafts.GoesOutAsync(ready);
+            : await drafts.IsIssuedNationallyAsync(ready);
         if (!goesOut)
             return null;
 
@@ -80,7 +80,7 @@ public sealed class NationalQueries(
         }
         if (!await signing.IssuesNationallyAsync(ready.Paper.Issuer))
             return null;
-        if (!await drafts.GoesOutAsync(ready))
+        if (!await drafts.IsIssuedNationallyAsync(ready))
             return Note(ApprovalStates.NumberByHand, ApprovalStates.TypeTheNumber, goingOut: null);
 
         var submitted = (await signing.ItemsAsync([key.Case])).GetValueOrDefault(key);
@@ -101,10 +101,10 @@ public sealed class NationalQueries(
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return null;
-        var step = open.Case.Drawing.Step(open.Item.Step);
+        var step = open.Case.Definition.Step(open.Item.Step);
         var by = Actors.For(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese));
         var goesOut =
-            PaperDrafts.MayGoOut(open.Case, step)
+            PaperDrafts.CanBeIssuedNationally(open.Case, step)
             && by.Organisation is { } office
             && await signing.IssuesNationallyAsync(office);
         return goesOut ? step.Issues : null;

@@ -109,7 +109,7 @@ public sealed class NationalReturns(
         if (wasShown && request.State == SigningStates.Approved)
             return await IssueAcceptedAsync(request.Draft.File!.AcceptedBy, request.Draft.Reason);
         if (wasShown && request.State == SigningStates.Waiting && decider == viewer.Person)
-            return ApprovalCommands.WrongAcceptance(reason) ?? await IssueAcceptedAsync(viewer.Name, reason);
+            return ApprovalCommands.ValidateAcceptance(reason) ?? await IssueAcceptedAsync(viewer.Name, reason);
 
         await database.WriteAsync([
             .. await national.StoringAsync(viewer, draft, SigningStates.Waiting, decider, found),
@@ -153,7 +153,7 @@ public sealed class NationalReturns(
             [.. commands],
             [SignedFileStore.DroppingWaiting(request.Work), files.KeepingAsOriginal(draft, file, comparison)]
         );
-        return runner.HandleAllAsync(_ => Task.FromResult(batch));
+        return runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(batch));
     }
 
     private static string InWords(DifferingFile file) =>

@@ -10,7 +10,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.WorkItems.Previews;
 
 /// <summary>Prints the papers of steps that are sent together: the rows of a sheet, or the ticked lines of an agenda.</summary>
-public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPrinter printer, Views views)
+public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
     /// <summary>Each row costs a dry run, and a committee's list has thousands.</summary>
     public const int MostRows = 200;
@@ -28,18 +28,20 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         var papers = await TryAsync(rows, context);
         var previewed = new List<PreviewedPaper>();
         foreach (
-            var list in papers.Where(row => row.Paper.Drawn.List).GroupBy(row => (row.Paper.Drawn, row.Paper.Issuer))
+            var list in papers
+                .Where(row => row.Paper.Definition.List)
+                .GroupBy(row => (row.Paper.Definition, row.Paper.Issuer))
         )
         {
             var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
             var listed = ListedCases.InOrder(list.Select(row => row.AsListed()), first.Paper.Date, context);
             previewed.Add(await previews.PrintAsync(first.Step, first.Paper, context, listed));
         }
-        foreach (var row in papers.Where(row => !row.Paper.Drawn.List))
+        foreach (var row in papers.Where(row => !row.Paper.Definition.List))
             previewed.Add(await PrintAsync(row, IsShared, context));
         return new(previewed, Refusal: null);
 
-        bool IsShared(PaperBlank blank) => OwnWords.IsOfMeeting(blank.Id) || sharedFields.Contains(blank.Field);
+        bool IsShared(PaperBlank blank) => TypedTexts.IsOfMeeting(blank.Id) || sharedFields.Contains(blank.Field);
     }
 
     /// <summary>The hours and the place of the meeting are asked for once.</summary>
@@ -52,7 +54,7 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         var context = views.Context(viewer, language);
         var previewed = new List<PreviewedPaper>();
         foreach (var line in await TryAsync(lines, context))
-            previewed.Add(await PrintAsync(line, blank => OwnWords.IsOfMeeting(blank.Id), context));
+            previewed.Add(await PrintAsync(line, blank => TypedTexts.IsOfMeeting(blank.Id), context));
         return previewed;
     }
 
@@ -69,7 +71,7 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
             if (await previews.TryRowAsync(key, request, context) is { } step)
                 papers.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
         }
-        var ofOneCase = papers.Where(row => !row.Paper.Drawn.List);
+        var ofOneCase = papers.Where(row => !row.Paper.Definition.List);
         await printer.ReadAheadAsync([.. ofOneCase.Select(row => (row.Paper, row.Step.Case))], context.Now);
         return papers;
     }
@@ -77,18 +79,18 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
     private async Task<PreviewedPaper> PrintAsync(PaperOfRow row, Func<PaperBlank, bool> isShared, ViewContext context)
     {
         var paper = await previews.PrintAsync(row.Step, row.Paper, context);
-        var owner = $"{row.Paper.Drawn.Name.Vi}, {PersonNames.Written(row.Step.Case.State.Subject.Name)}";
+        var owner = $"{row.Paper.Definition.Name.Vi}, {PersonNames.Written(row.Step.Case.State.Subject.Name)}";
         return paper with
         {
             // the page has no box for the passages of another case
             Stretches = [new(paper.Printed.Html, Passage: null)],
-            Blanks = [.. paper.Blanks.Select(blank => isShared(blank) ? blank : RowWords.Own(blank, row.Key, owner))],
+            Blanks = [.. paper.Blanks.Select(blank => isShared(blank) ? blank : RowTexts.Own(blank, row.Key, owner))],
         };
     }
 
     private sealed record PaperOfRow(WorkItemKey Key, TriedStep Step, CasePaper Paper)
     {
         public ListedCase AsListed() =>
-            new(PaperPrinter.AsOf(Step.Case.Entries, Paper.Entry), Step.Case.Drawing, Paper.Step);
+            new(PaperPrinter.AsOf(Step.Case.Entries, Paper.Entry), Step.Case.Definition, Paper.Step);
     }
 }

@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.WorkItems.Previews;
 
 /// <summary>A paper that a step would print.</summary>
 /// <param name="Stretches">its text, split at the free passages</param>
-public sealed record PreviewedPaper(PrintedPaperView Printed, ImmutableArray<PaperStretch> Stretches)
+public sealed record PreviewedPaper(PrintedPaperView Printed, ImmutableArray<PaperSegment> Stretches)
 {
     public IEnumerable<FreePassage> Passages => Stretches.Select(stretch => stretch.Passage).OfType<FreePassage>();
 
@@ -43,7 +43,7 @@ public sealed record StepPreview(IReadOnlyList<PreviewedPaper> Papers, Refusal? 
 
     public AssumedView[] Assumed => [.. Papers.SelectMany(paper => paper.Printed.Assumed).Distinct()];
 
-    public IReadOnlyList<MissingSign> MissingSigns =>
+    public IReadOnlyList<MissingCharacter> MissingSigns =>
         [.. Papers.SelectMany(paper => paper.Printed.MissingSigns).DistinctBy(missing => missing.Sign)];
 }
 
@@ -56,7 +56,7 @@ public sealed class StepPreviews(
     PaperPrinter printer,
     PaperQueries papers,
     PaperDrafts drafts,
-    Views views
+    ViewContexts views
 )
 {
     public async Task<StepPreview> OfAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
@@ -163,7 +163,7 @@ public sealed class StepPreviews(
         var known = preview
             .Passages.Select(passage => passage.Id)
             .Concat(preview.Blanks.SelectMany(blank => (string[])[blank.Id, blank.ChoiceId]))
-            .Concat(StandingPassages.Of(open).Keys);
+            .Concat(SavedPassages.Of(open).Keys);
         if (written.Keys.Except(known).FirstOrDefault() is not { } unknown)
             return null;
         return Refusal.At(
@@ -178,7 +178,11 @@ public sealed class StepPreviews(
 
     private async Task<bool> GoesOutAsync(FoundWorkItem open, Accepted accepted) =>
         accepted.Events.OfType<PaperIssued>().FirstOrDefault() is { } issued
-        && await drafts.GoesOutAsync(open.Case, open.Case.Drawing.Step(open.Item.Step), issued.Paper.Issuer);
+        && await drafts.IsIssuedNationallyAsync(
+            open.Case,
+            open.Case.Definition.Step(open.Item.Step),
+            issued.Paper.Issuer
+        );
 
     /// <summary>Minutes that wait for a second person are shown as they will be once confirmed.</summary>
     private async Task<ImmutableArray<CaseEvent>?> EventsAsync(Accepted accepted)

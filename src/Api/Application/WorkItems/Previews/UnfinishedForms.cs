@@ -20,7 +20,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         ViewContext context
     )
     {
-        var step = open.Case.Drawing.Step(open.Item.Step);
+        var step = open.Case.Definition.Step(open.Item.Step);
         var data = FormReader.Readable(step, request.Data ?? CaseJson.Empty);
         data = await WithoutHiddenMembersAsync(step.Fields, data, context);
         var day = step.EventDate is { } field ? Value.At(data, field).Day : null;
@@ -50,7 +50,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
             Next = finishesPart ? partsLeft[1].Id : null,
             Seat = seat,
             Handler = seat?.Organisation ?? holder?.Organisation,
-            Passages = StandingPassages.Sorted(request.Passages) ?? StandingPassages.Of(open),
+            Passages = SavedPassages.Sorted(request.Passages) ?? SavedPassages.Of(open),
         };
     }
 

@@ -26,7 +26,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             return null;
         return column.Type switch
         {
-            FieldType.Date when DayOf(cell) is { } day => Written.Iso(day),
+            FieldType.Date when DayOf(cell) is { } day => DisplayFormat.Iso(day),
             FieldType.YesNo when Yes.Contains(CellText.Key(text)) => true,
             FieldType.YesNo when No.Contains(CellText.Key(text)) => false,
             FieldType.Choice or FieldType.Member or FieldType.Organisation => ReadChoice(text),

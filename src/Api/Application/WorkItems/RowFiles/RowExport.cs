@@ -12,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems.RowFiles;
 
 /// <summary>Saves the rows of an open form as a workbook that <see cref="RowImport"/> reads again.</summary>
-public sealed class RowExport(CaseStore cases, TakenLists lists)
+public sealed class RowExport(CaseStore cases, ListExporter lists)
 {
     private static readonly Text HeaderOnly = new(
         "Hồ sơ hạn chế: tệp chỉ có tên các cột.",
@@ -30,7 +30,7 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
             return (null, Refusals.NotFound);
-        var step = found.Case.Drawing.Step(found.Item.Step);
+        var step = found.Case.Definition.Step(found.Item.Step);
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.IsComputed)];
         SheetColumn[] header = [.. columns.Select(column => new SheetColumn(column.Label, Width: 24))];
         // restricted data is never exported and leaves no trace in the audit log
@@ -42,7 +42,7 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
 
         var rows = repeat.Value is { } value ? Value.From(value).Items.OfType<ObjectValue>() : [];
         var cells = rows.Select(row => columns.Select(column => CellOf(column, row.Json, language)).ToArray());
-        var export = new TakenList(new(found.State.Number), header, cells.ToAsyncEnumerable())
+        var export = new ExportTable(new(found.State.Number), header, cells.ToAsyncEnumerable())
         {
             Title = new(repeat.Label),
             IsOfPeople = repeat.Private || columns.Any(column => column.Private || column.Type == FieldType.Member),
@@ -69,13 +69,13 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
         return CellWords.Of(column, cell, language);
     }
 
-    private sealed class FormRows(TakenList export) : ITakenList
+    private sealed class FormRows(ExportTable export) : IListExport
     {
         public string Id => "form-rows";
-        public Text Lines => new("dòng", "rows");
+        public Text RowNoun => new("dòng", "rows");
         public Text Name => new("danh sách trong biểu mẫu", "list of a form");
 
-        public ValueTask<TakenList?> OpenAsync(
+        public ValueTask<ExportTable?> OpenAsync(
             Viewer viewer,
             ListFilter filter,
             Language language,

@@ -56,10 +56,10 @@ internal static class AccessEndpoints
         return TypedResults.Ok(new SignInAnswer(token.AccessToken, token.ExpiresIn));
     }
 
-    private static Ok<MeView> Me(Asking caller, Views views, DemoMode demo) =>
+    private static Ok<MeView> Me(Caller caller, ViewContexts views, DemoMode demo) =>
         TypedResults.Ok(MeOf(caller, views, demo));
 
-    internal static MeView MeOf(Asking caller, Views views, DemoMode demo)
+    internal static MeView MeOf(Caller caller, ViewContexts views, DemoMode demo)
     {
         var context = views.Context(caller.Viewer, caller.Language);
         var posts = caller

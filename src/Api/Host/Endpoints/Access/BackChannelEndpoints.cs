@@ -28,7 +28,7 @@ internal static class BackChannelEndpoints
         var (logout, fault) = await tokens.ValidateAsync(await TokenOfAsync(http.Request));
         if (logout is null)
         {
-            if (refusals.TakeLine())
+            if (refusals.TryReserveLine())
                 log.LogWarning("A logout token was refused: {Fault}.", fault);
             return Failure("invalid_request", $"The logout token was refused: {fault}.");
         }
@@ -39,7 +39,7 @@ internal static class BackChannelEndpoints
                 log.LogInformation("Sessions ended by the identity provider: {Count}", ended);
             return TypedResults.Ok();
         }
-        catch (Exception outage) when (DatabaseFaults.IsAway(outage))
+        catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {
             log.LogError(outage, "A logout from the identity provider failed.");
             return Failure("temporarily_unavailable", "The database does not answer.");

@@ -29,7 +29,7 @@ internal static class ContactEndpoints
     /// </summary>
     private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Get(
         int person,
-        Asking caller,
+        Caller caller,
         ContactQueries contacts
     ) => caller.OkOrNotFound(await contacts.OfAsync(caller.Viewer, new(person), caller.Language));
 
@@ -41,7 +41,7 @@ internal static class ContactEndpoints
     private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Set(
         int person,
         ContactRequest request,
-        Asking caller,
+        Caller caller,
         ContactCommands commands,
         ContactQueries contacts
     )
@@ -55,7 +55,7 @@ internal static class ContactEndpoints
     /// <summary>It saves all rows or none.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> SetMany(
         ContactsRequest request,
-        Asking caller,
+        Caller caller,
         ContactCommands commands
     )
     {

@@ -54,7 +54,7 @@ internal static class PostEndpoints
     {
         var posts = routes.MapGroup("/api/posts").RequireAuthorization(Policies.Administrator).WithTags("Users");
         posts
-            .MapGet("", async (Asking caller, PostQueries queries, int? organisation, string? state, string? cursor) =>
+            .MapGet("", async (Caller caller, PostQueries queries, int? organisation, string? state, string? cursor) =>
                 TypedResults.Ok(
                     await queries.ListAsync(caller.Viewer, new PostQuery(organisation, state, cursor), caller.Language)
                 )
@@ -69,10 +69,10 @@ internal static class PostEndpoints
 
     private static async Task<Results<Ok<HandOutAnswer>, ProblemHttpResult>> HandOut(
         HandOutRequest request,
-        Asking caller,
-        AccountsInBulk bulk,
+        Caller caller,
+        AccountHandOuts bulk,
         PostQueries queries,
-        Views views
+        ViewContexts views
     )
     {
         var rows = request is { Rows: null, All: { } all }

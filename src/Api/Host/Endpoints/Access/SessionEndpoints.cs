@@ -20,10 +20,10 @@ internal static class SessionEndpoints
     }
 
     /// <summary>To sign out, end the session that is <c>current</c>.</summary>
-    private static async Task<Ok<SessionsView>> List(Asking caller, SessionQueries sessions) =>
+    private static async Task<Ok<SessionsView>> List(Caller caller, SessionQueries sessions) =>
         TypedResults.Ok(await sessions.OwnAsync(caller.Viewer));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, Asking caller, Sessions sessions) =>
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, Caller caller, Sessions sessions) =>
         await sessions.EndAsync(caller.Viewer.Account, id)
             ? TypedResults.NoContent()
             : caller.Refuse(Refusals.NotFound);

@@ -41,21 +41,21 @@ internal static class UserEndpoints
     {
         var users = routes.MapGroup("/api/users").RequireAuthorization(Policies.Administrator).WithTags("Users");
         users
-            .MapGet("", async (Asking caller, UserQueries queries, string? q, string? state, string? cursor) =>
+            .MapGet("", async (Caller caller, UserQueries queries, string? q, string? state, string? cursor) =>
                 TypedResults.Ok(
                     await queries.SearchAsync(caller.Viewer, new UserQuery(q, state, cursor), caller.Language)
                 )
             )
             .Describe("ListUsers", "Accounts");
         users
-            .MapPost("search", async (UserQuery query, Asking caller, UserQueries queries) =>
+            .MapPost("search", async (UserQuery query, Caller caller, UserQueries queries) =>
                 TypedResults.Ok(await queries.SearchAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchUsers", "Search accounts");
         users
-            .MapGet("protocol", async (Asking caller, UserQueries queries, int? person, string? act, string? cursor) =>
+            .MapGet("protocol", async (Caller caller, UserQueries queries, int? person, string? act, string? cursor) =>
                 TypedResults.Ok(
-                    await queries.ProtocolAsync(
+                    await queries.AuditLogAsync(
                         caller.Viewer,
                         person is { } id ? new PersonId(id) : null,
                         cursor,
@@ -79,7 +79,7 @@ internal static class UserEndpoints
     private static void MapAccountCommands(RouteGroupBuilder users)
     {
         users
-            .MapPost("", (CreateRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+            .MapPost("", (CreateRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                 RunAsync(
                     new CreateAccount(new PersonId(request.Person ?? 0), request.UserName),
                     caller,
@@ -92,7 +92,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/disable",
-                (int person, UserReasonRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, UserReasonRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new DisableAccount(new(person), request.Reason ?? ""), caller, commands, queries)
             )
             .Describe("DisableAccount", "Disable an account")
@@ -100,7 +100,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/enable",
-                (int person, UserReasonRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, UserReasonRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new EnableAccount(new(person), request.Reason ?? ""), caller, commands, queries)
             )
             .Describe("EnableAccount", "Enable an account")
@@ -108,7 +108,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/one-time-password",
-                (int person, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new GiveOneTimePassword(new(person)), caller, commands, queries)
             )
             .Describe("GiveOneTimePassword", "Give a one-time password")
@@ -116,7 +116,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/subject",
-                (int person, SubjectLinkRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, SubjectLinkRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new LinkSubject(new(person), request.Issuer, request.Sub), caller, commands, queries)
             )
             .Describe("LinkAccount", "Link an account to the identity provider")
@@ -128,7 +128,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/posts",
-                (int person, PostRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, PostRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(
                         new GivePost(
                             new(person),
@@ -146,7 +146,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/posts/{post:int}/end",
-                (int person, int post, EndRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, int post, EndRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new EndPost(new(person), post, request.To ?? default), caller, commands, queries)
             )
             .Describe("EndPost", "End a post")
@@ -154,7 +154,7 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/absences",
-                (int person, AbsenceRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (int person, AbsenceRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(Absence(new(person), request), caller, commands, queries)
             )
             .Describe("NoteAbsence", "Note somebody's absence")
@@ -166,7 +166,7 @@ internal static class UserEndpoints
                     int person,
                     DateOnly from,
                     EndRequest request,
-                    Asking caller,
+                    Caller caller,
                     UserCommands commands,
                     UserQueries queries
                 ) => RunAsync(new EndAbsence(new(person), from, request.To ?? default), caller, commands, queries)
@@ -179,12 +179,12 @@ internal static class UserEndpoints
     {
         var account = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Own account");
         account
-            .MapGet("", async (Asking caller, UserQueries queries) =>
+            .MapGet("", async (Caller caller, UserQueries queries) =>
                 await Get(caller.Viewer.Person.Value, caller, queries)
             )
             .Describe("GetOwnAccount", "One's own account, posts and absences");
         account
-            .MapPost("absences", (AbsenceRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+            .MapPost("absences", (AbsenceRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                 RunAsync(Absence(caller.Viewer.Person, request), caller, commands, queries)
             )
             .Describe("NoteOwnAbsence", "Note one's own absence")
@@ -192,7 +192,7 @@ internal static class UserEndpoints
         account
             .MapPost(
                 "absences/{from}/end",
-                (DateOnly from, EndRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                (DateOnly from, EndRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(
                         new EndAbsence(caller.Viewer.Person, from, request.To ?? default),
                         caller,
@@ -203,7 +203,7 @@ internal static class UserEndpoints
             .Describe("EndOwnAbsence", "End one's own absence")
             .Idempotent();
         account
-            .MapPost("sign-out-everywhere", (Asking caller, UserCommands commands, TokenSessions tokens) =>
+            .MapPost("sign-out-everywhere", (Caller caller, UserCommands commands, TokenSessions tokens) =>
                 RunAndReissueTokenAsync(new SignOutEverywhere(caller.Viewer.Person), caller, commands, tokens)
             )
             .Describe("SignOutEverywhere", "End all of one's own sessions");
@@ -216,9 +216,9 @@ internal static class UserEndpoints
 
     private static async Task<Results<Ok<UserView>, ProblemHttpResult>> Get(
         int person,
-        Asking caller,
+        Caller caller,
         UserQueries queries
-    ) => caller.OkOrNotFound(await queries.OneAsync(caller.Viewer, new PersonId(person), caller.Language));
+    ) => caller.OkOrNotFound(await queries.FindAsync(caller.Viewer, new PersonId(person), caller.Language));
 
     private static NoteAbsence Absence(PersonId person, AbsenceRequest request) =>
         new(
@@ -230,7 +230,7 @@ internal static class UserEndpoints
 
     private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> RunAsync(
         UserAct act,
-        Asking caller,
+        Caller caller,
         UserCommands commands,
         UserQueries queries
     )
@@ -242,7 +242,7 @@ internal static class UserEndpoints
         caller.Http.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(
             new ActAnswer(
-                (await queries.OneAsync(caller.Viewer, act.Person, caller.Language))!,
+                (await queries.FindAsync(caller.Viewer, act.Person, caller.Language))!,
                 [.. result.Warnings.Select(warning => warning.In(caller.Language))],
                 result.OneTimePassword,
                 result.Repeated
@@ -252,7 +252,7 @@ internal static class UserEndpoints
 
     private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> ChangePasswordAsync(
         PasswordRequest request,
-        Asking caller,
+        Caller caller,
         UserCommands commands,
         SignIns signIns,
         TokenSessions tokens
@@ -267,7 +267,7 @@ internal static class UserEndpoints
     /// <summary>Runs an act that ends all sessions, and returns a new token to the caller.</summary>
     private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> RunAndReissueTokenAsync(
         UserAct act,
-        Asking caller,
+        Caller caller,
         UserCommands commands,
         TokenSessions tokens
     )
@@ -276,7 +276,7 @@ internal static class UserEndpoints
         if (result.Refusal is { } refusal)
             return caller.Refuse(refusal);
         caller.Http.Response.Headers.CacheControl = "no-store";
-        var token = await tokens.KeepAsync(caller.Http, caller.Viewer, result.Account!);
+        var token = await tokens.ReissueAsync(caller.Http, caller.Viewer, result.Account!);
         return TypedResults.Ok(new SessionAnswer(token.AccessToken, token.ExpiresIn));
     }
 }

@@ -27,14 +27,14 @@ internal static class CampaignEndpoints
         campaigns
             .MapPost(
                 "{id}/stop",
-                (string id, string? step, Asking caller, CampaignCommands commands, CampaignQueries queries) =>
+                (string id, string? step, Caller caller, CampaignCommands commands, CampaignQueries queries) =>
                     SetStopped(id, step, true, caller, commands, queries)
             )
             .Describe("StopCampaign", "Stop opening the cases of a campaign");
         campaigns
             .MapPost(
                 "{id}/resume",
-                (string id, string? step, Asking caller, CampaignCommands commands, CampaignQueries queries) =>
+                (string id, string? step, Caller caller, CampaignCommands commands, CampaignQueries queries) =>
                     SetStopped(id, step, false, caller, commands, queries)
             )
             .Describe("ResumeCampaign", "Go on opening the cases of a campaign");
@@ -65,7 +65,7 @@ internal static class CampaignEndpoints
         string id,
         string? step,
         int[]? unit,
-        Asking caller,
+        Caller caller,
         CampaignReminders reminders
     ) =>
         Guid.TryParse(id, out var caseId)
@@ -85,7 +85,7 @@ internal static class CampaignEndpoints
         string id,
         string? step,
         RemindRequest request,
-        Asking caller,
+        Caller caller,
         CampaignReminders reminders
     )
     {
@@ -108,7 +108,7 @@ internal static class CampaignEndpoints
     /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
-        Asking caller,
+        Caller caller,
         CampaignCommands commands,
         CaseQueries queries
     )
@@ -118,7 +118,8 @@ internal static class CampaignEndpoints
             return Problems.Of(
                 refusal,
                 caller.Http,
-                result.Other is { } other && await queries.CaseAsync(caller.Viewer, other, caller.Language) is { } open
+                result.ExistingCase is { } other
+                && await queries.CaseAsync(caller.Viewer, other, caller.Language) is { } open
                     ? new Dictionary<string, object?>
                     {
                         ["case"] = new
@@ -136,7 +137,7 @@ internal static class CampaignEndpoints
     }
 
     private static async Task<Ok<Page<CampaignListView>>> List(
-        Asking caller,
+        Caller caller,
         CampaignQueries queries,
         string? cursor
     ) => TypedResults.Ok(await queries.ListAsync(caller.Viewer, cursor, caller.Language, caller.Aborted));
@@ -155,7 +156,7 @@ internal static class CampaignEndpoints
         string? mark,
         string? only,
         string? procedure,
-        Asking caller,
+        Caller caller,
         CampaignQueries queries
     ) =>
         Guid.TryParse(id, out var caseId)
@@ -193,7 +194,7 @@ internal static class CampaignEndpoints
         string? mark,
         string? only,
         string? procedure,
-        Asking caller,
+        Caller caller,
         CampaignQueries queries
     ) =>
         Guid.TryParse(id, out var caseId)
@@ -218,13 +219,13 @@ internal static class CampaignEndpoints
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(
         string id,
         string? purpose,
-        Asking caller,
-        TakenLists lists
+        Caller caller,
+        ListExporter lists
     ) =>
-        ListEndpoints.AnswerAsync(
-            BoardList.Campaign,
+        ListEndpoints.ExportAsync(
+            BoardExport.Campaign,
             new([
-                KeyValuePair.Create(BoardList.Campaign, (string?)id),
+                KeyValuePair.Create(BoardExport.Campaign, (string?)id),
                 .. caller.Http.Request.Query.Select(pair =>
                     KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString())
                 ),
@@ -238,7 +239,7 @@ internal static class CampaignEndpoints
         string id,
         string? step,
         MilestoneMoveRequest request,
-        Asking caller,
+        Caller caller,
         CampaignCommands commands
     )
     {
@@ -260,7 +261,7 @@ internal static class CampaignEndpoints
         string id,
         string? step,
         bool stop,
-        Asking caller,
+        Caller caller,
         CampaignCommands commands,
         CampaignQueries queries
     )

@@ -127,7 +127,11 @@ internal static class CaseActEndpoints
             permissions => permissions.Repair
         );
 
-    private static async Task<Answer> Reassign([AsParameters] CaseTarget target, ReassignRequest body, People people)
+    private static async Task<Answer> Reassign(
+        [AsParameters] CaseTarget target,
+        ReassignRequest body,
+        PersonLookup people
+    )
     {
         if (ItemOf(body.WorkItem, target.Id) is not { } item)
         {
@@ -139,7 +143,7 @@ internal static class CaseActEndpoints
                 actor => new Reassign(item, to, body.Reason ?? "") { By = actor },
                 permissions => permissions.Reassign
             )
-            : target.Caller.Refuse(People.Unknown);
+            : target.Caller.Refuse(PersonLookup.Unknown);
     }
 
     /// <summary>A request names a work item by its number in the case, or by its whole id.</summary>
@@ -148,11 +152,11 @@ internal static class CaseActEndpoints
         if (reference.ValueKind == JsonValueKind.Number)
             return reference.TryGetInt32(out var number) ? number : null;
         var id = reference.ValueKind == JsonValueKind.String ? reference.GetString() : null;
-        return WorkItemKey.TryParse(id, out var key) && key.Case == CaseEndpoints.Id(@case) ? key.Item : null;
+        return WorkItemKey.TryParse(id, out var key) && key.Case == CaseEndpoints.ParseId(@case) ? key.Item : null;
     }
 
     private static async Task<Answer> Tick([AsParameters] CaseTarget target, string code, DossierTickRequest body) =>
-        body.Wrong() is { } refusal
+        body.Validate() is { } refusal
             ? target.Caller.Refuse(refusal)
             : await target.DoAsync(
                 actor => new TickDossier(code, body.ToTick()) { By = actor },
@@ -162,7 +166,7 @@ internal static class CaseActEndpoints
     /// <summary>The case that a route names, with what every command needs.</summary>
     internal sealed record CaseTarget(
         [FromRoute(Name = "id")] string Id,
-        Asking Caller,
+        Caller Caller,
         [FromServices] CaseCommands Commands,
         [FromServices] CaseQueries Queries,
         [FromServices] CaseClock Clock
@@ -172,9 +176,9 @@ internal static class CaseActEndpoints
 
         public async Task<Answer> DoAsync(Func<Actor, Command> command, Func<CaseActsView, bool> permissions)
         {
-            if (CaseEndpoints.Id(Id) is not { } @case)
+            if (CaseEndpoints.ParseId(Id) is not { } @case)
                 return Caller.Refuse(Refusal.NoSuchCase);
-            var result = await Commands.DoAsync(Caller.Viewer, @case, command, permissions, Caller.Idempotency());
+            var result = await Commands.RunAsync(Caller.Viewer, @case, command, permissions, Caller.Idempotency());
             if (result.Refusal is { } refusal)
                 return Caller.Refuse(refusal);
             // after the act, the viewer may no longer be allowed to see the case

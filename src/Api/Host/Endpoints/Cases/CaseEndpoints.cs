@@ -35,7 +35,7 @@ internal static class CaseEndpoints
         var corrections = cases.MapGroup("").WithTags("Corrections");
         corrections.MapUndoing();
         corrections.MapCorrections();
-        cases.MapGroup("").WithTags("Questions").MapTalks();
+        cases.MapGroup("").WithTags("Questions").MapQuestions();
         cases.MapGroup("").WithTags("Papers").MapScans();
         routes
             .MapGet("/api/deadlines", Deadlines)
@@ -50,7 +50,7 @@ internal static class CaseEndpoints
     /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
-        Asking caller,
+        Caller caller,
         CaseCommands commands,
         CaseQueries queries,
         MemberQueries members
@@ -59,9 +59,11 @@ internal static class CaseEndpoints
         var result = await commands.OpenAsync(caller.Viewer, request, caller.Idempotency());
         if (result.Refusal is { } refusal)
         {
-            var other = result.Other is { } open ? await queries.CaseAsync(caller.Viewer, open, caller.Language) : null;
+            var other = result.ExistingCase is { } open
+                ? await queries.CaseAsync(caller.Viewer, open, caller.Language)
+                : null;
             // load the details that distinguish the known person, as far as the viewer may see them
-            var known = result.Known is { } person
+            var known = result.KnownPerson is { } person
                 ? (await members.MemberAsync(caller.Viewer, person, caller.Language))?.Member
                 : null;
             var details = new Dictionary<string, object?>();
@@ -93,7 +95,7 @@ internal static class CaseEndpoints
     /// <c>running</c>, <c>suspended</c>, <c>finished</c>, <c>withdrawn</c>, or the reason of a closing in bulk
     /// </param>
     private static async Task<Ok<Page<CaseRowView>>> List(
-        Asking caller,
+        Caller caller,
         CaseQueries queries,
         string? procedure,
         int? organisation,
@@ -113,7 +115,7 @@ internal static class CaseEndpoints
     /// <param name="state"><c>open</c> or <c>late</c></param>
     /// <param name="itself"><c>true</c> leaves out the organisations below</param>
     private static async Task<Ok<Page<DeadlineRowView>>> Deadlines(
-        Asking caller,
+        Caller caller,
         CaseQueries queries,
         int? organisation,
         string? state,
@@ -134,10 +136,10 @@ internal static class CaseEndpoints
     /// </summary>
     private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Get(
         string id,
-        Asking caller,
+        Caller caller,
         CaseQueries queries
     ) =>
-        Id(id) is { } @case && await queries.CaseAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await queries.CaseAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusal.NoSuchCase);
 
@@ -147,51 +149,51 @@ internal static class CaseEndpoints
     /// </summary>
     private static async Task<Results<Ok<Page<CaseEntryView>>, ProblemHttpResult>> Events(
         string id,
-        Asking caller,
+        Caller caller,
         CaseQueries queries
     ) =>
-        Id(id) is { } @case && await queries.EventsAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await queries.EventsAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<HistoryView>, ProblemHttpResult>> HistoryOf(
         string id,
-        Asking caller,
+        Caller caller,
         CaseQueries queries
     ) =>
-        Id(id) is { } @case && await queries.HistoryAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await queries.HistoryAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<ContentView>, ProblemHttpResult>> ContentOf(
         string id,
-        Asking caller,
+        Caller caller,
         ContentQueries queries
     ) =>
-        Id(id) is { } @case && await queries.OfAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await queries.OfAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
             : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<FlowchartView>, ProblemHttpResult>> FlowchartOf(
         string id,
-        Asking caller,
+        Caller caller,
         FlowchartQueries flowcharts
     ) =>
-        Id(id) is { } @case && await flowcharts.OfCaseAsync(caller.Viewer, @case, caller.Language) is { } found
+        ParseId(id) is { } @case && await flowcharts.OfCaseAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found.ToView())
             : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<VerifyAnswer>, ProblemHttpResult>> Verify(
         string id,
-        Asking caller,
+        Caller caller,
         CaseQueries queries
     )
     {
-        if (Id(id) is not { } @case || await queries.VerifyAsync(caller.Viewer, @case) is not { } report)
+        if (ParseId(id) is not { } @case || await queries.VerifyAsync(caller.Viewer, @case) is not { } report)
             return caller.Refuse(Refusal.NoSuchCase);
         return TypedResults.Ok(new VerifyAnswer(report.Whole, report.Entries, report.BrokenAt));
     }
 
-    internal static CaseId? Id(string text) =>
+    internal static CaseId? ParseId(string text) =>
         Guid.TryParse(text, CultureInfo.InvariantCulture, out var id) ? new CaseId(id) : null;
 }

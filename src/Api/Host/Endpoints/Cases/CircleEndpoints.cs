@@ -25,10 +25,10 @@ internal static class CircleEndpoints
     private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Get(
         string id,
         string? cursor,
-        Asking caller,
+        Caller caller,
         CircleQueries circles
     ) =>
-        CaseEndpoints.Id(id) is { } @case
+        CaseEndpoints.ParseId(id) is { } @case
         && await circles.FindAsync(caller.Viewer, @case, cursor, caller.Language) is { } circle
             ? TypedResults.Ok(circle)
             : caller.Refuse(Refusal.NoSuchCase);
@@ -36,13 +36,16 @@ internal static class CircleEndpoints
     private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> RequestChange(
         string id,
         AskRequest request,
-        Asking caller,
+        Caller caller,
         CircleQueries circles
     )
     {
-        if (CaseEndpoints.Id(id) is not { } @case)
+        if (CaseEndpoints.ParseId(id) is not { } @case)
             return caller.Refuse(Refusal.NoSuchCase);
-        if ((await circles.AskAsync(caller.Viewer, @case, request.Reason, caller.Idempotency())).Refusal is { } refusal)
+        if (
+            (await circles.RequestAccessAsync(caller.Viewer, @case, request.Reason, caller.Idempotency())).Refusal is
+            { } refusal
+        )
             return caller.Refuse(refusal);
         return await circles.FindAsync(caller.Viewer, @case, null, caller.Language) is { } circle
             ? TypedResults.Ok(circle)

@@ -53,7 +53,7 @@ internal static class CorrectionEndpoints
     }
 
     private static async Task<Ok<Page<WaitingCorrectionView>>> ListForCaller(
-        Asking caller,
+        Caller caller,
         CorrectionQueries corrections
     ) =>
         TypedResults.Ok(
@@ -62,7 +62,7 @@ internal static class CorrectionEndpoints
 
     private static async Task<Ok<Page<WaitingCorrectionView>>> ListForCase(
         string id,
-        Asking caller,
+        Caller caller,
         CorrectionQueries corrections
     )
     {
@@ -74,7 +74,7 @@ internal static class CorrectionEndpoints
         string id,
         string step,
         StepCorrectionRequest body,
-        Asking caller,
+        Caller caller,
         CorrectionCommands corrections
     ) => caller.OkOrRefuse(await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.At(step), caller.Language));
 
@@ -90,7 +90,7 @@ internal static class CorrectionEndpoints
         string id,
         string step,
         StepCorrectionRequest body,
-        Asking caller,
+        Caller caller,
         CorrectionCommands corrections
     )
     {
@@ -108,7 +108,7 @@ internal static class CorrectionEndpoints
         string id,
         string step,
         CorrectionAnswerRequest body,
-        Asking caller,
+        Caller caller,
         CorrectionCommands corrections
     ) =>
         ResultOf(
@@ -128,7 +128,7 @@ internal static class CorrectionEndpoints
         string id,
         string paper,
         PaperCorrectionRequest body,
-        Asking caller,
+        Caller caller,
         CorrectionCommands corrections
     ) =>
         ResultOf(
@@ -140,5 +140,5 @@ internal static class CorrectionEndpoints
         CaseCommands.Result(result).Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
 
     /// <summary>Parses a case id. An invalid id matches no case.</summary>
-    private static CaseId IdOf(string id) => CaseEndpoints.Id(id) ?? default;
+    private static CaseId IdOf(string id) => CaseEndpoints.ParseId(id) ?? default;
 }

@@ -16,12 +16,12 @@ internal static class UndoEndpoints
     public static void MapUndoing(this RouteGroupBuilder cases)
     {
         cases
-            .MapGet("{id}/discard", (string id, Asking caller, UndoCommands commands) =>
+            .MapGet("{id}/discard", (string id, Caller caller, UndoCommands commands) =>
                 Preview(id, null, caller, commands)
             )
             .Describe("PreviewDiscard", "What discarding a case would void");
         cases
-            .MapPost("{id}/discard", (string id, UndoRequest body, Asking caller, UndoCommands commands) =>
+            .MapPost("{id}/discard", (string id, UndoRequest body, Caller caller, UndoCommands commands) =>
                 Undo(id, null, body, caller, commands)
             )
             .Describe("DiscardCase", "Give a case up, so that it counts nowhere")
@@ -38,11 +38,11 @@ internal static class UndoEndpoints
     private static async Task<Results<Ok<UndoPreview>, ProblemHttpResult>> Preview(
         string id,
         string? step,
-        Asking caller,
+        Caller caller,
         UndoCommands commands
     )
     {
-        if (CaseEndpoints.Id(id) is not { } @case)
+        if (CaseEndpoints.ParseId(id) is not { } @case)
             return caller.Refuse(Refusal.NoSuchCase);
         var (preview, refusal) = await commands.PreviewAsync(caller.Viewer, @case, step, caller.Language);
         return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
@@ -52,13 +52,13 @@ internal static class UndoEndpoints
         string id,
         string? step,
         UndoRequest body,
-        Asking caller,
+        Caller caller,
         UndoCommands commands
     )
     {
-        if (CaseEndpoints.Id(id) is not { } @case)
+        if (CaseEndpoints.ParseId(id) is not { } @case)
             return caller.Refuse(Refusal.NoSuchCase);
-        var result = await commands.DoAsync(caller.Viewer, @case, step, body.Reason, caller.Idempotency());
+        var result = await commands.UndoAsync(caller.Viewer, @case, step, body.Reason, caller.Idempotency());
         return result.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.NoContent();
     }
 }

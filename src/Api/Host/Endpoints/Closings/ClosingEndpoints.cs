@@ -41,7 +41,7 @@ internal static class ClosingEndpoints
         string? procedure,
         int? organisation,
         int? idleDays,
-        Asking caller,
+        Caller caller,
         ClosingQueries closings
     )
     {
@@ -59,18 +59,18 @@ internal static class ClosingEndpoints
     /// </summary>
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Close(
         ClosingRequest body,
-        Asking caller,
+        Caller caller,
         ClosingCommands closings
     ) => caller.OkOrRefuse(await closings.CloseAsync(caller.Viewer, body, caller.Language, caller.Idempotency()));
 
     /// <summary>The latest 20 within the caller's reach.</summary>
-    private static async Task<Ok<Page<ClosingView>>> List(Asking caller, ClosingQueries closings) =>
+    private static async Task<Ok<Page<ClosingView>>> List(Caller caller, ClosingQueries closings) =>
         TypedResults.Ok(new Page<ClosingView>(await closings.LatestAsync(caller.Viewer, caller.Language), null));
 
     private static async Task<Results<Ok<ClosingDetails>, ProblemHttpResult>> Get(
         Guid id,
         string? cursor,
-        Asking caller,
+        Caller caller,
         ClosingQueries closings
     ) => caller.OkOrNotFound(await closings.OneAsync(caller.Viewer, id, cursor, caller.Language));
 
@@ -78,7 +78,7 @@ internal static class ClosingEndpoints
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> PreviewUndo(
         Guid id,
         string? @case,
-        Asking caller,
+        Caller caller,
         ClosingUndo undo
     ) => caller.OkOrRefuse(await undo.PreviewAsync(caller.Viewer, id, CaseOf(@case), caller.Language));
 
@@ -89,7 +89,7 @@ internal static class ClosingEndpoints
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Undo(
         Guid id,
         UndoClosingRequest body,
-        Asking caller,
+        Caller caller,
         ClosingUndo undo
     ) =>
         caller.OkOrRefuse(
@@ -97,5 +97,6 @@ internal static class ClosingEndpoints
         );
 
     /// <summary>An id that cannot be read names no case, so that it never undoes the whole closing.</summary>
-    private static CaseId? CaseOf(string? id) => id is null ? null : CaseEndpoints.Id(id) ?? new CaseId(Guid.Empty);
+    private static CaseId? CaseOf(string? id) =>
+        id is null ? null : CaseEndpoints.ParseId(id) ?? new CaseId(Guid.Empty);
 }

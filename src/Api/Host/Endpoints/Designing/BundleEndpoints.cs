@@ -37,7 +37,7 @@ internal static class BundleEndpoints
 
     public static void MapBundles(this RouteGroupBuilder designer)
     {
-        var bundles = designer.MapGroup("bundles").WithTags("Publishing").WithMetadata(LargeDrawing.Limit);
+        var bundles = designer.MapGroup("bundles").WithTags("Publishing").WithMetadata(LargeWorkflow.Limit);
         bundles.MapPost("export", Export).Describe("ExportBundle", "The overrides and scenarios that a drawing needs");
         bundles.MapPost("preview", Preview).Describe("PreviewBundle", "What a bundle would add or replace");
         bundles.MapPost("import", Import).Describe("ImportBundle", "Import a procedure file as a draft");
@@ -48,18 +48,18 @@ internal static class BundleEndpoints
         BundleExport bundles,
         HttpContext http
     ) =>
-        SentDrawing.Read(request.Definition, out var document) is { } refusal
+        UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal
             ? Problems.Of(refusal, http)
             : TypedResults.Ok(await bundles.OfAsync(document!, http.RequestAborted));
 
     private static async Task<Results<Ok<BundlePreview>, ProblemHttpResult>> Preview(
         BundlePreviewRequest request,
         BundleImport bundles,
-        Asking caller
+        Caller caller
     )
     {
         WorkflowDocument? draft = null;
-        if (request.Definition is not null && SentDrawing.Read(request.Definition, out draft) is { } parseRefusal)
+        if (request.Definition is not null && UnsavedWorkflow.Read(request.Definition, out draft) is { } parseRefusal)
             return caller.Refuse(parseRefusal);
         var (items, refusal) = await bundles.PreviewAsync(
             request.DefinitionId ?? "",
@@ -82,7 +82,7 @@ internal static class BundleEndpoints
     private static async Task<Results<Ok<BundleImported>, ProblemHttpResult>> Import(
         BundleImportRequest request,
         BundleImport bundles,
-        Asking caller
+        Caller caller
     )
     {
         var json = request.Definition?.GetRawText() ?? "{}";

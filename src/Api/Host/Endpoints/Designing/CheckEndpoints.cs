@@ -24,7 +24,7 @@ internal static class CheckEndpoints
             .Describe("CheckDrawing", "Find what is wrong with a drawing")
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer")
-            .WithMetadata(LargeDrawing.Limit);
+            .WithMetadata(LargeWorkflow.Limit);
 
     private static Results<Ok<CheckAnswer>, ProblemHttpResult> Run(
         CheckRequest request,
@@ -32,15 +32,15 @@ internal static class CheckEndpoints
         HttpContext http
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+        if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
             return Problems.Of(refusal, http);
         return TypedResults.Ok(new CheckAnswer([.. checks.Defects(document!).Select(CheckView.Of)]));
     }
 }
 
 /// <summary>A workflow may be larger than an ordinary body.</summary>
-internal sealed class LargeDrawing : IRequestSizeLimitMetadata
+internal sealed class LargeWorkflow : IRequestSizeLimitMetadata
 {
-    public static readonly LargeDrawing Limit = new();
+    public static readonly LargeWorkflow Limit = new();
     public long? MaxRequestBodySize => 20 * 1024 * 1024;
 }

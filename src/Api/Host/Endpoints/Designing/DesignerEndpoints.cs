@@ -32,14 +32,18 @@ internal static class DesignerEndpoints
             .MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)))
             .Describe("ListPatterns", "Patterns to begin a procedure from");
         designer
-            .MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking caller, Retiring retiring) =>
-                caller.NoContentOrRefuse(await retiring.StopAsync(id, request.Reason, ActingUser.Of(caller.Viewer)))
+            .MapPost(
+                "procedures/{id}/stop",
+                async (string id, StopRequest request, Caller caller, RetirementCommands retiring) =>
+                    caller.NoContentOrRefuse(
+                        await retiring.RetireAsync(id, request.Reason, ActingUser.Of(caller.Viewer))
+                    )
             )
             .Describe("RetireProcedure", "Stop using a procedure")
             .WithTags("Publishing");
         designer
-            .MapPost("procedures/{id}/use-again", async (string id, Asking caller, Retiring retiring) =>
-                caller.NoContentOrRefuse(await retiring.UseAgainAsync(id, ActingUser.Of(caller.Viewer)))
+            .MapPost("procedures/{id}/use-again", async (string id, Caller caller, RetirementCommands retiring) =>
+                caller.NoContentOrRefuse(await retiring.ReinstateAsync(id, ActingUser.Of(caller.Viewer)))
             )
             .Describe("UseProcedureAgain", "Take a procedure back into use")
             .WithTags("Publishing");
@@ -59,8 +63,8 @@ internal static class DesignerEndpoints
             referenceData.Current.Directory.Known,
             referenceData.Current.Rules,
             referenceData.Current.Competence,
-            referenceData.Current.Definitions.Drawn,
-            TemplateTrials.Named(referenceData.Current, clock.Today),
+            referenceData.Current.Definitions.PublishedOrSwitchedOff,
+            TemplatePreviews.PaperTemplates(referenceData.Current, clock.Today),
             clock.Today
         );
         var systems = connections.Ids.Select(id => new WordView(id, new(connections.NameOf(id))));

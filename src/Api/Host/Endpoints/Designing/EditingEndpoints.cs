@@ -74,12 +74,12 @@ internal static class EditingEndpoints
         designer.MapPost("deadline", Preview).Describe("TryDeadline", "Count a deadline on real dates");
         var procedure = designer.MapGroup("procedures/{id}");
         procedure
-            .MapPut("lock", async (string id, LockRequest? request, Asking caller, EditingLocks locks) =>
+            .MapPut("lock", async (string id, LockRequest? request, Caller caller, EditingLocks locks) =>
                 TypedResults.Ok(await locks.TakeAsync(caller.Viewer, id, request?.TakeOver == true))
             )
             .Describe("LockProcedure", "Take or renew the lock for editing");
         procedure
-            .MapDelete("lock", async (string id, Asking caller, EditingLocks locks) =>
+            .MapDelete("lock", async (string id, Caller caller, EditingLocks locks) =>
             {
                 await locks.ReleaseAsync(caller.Viewer, id);
                 return TypedResults.NoContent();
@@ -89,9 +89,9 @@ internal static class EditingEndpoints
 
     /// <summary>Searches units by the words of their names, ignoring diacritics. Without words, returns all units in tree order.</summary>
     private static Ok<Page<UnitView>> Units(
-        Asking caller,
+        Caller caller,
         ReferenceDataCache referenceData,
-        Views views,
+        ViewContexts views,
         string? q,
         string? cursor
     )
@@ -113,7 +113,7 @@ internal static class EditingEndpoints
                     .. page.Select(id => new UnitView(
                         id.Value,
                         directory.LabelOf(id).In(context.Language),
-                        context.OrganisationWords(id),
+                        context.OrganisationWithParents(id),
                         directory.TypeAt(id, context.Today)
                     )),
                 ],
@@ -123,9 +123,9 @@ internal static class EditingEndpoints
     }
 
     private static Results<Ok<PostsView>, ProblemHttpResult> Posts(
-        Asking caller,
+        Caller caller,
         ReferenceDataCache referenceData,
-        Views views,
+        ViewContexts views,
         string? role,
         string? of,
         int? unit,

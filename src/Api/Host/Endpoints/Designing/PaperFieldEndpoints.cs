@@ -26,7 +26,7 @@ internal static class PaperFieldEndpoints
             .MapGroup("/api/designer")
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer")
-            .WithMetadata(LargeDrawing.Limit);
+            .WithMetadata(LargeWorkflow.Limit);
         designer
             .MapPost("paper-fields", FieldsOf)
             .Describe("ListDraftPaperFields", "The fields that the paper of a step may print");
@@ -38,10 +38,10 @@ internal static class PaperFieldEndpoints
     private static async Task<Results<Ok<DraftPaperView>, ProblemHttpResult>> Preview(
         DraftPreviewRequest request,
         DraftPapers papers,
-        Asking caller
+        Caller caller
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+        if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
             return caller.Refuse(refusal);
         var paper = await papers.OfAsync(document!, request.Step, request.Index, caller.Language, caller.Aborted);
         return caller.OkOrNotFound(paper);
@@ -52,7 +52,7 @@ internal static class PaperFieldEndpoints
         HttpContext http
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+        if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
             return Problems.Of(refusal, http);
         var definition = document!.ToDefinition();
         if (definition.Papers.FirstOrDefault(paper => paper.Of is [var step] && step == request.Step) is not { } paper)

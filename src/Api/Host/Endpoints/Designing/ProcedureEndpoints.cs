@@ -21,7 +21,7 @@ internal static class ProcedureEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Procedures");
         procedures
-            .MapGet("", (Asking caller, ProcedureQueries queries) =>
+            .MapGet("", (Caller caller, ProcedureQueries queries) =>
                 TypedResults.Ok(new Page<ProcedureRowView>(queries.List(caller.Viewer, caller.Language), null))
             )
             .Describe("ListProcedures", "The procedures in force");
@@ -47,7 +47,7 @@ internal static class ProcedureEndpoints
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Description(
         string id,
-        Asking caller,
+        Caller caller,
         ProcedureDescriptions descriptions,
         bool draft = false
     ) =>
@@ -61,14 +61,14 @@ internal static class ProcedureEndpoints
 
     private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> Get(
         string id,
-        Asking caller,
+        Caller caller,
         ProcedureQueries queries,
         int? organisation
-    ) => caller.OkOrNotFound(await queries.OneAsync(caller.Viewer, id, caller.Language, organisation));
+    ) => caller.OkOrNotFound(await queries.FindAsync(caller.Viewer, id, caller.Language, organisation));
 
     private static Results<Ok<FlowchartView>, ProblemHttpResult> GetFlowchart(
         string id,
-        Asking caller,
+        Caller caller,
         ProcedureQueries queries
     ) =>
         queries.Flowchart(caller.Viewer, id, caller.Language) is { } found

@@ -46,7 +46,7 @@ internal static class PublishingEndpoints
         procedure
             .MapPost("publication-preview", Preview)
             .Describe("PreviewPublication", "What publishing would change")
-            .WithMetadata(LargeDrawing.Limit);
+            .WithMetadata(LargeWorkflow.Limit);
         procedure
             .MapPost("scenario-updates", UpdateScenarios)
             .Describe("UpdateScenarios", "Fit failing scenarios to the draft");
@@ -71,8 +71,8 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<PreviewView>, ProblemHttpResult>> Preview(
         string id,
         PreviewRequest request,
-        Asking caller,
-        PublishingWork publishing
+        Caller caller,
+        PublishingCommands publishing
     )
     {
         var json = request.Definition is { ValueKind: JsonValueKind.Object } given ? given.GetRawText() : null;
@@ -94,8 +94,8 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<RehearsalView>, ProblemHttpResult>> Rehearse(
         string id,
         RehearsalRequest request,
-        Asking caller,
-        PublishingWork publishing
+        Caller caller,
+        PublishingCommands publishing
     ) =>
         caller.OkOrRefuse(
             await publishing.RehearseAsync(
@@ -111,8 +111,8 @@ internal static class PublishingEndpoints
     private static async Task<Results<NoContent, ProblemHttpResult>> UpdateScenarios(
         string id,
         ScenarioUpdateRequest request,
-        Asking caller,
-        PublishingWork publishing
+        Caller caller,
+        PublishingCommands publishing
     )
     {
         var refusal = await publishing.UpdateScenariosAsync(
@@ -145,8 +145,8 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<PublicationView>, ProblemHttpResult>> Publish(
         string id,
         PublishRequest request,
-        Asking caller,
-        PublishingWork publishing
+        Caller caller,
+        PublishingCommands publishing
     ) =>
         caller.OkOrRefuse(
             await publishing.PublishAsync(
@@ -161,18 +161,20 @@ internal static class PublishingEndpoints
         );
 
     /// <summary>Returns no content for a procedure that was never published here: a draft, or a shipped procedure.</summary>
-    private static async Task<Results<Ok<PublicationView>, NoContent>> Latest(string id, PublishingWork publishing) =>
-        await publishing.LatestAsync(id) is { } view ? TypedResults.Ok(view) : TypedResults.NoContent();
+    private static async Task<Results<Ok<PublicationView>, NoContent>> Latest(
+        string id,
+        PublishingCommands publishing
+    ) => await publishing.LatestAsync(id) is { } view ? TypedResults.Ok(view) : TypedResults.NoContent();
 
     private static async Task<Results<Ok<UndoneView>, ProblemHttpResult>> Undo(
         string id,
-        Asking caller,
-        PublishingWork publishing
+        Caller caller,
+        PublishingCommands publishing
     ) => caller.OkOrRefuse(await publishing.UndoAsync(id, caller.Viewer, caller.Language));
 
     private static async Task<Results<Ok<Page<VersionView>>, ProblemHttpResult>> Versions(
         string id,
-        Asking caller,
+        Caller caller,
         VersionQueries versions
     ) =>
         await versions.OfAsync(caller.Viewer, id) is { Length: > 0 } all
@@ -182,8 +184,8 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<RestoreAnswer>, ProblemHttpResult>> Restore(
         string id,
         string versionId,
-        Asking caller,
-        DefinitionWork publishing
+        Caller caller,
+        DefinitionCommands publishing
     )
     {
         var result = await publishing.RevertAsync(id, version => version.Id == versionId, caller.Viewer);

@@ -24,16 +24,16 @@ internal static class ReminderPreviewEndpoints
             .MapPost("/api/designer/reminder-preview", Preview)
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer")
-            .WithMetadata(LargeDrawing.Limit)
+            .WithMetadata(LargeWorkflow.Limit)
             .Describe("PreviewDraftReminder", "The emails of a reminder, written for a simulated case");
 
     private static async Task<Results<Ok<DraftReminderView>, ProblemHttpResult>> Preview(
         DraftReminderRequest request,
         DraftReminders reminders,
-        Asking caller
+        Caller caller
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+        if (UnsavedWorkflow.Read(request.Definition, out var document) is { } refusal)
             return caller.Refuse(refusal);
         var reminder = new DraftReminder(request.Of ?? "", request.Row, request.Outcomes);
         var preview = await reminders.OfAsync(document!, reminder, caller.Language, caller.Aborted);

@@ -59,7 +59,7 @@ internal static class SimulatorEndpoints
             .MapGroup("/api/procedures/{id}")
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Simulator")
-            .WithMetadata(LargeDrawing.Limit);
+            .WithMetadata(LargeWorkflow.Limit);
         procedure
             .MapPost("simulate", Simulate)
             .Describe("SimulateProcedure", "Run a story through a procedure without storing anything");
@@ -75,8 +75,8 @@ internal static class SimulatorEndpoints
     private static async Task<Results<Ok<SimulationView>, ProblemHttpResult>> Simulate(
         string id,
         SimulateRequest request,
-        SimulatorDesk simulator,
-        Asking caller
+        SimulatorQueries simulator,
+        Caller caller
     )
     {
         var (definition, definitionRefusal) = await simulator.DefinitionAsync(
@@ -87,7 +87,7 @@ internal static class SimulatorEndpoints
         );
         if (definitionRefusal is not null)
             return caller.Refuse(definitionRefusal);
-        var (scenario, scenarioRefusal) = ScenarioShelf.Read(id, request.Scenario);
+        var (scenario, scenarioRefusal) = ScenarioLibrary.Read(id, request.Scenario);
         if (scenarioRefusal is not null)
             return caller.Refuse(scenarioRefusal);
         var variant = scenario!.Cases[0];
@@ -102,11 +102,11 @@ internal static class SimulatorEndpoints
     private static async Task<Results<Ok<CompareAnswer>, ProblemHttpResult>> Compare(
         string id,
         CompareRequest request,
-        SimulatorDesk simulator,
-        Asking caller
+        SimulatorQueries simulator,
+        Caller caller
     )
     {
-        var (scenario, scenarioRefusal) = ScenarioShelf.Read(id, request.Scenario);
+        var (scenario, scenarioRefusal) = ScenarioLibrary.Read(id, request.Scenario);
         if (scenarioRefusal is not null)
             return caller.Refuse(scenarioRefusal);
         var sides = new List<(SimulationView View, IReadOnlyList<ScenarioMoment> Moments)>();
@@ -170,14 +170,14 @@ internal static class SimulatorEndpoints
                 moment.Refused
             );
 
-    private static async Task<Ok<ScenariosAnswer>> List(string id, ScenarioShelf scenarios, HttpContext http) =>
+    private static async Task<Ok<ScenariosAnswer>> List(string id, ScenarioLibrary scenarios, HttpContext http) =>
         TypedResults.Ok(new ScenariosAnswer(await scenarios.OfAsync(id, http.RequestAborted)));
 
     private static async Task<Results<Ok<RunAnswer>, ProblemHttpResult>> RunAll(
         string id,
         RunRequest request,
-        SimulatorDesk simulator,
-        ScenarioShelf scenarios,
+        SimulatorQueries simulator,
+        ScenarioLibrary scenarios,
         HttpContext http
     )
     {
@@ -196,14 +196,14 @@ internal static class SimulatorEndpoints
         string id,
         string name,
         SaveRequest request,
-        ScenarioShelf scenarios,
-        Asking caller
+        ScenarioLibrary scenarios,
+        Caller caller
     ) => caller.NoContentOrRefuse(await scenarios.SaveAsync(caller.Viewer, id, name, request.Scenario, caller.Aborted));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Delete(
         string id,
         string name,
-        ScenarioShelf scenarios,
+        ScenarioLibrary scenarios,
         HttpContext http
     ) =>
         await scenarios.DeleteAsync(id, name, http.RequestAborted) is { } refusal

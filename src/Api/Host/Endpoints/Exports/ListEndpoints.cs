@@ -48,10 +48,10 @@ internal static class ListEndpoints
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportForApi(
         string list,
         TakeListRequest request,
-        Asking caller,
-        TakenLists lists
+        Caller caller,
+        ListExporter lists
     ) =>
-        AnswerAsync(
+        ExportAsync(
             list,
             new(
                 request.Filter?.Select(pair =>
@@ -67,12 +67,12 @@ internal static class ListEndpoints
             lists
         );
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> AnswerAsync(
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportAsync(
         string list,
         ListFilter filter,
         string? purpose,
-        Asking caller,
-        TakenLists lists
+        Caller caller,
+        ListExporter lists
     )
     {
         var (file, refusal) = await WriteWorkbookAsync(list, filter, purpose, caller, lists);
@@ -83,9 +83,9 @@ internal static class ListEndpoints
     private static async Task<IResult> ExportForPage(
         string list,
         [FromForm] string? purpose,
-        Asking caller,
-        TakenLists lists,
-        SealedWords words
+        Caller caller,
+        ListExporter lists,
+        SearchProtector words
     )
     {
         var (file, refusal) = await WriteWorkbookAsync(
@@ -100,15 +100,15 @@ internal static class ListEndpoints
         if (refusal == Refusals.NotFound)
             return TypedResults.NotFound();
         // show no error if the user has not been asked for the purpose yet
-        var errorCode = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
+        var errorCode = refusal == ListExporter.PurposeMissing && purpose is null ? null : refusal!.Code;
         return TypedResults.LocalRedirect(
             Addresses.With(
                 $"/lists/{Uri.EscapeDataString(list)}/excel",
                 [
                     .. caller
-                        .Http.Request.Query.Where(pair => pair.Key != ListAddresses.Wrong)
+                        .Http.Request.Query.Where(pair => pair.Key != ListAddresses.RefusalParameter)
                         .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
-                    (ListAddresses.Wrong, errorCode),
+                    (ListAddresses.RefusalParameter, errorCode),
                 ]
             )
         );
@@ -118,12 +118,12 @@ internal static class ListEndpoints
         string list,
         ListFilter filter,
         string? purpose,
-        Asking caller,
-        TakenLists lists
+        Caller caller,
+        ListExporter lists
     )
     {
         caller.Http.Response.Headers.CacheControl = "private, no-store";
-        return SheetAnswers.DownloadAsync(stream =>
+        return WorkbookResponses.DownloadAsync(stream =>
             lists.WriteAsync(caller.Viewer, list, filter, purpose, caller.Language, stream, caller.Aborted)
         );
     }

@@ -44,7 +44,7 @@ internal static class FigureEndpoints
         int? unit,
         string? period,
         string? by,
-        Asking caller,
+        Caller caller,
         FigureQueries figures
     ) =>
         caller.OkOrNotFound(
@@ -60,7 +60,7 @@ internal static class FigureEndpoints
         string? period,
         bool? missing,
         string? cursor,
-        Asking caller,
+        Caller caller,
         FigureLists lists
     ) =>
         caller.OkOrNotFound(
@@ -76,12 +76,12 @@ internal static class FigureEndpoints
             )
         );
 
-    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking caller, HomeQueries home) =>
+    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Caller caller, HomeQueries home) =>
         caller.OkOrNotFound(await home.OfAsync(caller.Viewer, caller.Language, caller.Aborted));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(
         FigureEntryRequest request,
-        Asking caller,
+        Caller caller,
         FigureEntries entries
     )
     {

@@ -14,13 +14,13 @@ internal static class StatisticsEndpoints
         var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
         statistics
-            .MapGet("step-totals", (string procedure, Asking caller, StepTotals totals) =>
+            .MapGet("step-totals", (string procedure, Caller caller, StepTotals totals) =>
                 totals.OfAsync(procedure, caller.Aborted)
             )
             .RequireAuthorization(Policies.Administrator)
             .Describe("GetStepTotals", "Times and late work of each step, over all cases of a procedure");
         statistics
-            .MapGet("discipline", async (Asking caller, DisciplineFigures figures) =>
+            .MapGet("discipline", async (Caller caller, DisciplineFigures figures) =>
                 new Page<DisciplineHalfYear>(
                     await figures.OfProvinceAsync(caller.Viewer, caller.Language, caller.Aborted),
                     null
@@ -34,7 +34,7 @@ internal static class StatisticsEndpoints
         string? version,
         int? organisation,
         string? period,
-        Asking caller,
+        Caller caller,
         StepStatistics queries
     ) =>
         caller.OkOrNotFound(

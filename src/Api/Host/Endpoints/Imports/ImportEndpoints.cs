@@ -49,7 +49,7 @@ internal static class ImportEndpoints
                 async (
                     int number,
                     AnswersRequest request,
-                    Asking caller,
+                    Caller caller,
                     ImportCommands commands,
                     ImportQueries queries
                 ) =>
@@ -71,7 +71,7 @@ internal static class ImportEndpoints
                 async (
                     int number,
                     ConfirmRequest request,
-                    Asking caller,
+                    Caller caller,
                     ImportCommands commands,
                     ImportQueries queries
                 ) =>
@@ -87,7 +87,7 @@ internal static class ImportEndpoints
         imports
             .MapPost(
                 "{number:int}/undo",
-                async (int number, Asking caller, ImportCommands commands, ImportQueries queries) =>
+                async (int number, Caller caller, ImportCommands commands, ImportQueries queries) =>
                     await RespondAsync(
                         number,
                         (await commands.UndoAsync(caller.Viewer, number)).Refusal,
@@ -99,22 +99,22 @@ internal static class ImportEndpoints
         imports
             .MapPost(
                 "{number:int}/leave",
-                async (int number, Asking caller, ImportCommands commands, ImportQueries queries) =>
-                    await RespondAsync(number, await commands.LeaveAsync(caller.Viewer, number), caller, queries)
+                async (int number, Caller caller, ImportCommands commands, ImportQueries queries) =>
+                    await RespondAsync(number, await commands.AbandonAsync(caller.Viewer, number), caller, queries)
             )
             .Describe("LeaveImport", "Give an import up");
     }
 
     private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(
         string? kind,
-        Asking caller,
+        Caller caller,
         ImportCommands commands,
         ImportQueries queries
     )
     {
         if (KindOf(kind) is not { } listKind)
             return caller.Refuse(UnknownKind);
-        if (!commands.May(caller.Viewer, listKind))
+        if (!commands.MayImport(caller.Viewer, listKind))
             return caller.Refuse(Refusal.NotAllowed);
         var imports = await queries.ListAsync(caller.Viewer, listKind, caller.Language);
         return TypedResults.Ok(new Page<ImportView>([.. imports], null));
@@ -130,7 +130,7 @@ internal static class ImportEndpoints
     private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(
         string? kind,
         string? name,
-        Asking caller,
+        Caller caller,
         ImportCommands commands,
         ImportQueries queries
     )
@@ -150,13 +150,13 @@ internal static class ImportEndpoints
             ? caller.Refuse(refusal)
             : TypedResults.Created(
                 $"/api/imports/{number}",
-                (await queries.OneAsync(caller.Viewer, number, caller.Language))!
+                (await queries.FindAsync(caller.Viewer, number, caller.Language))!
             );
     }
 
     private static Task<Results<Ok<ImportView>, ProblemHttpResult>> Get(
         int number,
-        Asking caller,
+        Caller caller,
         ImportQueries queries
     ) => RespondAsync(number, null, caller, queries);
 
@@ -165,14 +165,14 @@ internal static class ImportEndpoints
         int number,
         string? state,
         string? cursor,
-        Asking caller,
+        Caller caller,
         ImportQueries queries
     ) => caller.OkOrNotFound(await queries.RowsAsync(caller.Viewer, number, state, cursor, caller.Language));
 
     /// <summary>A workbook to correct and upload again. It is there until the import is confirmed.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
         int number,
-        Asking caller,
+        Caller caller,
         ImportCommands commands
     )
     {
@@ -186,13 +186,13 @@ internal static class ImportEndpoints
     private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> RespondAsync(
         int number,
         Refusal? refusal,
-        Asking caller,
+        Caller caller,
         ImportQueries queries
     )
     {
         if (refusal is not null)
             return caller.Refuse(refusal);
-        var import = await queries.OneAsync(caller.Viewer, number, caller.Language);
+        var import = await queries.FindAsync(caller.Viewer, number, caller.Language);
         return caller.OkOrNotFound(import);
     }
 

@@ -27,15 +27,15 @@ internal static class MemberListEndpoints
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         MemberListRequest request,
-        Asking caller,
-        TakenLists lists
+        Caller caller,
+        ListExporter lists
     ) =>
-        ListEndpoints.AnswerAsync(
-            MemberList.Members,
+        ListEndpoints.ExportAsync(
+            MemberExport.Members,
             new([
                 new("organisation", request.Organisation?.ToString(CultureInfo.InvariantCulture)),
                 new("state", request.State),
-                new(ListFilter.Words, request.Q),
+                new(ListFilter.SearchParameter, request.Q),
             ]),
             request.Purpose,
             caller,

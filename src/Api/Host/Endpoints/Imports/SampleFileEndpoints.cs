@@ -27,7 +27,7 @@ internal static class SampleFileEndpoints
 
     private static async Task<FileStreamHttpResult> Download(string name, ListKind kind) =>
         (
-            await SheetAnswers.DownloadAsync(to =>
+            await WorkbookResponses.DownloadAsync(to =>
             {
                 SampleFiles.Write(to, kind);
                 return Task.FromResult<(string?, Refusal?)>((name, null));

@@ -32,7 +32,7 @@ internal static class LeadingEndpoints
 
     private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> Unit(
         int id,
-        Asking caller,
+        Caller caller,
         UnitQueries units
     ) => caller.OkOrNotFound(await units.PageAsync(caller.Viewer, id, caller.Language));
 
@@ -42,8 +42,8 @@ internal static class LeadingEndpoints
         int id,
         string? figure,
         string? period,
-        Asking caller,
-        FigureUrging followUps
+        Caller caller,
+        FigureFollowUps followUps
     ) => caller.OkOrNotFound(await followUps.PreviewAsync(caller.Viewer, new(id, figure, period), caller.Language));
 
     /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
@@ -53,15 +53,15 @@ internal static class LeadingEndpoints
         string? figure,
         string? period,
         FigureUrgingRequest body,
-        Asking caller,
-        FigureUrging followUps
+        Caller caller,
+        FigureFollowUps followUps
     ) => caller.NoContentOrRefuse(await followUps.SendAsync(caller.Viewer, new(id, figure, period), body));
 
     private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> ListOverdue(
         int? organisation,
         int? holder,
         string? cursor,
-        Asking caller,
+        Caller caller,
         LateQueries overdue
     )
     {
@@ -71,12 +71,12 @@ internal static class LeadingEndpoints
         return TypedResults.Ok(await overdue.ListAsync(caller.Viewer, filter, cursor, caller.Language));
     }
 
-    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Asking caller, Briefs briefs) =>
+    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Caller caller, Briefs briefs) =>
         await briefs.OfAsync(caller.Viewer, caller.Language) is { } found
             ? TypedResults.Ok(found.Brief)
             : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Asking caller, Briefs briefs)
+    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Caller caller, Briefs briefs)
     {
         if (await briefs.OfAsync(caller.Viewer, caller.Language) is not var (brief, situation))
             return TypedResults.NotFound();

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 
@@ -15,14 +15,14 @@ internal static class DigestEndpoints
     {
         var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Email");
         digest
-            .MapGet("", async (Asking caller, DigestQueries digests) =>
+            .MapGet("", async (Caller caller, DigestQueries digests) =>
                 TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language))
             )
             .Describe("GetDigest", "A leader's digest of today");
         digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Switch one's own digest on or off");
     }
 
-    private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch request, Asking caller, DigestQueries digests)
+    private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch request, Caller caller, DigestQueries digests)
     {
         await digests.SwitchAsync(caller.Viewer, request.On);
         return TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language));

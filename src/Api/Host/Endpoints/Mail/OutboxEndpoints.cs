@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -17,19 +17,19 @@ internal static class OutboxEndpoints
         outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Send failed mails again");
     }
 
-    private static async Task<Ok<MailServerView>> Server(Asking caller, OutboxQueries outbox) =>
+    private static async Task<Ok<MailServerView>> Server(Caller caller, OutboxQueries outbox) =>
         TypedResults.Ok(await outbox.ServerAsync(caller.Viewer));
 
     /// <summary>Send either <c>ids</c> or <c>all</c>.</summary>
     private static async Task<Results<Ok<SentAgainView>, ProblemHttpResult>> SendAgain(
         SendAgainRequest request,
-        Asking caller,
+        Caller caller,
         OutboxCommands outbox
     ) => caller.OkOrRefuse(await outbox.SendAgainAsync(caller.Viewer, request));
 
     /// <param name="state"><c>queued</c>, <c>accepted</c>, <c>bounced</c>, <c>given-up</c> or <c>no-address</c></param>
     private static async Task<Ok<Page<EnvelopeView>>> List(
-        Asking caller,
+        Caller caller,
         OutboxQueries outbox,
         string? state,
         string? cursor,

@@ -20,7 +20,7 @@ internal static class MeetingEndpoints
     private static async Task<Ok<MeetingFiguresView>> Figures(
         int? year,
         int? organisation,
-        Asking caller,
+        Caller caller,
         MeetingFigures figures
     ) =>
         TypedResults.Ok(

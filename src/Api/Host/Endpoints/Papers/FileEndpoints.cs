@@ -30,7 +30,7 @@ internal static class FileEndpoints
     /// <summary>Send the file itself as the body.</summary>
     /// <param name="name">the name of the file</param>
     private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(
-        Asking caller,
+        Caller caller,
         FileCommands files,
         string? name
     )
@@ -51,7 +51,7 @@ internal static class FileEndpoints
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(
         string id,
-        Asking caller,
+        Caller caller,
         FileCommands files
     ) => Send(await files.FindAsync(caller.Viewer, id), files, caller.Http);
 

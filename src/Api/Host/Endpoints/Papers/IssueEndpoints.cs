@@ -29,7 +29,7 @@ internal static class IssueEndpoints
 
     private static async Task<Ok<WaitingPapersView>> Waiting(
         [FromQuery(Name = "case")] Guid[]? cases,
-        Asking caller,
+        Caller caller,
         IssueQueries queries
     ) => TypedResults.Ok(await queries.WaitingAsync(caller.Viewer, cases ?? [], caller.Language));
 
@@ -41,7 +41,7 @@ internal static class IssueEndpoints
     /// </summary>
     private static async Task<Results<Ok<NumberedPapersView>, ProblemHttpResult>> Issue(
         IssuePapersRequest request,
-        Asking caller,
+        Caller caller,
         IssueCommands commands,
         IssueQueries queries
     )
@@ -53,7 +53,7 @@ internal static class IssueEndpoints
         return TypedResults.Ok(await queries.IssuedAsync(caller.Viewer, issued, caller.Language, withGaps: true));
     }
 
-    private static async Task<IResult> Pdf(string? items, Asking caller, IssueQueries queries) =>
+    private static async Task<IResult> Pdf(string? items, Caller caller, IssueQueries queries) =>
         await queries.PdfAsync(caller.Viewer, PickedItems.Read(items)) is { } pdf
             ? PaperFiles.Download(caller.Http, pdf)
             : PaperFileEndpoints.NotFound(caller.Http);

@@ -45,9 +45,9 @@ internal static class PaperFileEndpoints
         templates.MapPost("pdf", DownloadTemplatePreview).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<IResult> DownloadWord(string id, string paper, Asking caller, PaperQueries papers) =>
-        CaseEndpoints.Id(id) is { } @case
-        && await papers.OneAsync(caller.Viewer, @case, paper, caller.Language) is { } printed
+    private static async Task<IResult> DownloadWord(string id, string paper, Caller caller, PaperQueries papers) =>
+        CaseEndpoints.ParseId(id) is { } @case
+        && await papers.FindAsync(caller.Viewer, @case, paper, caller.Language) is { } printed
             ? Download(caller, printed)
             : NotFound(caller.Http);
 
@@ -57,14 +57,14 @@ internal static class PaperFileEndpoints
         string id,
         string paper,
         bool? toSign,
-        Asking caller,
+        Caller caller,
         PaperQueries papers,
         SignedFiles signing
     )
     {
         if (
-            CaseEndpoints.Id(id) is not { } @case
-            || await papers.OneAsync(caller.Viewer, @case, paper, caller.Language) is not { } printed
+            CaseEndpoints.ParseId(id) is not { } @case
+            || await papers.FindAsync(caller.Viewer, @case, paper, caller.Language) is not { } printed
         )
             return NotFound(caller.Http);
         var isAsIssued = toSign == true || printed.Notices.Count == 0;
@@ -73,7 +73,7 @@ internal static class PaperFileEndpoints
             : Download(caller, printed);
     }
 
-    private static FileStreamHttpResult Download(Asking caller, PrintedPaperView printed) =>
+    private static FileStreamHttpResult Download(Caller caller, PrintedPaperView printed) =>
         PaperFiles.Download(
             caller.Http,
             printed.FileName,
@@ -81,8 +81,8 @@ internal static class PaperFileEndpoints
         );
 
     /// <summary>The answer is 404 if the caller knows of no paper in the case.</summary>
-    private static async Task<IResult> CaseFile(string id, Asking caller, PaperPdfs pdfs) =>
-        CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(caller.Viewer, @case) is { } file
+    private static async Task<IResult> CaseFile(string id, Caller caller, PaperPdfs pdfs) =>
+        CaseEndpoints.ParseId(id) is { } @case && await pdfs.CaseFileAsync(caller.Viewer, @case) is { } file
             ? PaperFiles.Download(caller.Http, file)
             : NotFound(caller.Http);
 
@@ -92,7 +92,7 @@ internal static class PaperFileEndpoints
     /// <summary>Returns the papers that a step would issue with the values typed so far.</summary>
     private static async Task<IResult> DownloadDraft(
         string id,
-        Asking caller,
+        Caller caller,
         StepPreviews previews,
         WorkItemCommands commands
     )
@@ -107,7 +107,7 @@ internal static class PaperFileEndpoints
     }
 
     /// <summary>Returns the printed pack that is taken to a meeting.</summary>
-    private static async Task<IResult> DownloadMeetingPack(string id, Asking caller, WorkItemQueries work)
+    private static async Task<IResult> DownloadMeetingPack(string id, Caller caller, WorkItemQueries work)
     {
         if (
             !WorkItemKey.TryParse(id, out var key)
@@ -129,8 +129,8 @@ internal static class PaperFileEndpoints
     private static async Task<IResult> DownloadTemplatePreview(
         IFormCollection form,
         string? key,
-        Asking caller,
-        TemplateTrials trials
+        Caller caller,
+        TemplatePreviews trials
     )
     {
         var text = form[FieldPath.Name(FieldPath.Under(OverrideSheet.Prefix, TemplateKind.Html))].ToString();
@@ -138,7 +138,7 @@ internal static class PaperFileEndpoints
             caller.Viewer,
             key,
             text,
-            CaseEndpoints.Id(form["on"].ToString()),
+            CaseEndpoints.ParseId(form["on"].ToString()),
             caller.Language,
             caller.Aborted
         );

@@ -62,7 +62,7 @@ internal static class PaperRegisterEndpoints
         papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
         papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
         papers
-            .MapPost("note", async (NoteRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("note", async (NoteRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.NoteAsync(
                         caller.Viewer,
@@ -86,7 +86,7 @@ internal static class PaperRegisterEndpoints
             .Describe("NotePaper", "Note what became of numbers")
             .Idempotent();
         papers
-            .MapPost("hold", async (HoldRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("hold", async (HoldRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.HoldAsync(
                         caller.Viewer,
@@ -100,7 +100,7 @@ internal static class PaperRegisterEndpoints
             .WithDescription("The rule `papers.hold` says how long the number is held.")
             .Idempotent();
         papers
-            .MapPost("close", async (CloseRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("close", async (CloseRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.CloseAsync(
                         caller.Viewer,
@@ -118,7 +118,7 @@ internal static class PaperRegisterEndpoints
     private static void MapLineCommands(RouteGroupBuilder papers)
     {
         papers
-            .MapPost("cancel", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("cancel", async (NumberRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.CancelAsync(
                         caller.Viewer,
@@ -132,7 +132,7 @@ internal static class PaperRegisterEndpoints
             .Describe("CancelPaper", "Cancel a paper that has not gone out")
             .Idempotent();
         papers
-            .MapPost("correct", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("correct", async (NumberRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.CorrectAsync(
                         caller.Viewer,
@@ -147,7 +147,7 @@ internal static class PaperRegisterEndpoints
             .Describe("CorrectPaperLine", "Correct a line of a book")
             .Idempotent();
         papers
-            .MapPost("revoke", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("revoke", async (NumberRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.RevokeAsync(
                         caller.Viewer,
@@ -161,7 +161,7 @@ internal static class PaperRegisterEndpoints
             .Describe("RevokePaper", "Note that another paper revokes one")
             .Idempotent();
         papers
-            .MapPost("drop", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("drop", async (NumberRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.DropAsync(
                         caller.Viewer,
@@ -175,7 +175,7 @@ internal static class PaperRegisterEndpoints
             .Describe("DropPaperLine", "Drop a line that was written by mistake")
             .Idempotent();
         papers
-            .MapPost("scan", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+            .MapPost("scan", async (NumberRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
                     await commands.AttachAsync(
                         caller.Viewer,
@@ -209,7 +209,7 @@ internal static class PaperRegisterEndpoints
         DateOnly? to,
         string? cursor,
         int? size,
-        Asking caller,
+        Caller caller,
         PaperRegisterQueries queries
     ) =>
         caller.OkOrNotFound(
@@ -228,7 +228,7 @@ internal static class PaperRegisterEndpoints
         string? series,
         int? book,
         string? number,
-        Asking caller,
+        Caller caller,
         PaperRegisterQueries queries,
         FileCommands files
     )
@@ -249,7 +249,7 @@ internal static class PaperRegisterEndpoints
         int? book,
         string? from,
         string? to,
-        Asking caller,
+        Caller caller,
         PaperRegisterQueries queries
     )
     {
@@ -289,10 +289,10 @@ internal static class PaperRegisterEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(
         int? organisation,
-        Asking caller,
+        Caller caller,
         PaperRegisterQueries queries
     ) =>
-        await queries.ChosenAsync(caller.Viewer, new(organisation), caller.Aborted) is { } chosen
+        await queries.FindBookAsync(caller.Viewer, new(organisation), caller.Aborted) is { } chosen
             ? TypedResults.Ok(await queries.BooksAsync(chosen.Issuer, caller.Language, caller.Aborted))
             : caller.Refuse(Refusals.NotFound);
 

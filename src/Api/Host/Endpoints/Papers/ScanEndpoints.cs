@@ -22,11 +22,11 @@ internal static class ScanEndpoints
         cases
             .MapPost(
                 "{id}/scans/{of}",
-                (string id, string of, AddScansRequest body, Asking caller, ScanCommands commands) =>
+                (string id, string of, AddScansRequest body, Caller caller, ScanCommands commands) =>
                     RespondAsync(
                         commands.AddAsync(
                             caller.Viewer,
-                            CaseEndpoints.Id(id),
+                            CaseEndpoints.ParseId(id),
                             of,
                             body.Files ?? [],
                             caller.Idempotency()
@@ -44,11 +44,11 @@ internal static class ScanEndpoints
         cases
             .MapPost(
                 "{id}/scans/{of}/take-off",
-                (string id, string of, TakeOffRequest body, Asking caller, ScanCommands commands) =>
+                (string id, string of, TakeOffRequest body, Caller caller, ScanCommands commands) =>
                     RespondAsync(
-                        commands.TakeOffAsync(
+                        commands.RemoveAsync(
                             caller.Viewer,
-                            CaseEndpoints.Id(id),
+                            CaseEndpoints.ParseId(id),
                             of,
                             body.File ?? "",
                             body.Reason ?? "",
@@ -63,15 +63,15 @@ internal static class ScanEndpoints
     }
 
     private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> RespondAsync(
-        Task<ActResult> act,
+        Task<CommandResult> act,
         string id,
-        Asking caller
+        Caller caller
     )
     {
         if ((await act).Refusal is { } refusal)
             return caller.Refuse(refusal);
         var cases = caller.Http.RequestServices.GetRequiredService<CaseQueries>();
-        var updated = await cases.CaseAsync(caller.Viewer, CaseEndpoints.Id(id)!.Value, caller.Language);
+        var updated = await cases.CaseAsync(caller.Viewer, CaseEndpoints.ParseId(id)!.Value, caller.Language);
         return updated is null ? caller.Refuse(Refusal.NoSuchCase) : TypedResults.Ok(updated);
     }
 }

@@ -23,7 +23,7 @@ internal static class TemplateEndpoints
             .MapPost("try", Preview)
             .Describe("TryTemplate", "Print a paper with a template that is being written");
         templates
-            .MapGet("cases", (string key, Asking caller, TemplateTrials trials) =>
+            .MapGet("cases", (string key, Caller caller, TemplatePreviews trials) =>
                 trials.CasesAsync(caller.Viewer, key, caller.Aborted)
             )
             .Describe("ListTemplateCases", "Cases on which a template can be tried");
@@ -32,8 +32,8 @@ internal static class TemplateEndpoints
     private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Preview(
         string key,
         TemplateTrialRequest request,
-        Asking caller,
-        TemplateTrials trials
+        Caller caller,
+        TemplatePreviews trials
     )
     {
         CaseId? caseId = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;

@@ -26,7 +26,7 @@ internal static class RatingEndpoints
         int? unit,
         string? only,
         string? by,
-        Asking caller,
+        Caller caller,
         RatingFigures figures
     ) =>
         caller.OkOrNotFound(
@@ -49,7 +49,7 @@ internal static class RatingEndpoints
         string? grade,
         bool? underReview,
         string? cursor,
-        Asking caller,
+        Caller caller,
         RatingLists lists
     ) =>
         caller.OkOrNotFound(
@@ -69,7 +69,7 @@ internal static class RatingEndpoints
         int? year,
         int? unit,
         string? cursor,
-        Asking caller,
+        Caller caller,
         RatingLists lists
     ) =>
         caller.OkOrNotFound(
@@ -83,6 +83,6 @@ internal static class RatingEndpoints
         );
 
     /// <summary>Without a year: that of the case clock.</summary>
-    private static RatingQuery QueryOf(Asking caller, int? year, string? @object, int? unit, string? only) =>
+    private static RatingQuery QueryOf(Caller caller, int? year, string? @object, int? unit, string? only) =>
         new(Math.Clamp(year ?? caller.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
 }

@@ -33,7 +33,7 @@ internal static class EarlierRecordEndpoints
     private static async Task<Results<Ok<EarlierRecordsView>, ProblemHttpResult>> List(
         string kind,
         int? subject,
-        Asking caller,
+        Caller caller,
         EarlierRecords records
     )
     {
@@ -46,7 +46,7 @@ internal static class EarlierRecordEndpoints
     private static Task<Results<NoContent, ProblemHttpResult>> Enter(
         string kind,
         EarlierRowsRequest request,
-        Asking caller,
+        Caller caller,
         EarlierRecords records
     ) =>
         WriteAsync(records.Find(kind), caller, known =>
@@ -56,7 +56,7 @@ internal static class EarlierRecordEndpoints
     private static Task<Results<NoContent, ProblemHttpResult>> Remove(
         string kind,
         EarlierRemovalRequest request,
-        Asking caller,
+        Caller caller,
         EarlierRecords records
     ) =>
         WriteAsync(records.Find(kind), caller, known =>
@@ -65,7 +65,7 @@ internal static class EarlierRecordEndpoints
 
     private static async Task<Results<NoContent, ProblemHttpResult>> WriteAsync(
         EarlierKind? kind,
-        Asking caller,
+        Caller caller,
         Func<EarlierKind, Task<Refusal?>> write
     )
     {

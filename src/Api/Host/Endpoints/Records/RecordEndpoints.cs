@@ -25,9 +25,9 @@ internal static class RecordEndpoints
     private static async Task<Results<Ok<IReadOnlyList<RecordBookView>>, ProblemHttpResult>> ListKinds(
         int id,
         string? period,
-        Asking caller,
+        Caller caller,
         RecordQueries records
-    ) => caller.OkOrNotFound(await records.BooksAsync(caller.Viewer, id, period, caller.Language, caller.Aborted));
+    ) => caller.OkOrNotFound(await records.ReportsAsync(caller.Viewer, id, period, caller.Language, caller.Aborted));
 
     private static async Task<Results<Ok<RecordListView>, ProblemHttpResult>> List(
         int id,
@@ -35,7 +35,7 @@ internal static class RecordEndpoints
         string? period,
         int? figure,
         int? cursor,
-        Asking caller,
+        Caller caller,
         RecordQueries records
     ) =>
         caller.OkOrNotFound(

@@ -17,7 +17,7 @@ internal static class OrganisationEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Organisations");
         organisations
-            .MapGet("", (Asking caller, OrganisationQueries queries, int? parent, string? q, string? cursor) =>
+            .MapGet("", (Caller caller, OrganisationQueries queries, int? parent, string? q, string? cursor) =>
                 TypedResults.Ok(queries.List(caller.Viewer, parent, q, cursor, caller.Language))
             )
             .Describe("ListOrganisations", "Organisations within the caller's reach");
@@ -30,7 +30,7 @@ internal static class OrganisationEndpoints
             .MapGet(
                 "",
                 async (
-                    Asking caller,
+                    Caller caller,
                     MemberQueries queries,
                     int? organisation,
                     string? state,
@@ -47,7 +47,7 @@ internal static class OrganisationEndpoints
             )
             .Describe("ListMembers", "Members within the caller's reach");
         members
-            .MapPost("search", async (MemberQuery query, Asking caller, MemberQueries queries) =>
+            .MapPost("search", async (MemberQuery query, Caller caller, MemberQueries queries) =>
                 TypedResults.Ok(await queries.SearchAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchMembers", "Search members");
@@ -56,22 +56,22 @@ internal static class OrganisationEndpoints
 
     private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> Get(
         int id,
-        Asking caller,
+        Caller caller,
         OrganisationQueries queries
-    ) => caller.OkOrNotFound(await queries.CountedAsync(caller.Viewer, new OrganisationId(id), caller.Language));
+    ) => caller.OkOrNotFound(await queries.FindWithCountAsync(caller.Viewer, new OrganisationId(id), caller.Language));
 
     private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> Member(
         int id,
-        Asking caller,
+        Caller caller,
         MemberQueries queries,
-        RatingStories ratings,
+        RatingHistory ratings,
         MemberSanctions sanctions
     ) =>
         await queries.MemberAsync(caller.Viewer, new PersonId(id), caller.Language) is { } found
             ? TypedResults.Ok(
-                await sanctions.WithAsync(
+                await sanctions.AddToPageAsync(
                     caller.Viewer,
-                    await ratings.WithAsync(caller.Viewer, found, caller.Language, caller.Aborted),
+                    await ratings.AddToAsync(caller.Viewer, found, caller.Language, caller.Aborted),
                     caller.Language,
                     caller.Aborted
                 )

@@ -24,7 +24,7 @@ internal static class ProposalEndpoints
                 (
                     int id,
                     Dictionary<string, JsonElement> body,
-                    Asking caller,
+                    Caller caller,
                     ProposalCommands commands,
                     MemberQueries queries
                 ) => Propose("report-death", id, body, caller, commands, queries)
@@ -39,7 +39,7 @@ internal static class ProposalEndpoints
                 (
                     int id,
                     Dictionary<string, JsonElement> body,
-                    Asking caller,
+                    Caller caller,
                     ProposalCommands commands,
                     MemberQueries queries
                 ) => Propose("correct", id, body, caller, commands, queries)
@@ -50,7 +50,7 @@ internal static class ProposalEndpoints
             .WithTags("Members");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         proposals
-            .MapGet("", async (Asking caller, ProposalCommands commands) =>
+            .MapGet("", async (Caller caller, ProposalCommands commands) =>
                 TypedResults.Ok(
                     new Page<ProposalView>([.. await commands.WaitingAsync(caller.Viewer, caller.Language)], null)
                 )
@@ -61,7 +61,7 @@ internal static class ProposalEndpoints
                 "{id:long}/accept",
                 async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (
                     long id,
-                    Asking caller,
+                    Caller caller,
                     ProposalCommands commands
                 ) => ResultOf(await commands.AcceptAsync(caller.Viewer, id, caller.Idempotency()), caller)
             )
@@ -73,7 +73,7 @@ internal static class ProposalEndpoints
                 async Task<Results<NoContent, ProblemHttpResult>> (
                     long id,
                     DeclineRequest request,
-                    Asking caller,
+                    Caller caller,
                     ProposalCommands commands
                 ) => caller.NoContentOrRefuse(await commands.DeclineAsync(caller.Viewer, id, request.Reason))
             )
@@ -84,21 +84,21 @@ internal static class ProposalEndpoints
         string kind,
         int id,
         Dictionary<string, JsonElement> body,
-        Asking caller,
+        Caller caller,
         ProposalCommands commands,
         MemberQueries queries
     )
     {
-        if (await queries.SeenAsync(caller.Viewer, new PersonId(id)) is not { } member)
+        if (await queries.VisibleRecordAsync(caller.Viewer, new PersonId(id)) is not { } member)
             return caller.Refuse(Refusals.NotFound);
-        var form = new RegisterForm(RegisterEndpoints.Given(body));
+        var form = new RegisterForm(RegisterEndpoints.FieldReader(body));
         var act = form.Member(kind, member, caller.Viewer.Today)!;
         return form.Refusal is { } refusal
             ? caller.Refuse(refusal)
             : ResultOf(await commands.ProposeAsync(caller.Viewer, act), caller);
     }
 
-    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> ResultOf(RegisterActResult result, Asking caller) =>
+    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> ResultOf(RegisterActResult result, Caller caller) =>
         result.Refusal is { } refusal
             ? caller.Refuse(refusal)
             : TypedResults.Ok(new ProposalAnswer(result.Person?.Value ?? 0, result.Detail.In(caller.Language)));

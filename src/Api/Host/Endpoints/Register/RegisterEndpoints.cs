@@ -36,7 +36,7 @@ internal static class RegisterEndpoints
                 (
                     Dictionary<string, JsonElement> body,
                     bool? preview,
-                    Asking caller,
+                    Caller caller,
                     RegisterCommands commands,
                     OrganisationQueries queries
                 ) => ChangeOrganisationAsync(0, "add", body, preview, caller, commands, queries)
@@ -57,7 +57,7 @@ internal static class RegisterEndpoints
                 (
                     Dictionary<string, JsonElement> body,
                     bool? preview,
-                    Asking caller,
+                    Caller caller,
                     RegisterCommands commands,
                     MemberQueries queries
                 ) => ChangeMemberAsync(0, "add", body, preview, caller, commands, queries)
@@ -96,19 +96,19 @@ internal static class RegisterEndpoints
         string act,
         Dictionary<string, JsonElement> body,
         bool? preview,
-        Asking caller,
+        Caller caller,
         RegisterCommands commands,
         OrganisationQueries queries
     )
     {
-        if (act != "add" && queries.One(caller.Viewer, new(id), caller.Language) is null)
+        if (act != "add" && queries.Find(caller.Viewer, new(id), caller.Language) is null)
             return caller.Refuse(Refusals.NotFound);
-        var form = new RegisterForm(Given(body));
+        var form = new RegisterForm(FieldReader(body));
         return await RunAsync(
             form.Organisation(
                 act,
                 new(id),
-                act == "add" ? Blank.Organisation : queries.Profile(new(id), caller.Viewer.Today),
+                act == "add" ? EmptyRecords.Organisation : queries.Profile(new(id), caller.Viewer.Today),
                 caller.Viewer.Today
             )!,
             form,
@@ -142,15 +142,15 @@ internal static class RegisterEndpoints
         string act,
         Dictionary<string, JsonElement> body,
         bool? preview,
-        Asking caller,
+        Caller caller,
         RegisterCommands commands,
         MemberQueries queries
     )
     {
-        var member = act == "add" ? Blank.Member : await queries.SeenAsync(caller.Viewer, new(id));
+        var member = act == "add" ? EmptyRecords.Member : await queries.VisibleRecordAsync(caller.Viewer, new(id));
         if (member is null)
             return caller.Refuse(Refusals.NotFound);
-        var form = new RegisterForm(Given(body));
+        var form = new RegisterForm(FieldReader(body));
         return await RunAsync(form.Member(act, member, caller.Viewer.Today)!, form, preview, caller, commands);
     }
 
@@ -158,7 +158,7 @@ internal static class RegisterEndpoints
         RegisterAct act,
         RegisterForm form,
         bool? preview,
-        Asking caller,
+        Caller caller,
         RegisterCommands commands
     )
     {
@@ -183,7 +183,7 @@ internal static class RegisterEndpoints
 
     private static int? NullIfZero(int? id) => id is 0 ? null : id;
 
-    internal static Func<string, string?> Given(Dictionary<string, JsonElement> body) =>
+    internal static Func<string, string?> FieldReader(Dictionary<string, JsonElement> body) =>
         field =>
             !body.TryGetValue(field, out var value)
                 ? null

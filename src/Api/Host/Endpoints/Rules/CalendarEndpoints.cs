@@ -37,7 +37,7 @@ internal static class CalendarEndpoints
     }
 
     private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> GetYear(
-        Asking caller,
+        Caller caller,
         CalendarCommands calendars,
         CaseClock clock,
         int? year,
@@ -49,7 +49,7 @@ internal static class CalendarEndpoints
 
     private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(
         CalendarRequest request,
-        Asking caller,
+        Caller caller,
         CalendarCommands calendars
     )
     {
@@ -59,7 +59,7 @@ internal static class CalendarEndpoints
 
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Enter(
         CalendarRequest request,
-        Asking caller,
+        Caller caller,
         CalendarCommands calendars
     ) => ResultOf(await calendars.EnterAsync(caller.Viewer, request, caller.Language), caller.Http);
 
@@ -67,7 +67,7 @@ internal static class CalendarEndpoints
         string day,
         int? organisation,
         string? reason,
-        Asking caller,
+        Caller caller,
         CalendarCommands calendars
     ) =>
         DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
@@ -79,7 +79,7 @@ internal static class CalendarEndpoints
 
     private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> GetChange(
         string id,
-        Asking caller,
+        Caller caller,
         CalendarCommands calendars
     ) => caller.OkOrNotFound(await calendars.ChangeAsync(id, caller.Language));
 

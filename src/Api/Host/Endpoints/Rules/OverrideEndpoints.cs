@@ -39,17 +39,17 @@ internal static class OverrideEndpoints
             .Describe("ListRules", "Rules and other content that an office may override")
             .RequireAuthorization(Policies.SignedIn);
         rules
-            .MapGet("kinds", (Asking caller, OverrideQueries queries) => queries.Kinds(caller.Language))
+            .MapGet("kinds", (Caller caller, OverrideQueries queries) => queries.Kinds(caller.Language))
             .Describe("ListRuleKinds", "The kinds of content that an office may override")
             .RequireAuthorization(Policies.SignedIn);
         rules
-            .MapGet("changed", (Asking caller, OverrideQueries queries) =>
+            .MapGet("changed", (Caller caller, OverrideQueries queries) =>
                 queries.Changed(caller.Viewer, caller.Language)
             )
             .Describe("ListChangedRules", "Overridden content that a later release has changed")
             .RequireAuthorization(Policies.Rules);
         rules
-            .MapGet("reviews", (Asking caller, RuleReviews reviews) => reviews.List(caller.Language))
+            .MapGet("reviews", (Caller caller, RuleReviews reviews) => reviews.List(caller.Language))
             .Describe("ListRuleReviews", "Values that rest on a replaced text")
             .WithDescription(
                 "These values rest on a text that has been replaced. In other answers they have `replacedBy`."
@@ -101,7 +101,7 @@ internal static class OverrideEndpoints
     /// <param name="kind">one of <c>GET /api/rules/kinds</c></param>
     /// <param name="only"><c>own</c> lists what the office has entered</param>
     private static Task<Page<OverrideItemView>> List(
-        Asking caller,
+        Caller caller,
         OverrideQueries queries,
         string? kind,
         string? q,
@@ -114,7 +114,7 @@ internal static class OverrideEndpoints
     private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Get(
         string kind,
         string key,
-        Asking caller,
+        Caller caller,
         OverrideQueries queries
     ) => caller.OkOrNotFound(await queries.FindAsync(caller.Viewer, kind, key, caller.Language));
 
@@ -122,9 +122,9 @@ internal static class OverrideEndpoints
         string kind,
         string key,
         DateOnly? from,
-        Asking caller,
+        Caller caller,
         OverrideCommands commands,
-        Views views,
+        ViewContexts views,
         CaseClock clock
     ) =>
         OwnKinds.Find(kind) is { } known && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
@@ -140,7 +140,7 @@ internal static class OverrideEndpoints
         string kind,
         string key,
         OverrideRequest request,
-        Asking caller,
+        Caller caller,
         OverridePreviews previews
     )
     {
@@ -156,7 +156,7 @@ internal static class OverrideEndpoints
         string kind,
         string key,
         OverrideRequest request,
-        Asking caller,
+        Caller caller,
         OverrideCommands commands,
         OverrideQueries queries
     ) =>
@@ -169,7 +169,7 @@ internal static class OverrideEndpoints
         string kind,
         string? variant,
         OverrideRequest request,
-        Asking caller,
+        Caller caller,
         OverrideCommands commands,
         OverrideQueries queries
     )
@@ -187,14 +187,14 @@ internal static class OverrideEndpoints
         string kind,
         string key,
         int entry,
-        Asking caller,
+        Caller caller,
         OverrideCommands commands
     ) => caller.NoContentOrRefuse(await commands.KeepAsync(caller.Viewer, kind, key, entry));
 
     /// <summary>Send the values that still hold.</summary>
     private static async Task<Results<Ok<ValuesConfirmed>, ProblemHttpResult>> Confirm(
         ReviewRequest request,
-        Asking caller,
+        Caller caller,
         RuleReviews reviews
     )
     {
@@ -204,7 +204,7 @@ internal static class OverrideEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> PreviewImport(
         OverrideFileRequest request,
-        Asking caller,
+        Caller caller,
         OverrideExchange exchange
     )
     {
@@ -219,11 +219,11 @@ internal static class OverrideEndpoints
 
     private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Import(
         OverrideFileRequest request,
-        Asking caller,
+        Caller caller,
         OverrideExchange exchange
     )
     {
-        var (count, refusal) = await exchange.TakeAsync(
+        var (count, refusal) = await exchange.ImportAsync(
             caller.Viewer,
             request.Name ?? "",
             request.Text ?? "",

@@ -33,7 +33,7 @@ internal static class SeatEndpoints
 
     private static Results<Ok<Page<SeatView>>, ProblemHttpResult> List(
         int? organisation,
-        Asking caller,
+        Caller caller,
         SeatQueries queries
     ) =>
         queries.Of(caller.Viewer, new(organisation ?? 0), caller.Language) is { } found
@@ -42,7 +42,7 @@ internal static class SeatEndpoints
 
     private static async Task<Ok<Page<SeatView>>> Suggestions(
         int? organisation,
-        Asking caller,
+        Caller caller,
         SeatSuggestions suggestions
     )
     {
@@ -53,7 +53,7 @@ internal static class SeatEndpoints
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Save(
         SeatChangeRequest request,
-        Asking caller,
+        Caller caller,
         SeatCommands commands
     )
     {

@@ -9,7 +9,7 @@ internal static class GapEndpoints
 {
     public static void MapGaps(this IEndpointRouteBuilder routes) =>
         routes
-            .MapGet("/api/gaps", async (Asking caller, GapQueries gaps) =>
+            .MapGet("/api/gaps", async (Caller caller, GapQueries gaps) =>
                 TypedResults.Ok(new Page<GapView>(await gaps.ListAsync(caller.Language), null))
             )
             .RequireAuthorization(Policies.Administrator)

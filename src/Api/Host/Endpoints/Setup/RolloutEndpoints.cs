@@ -17,18 +17,18 @@ internal static class RolloutEndpoints
         rollout.MapPost("", Change).Describe("ChangeRollout", "Switch groups of procedures off, on, or on from a day");
     }
 
-    private static Ok<RolloutView> Board(Asking caller, RolloutQueries queries) =>
+    private static Ok<RolloutView> Board(Caller caller, RolloutQueries queries) =>
         TypedResults.Ok(queries.Board(apart: [], caller.Language));
 
     private static async Task<Results<Ok<RolloutPreviewView>, ProblemHttpResult>> Preview(
         RolloutChange change,
-        Asking caller,
+        Caller caller,
         RolloutPreviews previews
     ) => caller.OkOrRefuse(await previews.OfAsync(change, caller.Language));
 
     private static async Task<Results<Ok<RolloutView>, ProblemHttpResult>> Change(
         RolloutChange change,
-        Asking caller,
+        Caller caller,
         RolloutCommands commands,
         RolloutQueries queries
     ) =>

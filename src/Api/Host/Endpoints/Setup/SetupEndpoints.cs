@@ -25,14 +25,14 @@ internal static class SetupEndpoints
     {
         var setup = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Setup");
         setup
-            .MapGet("", async (Asking caller, SetupQueries queries) =>
-                TypedResults.Ok(await queries.LinesAsync(caller.Viewer, caller.Language))
+            .MapGet("", async (Caller caller, SetupQueries queries) =>
+                TypedResults.Ok(await queries.StepsAsync(caller.Viewer, caller.Language))
             )
             .Describe("GetSetup", "The steps of the setup, and which are done");
         setup
             .MapPost("later", async (SetupQueries queries) =>
             {
-                await queries.GoOnLaterAsync();
+                await queries.PostponeAsync();
                 return TypedResults.NoContent();
             })
             .Describe("PutSetupOff", "Go on with the setup later");
@@ -44,7 +44,7 @@ internal static class SetupEndpoints
             .MapPost("first-days/{procedure}", SetFirstDay)
             .Describe("SetFirstDay", "Set the first day of a procedure");
         setup
-            .MapGet("switches", (Asking caller, SwitchCommands commands) =>
+            .MapGet("switches", (Caller caller, SwitchCommands commands) =>
                 TypedResults.Ok(commands.List(caller.Language))
             )
             .Describe("ListSwitches", "Procedures that an order switches on");
@@ -59,20 +59,20 @@ internal static class SetupEndpoints
 
     private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> SendTestEmail(
         TrialRequest request,
-        Asking caller,
-        MailTrial trial
+        Caller caller,
+        TestEmail trial
     ) => caller.OkOrRefuse(await trial.SendAsync(caller.Viewer, request.Address, caller.Language));
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
         int organisation,
-        Asking caller,
+        Caller caller,
         PaperBookCommands commands
     ) => caller.OkOrNotFound(await commands.ListAsync(new(organisation), caller.Language));
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(
         int organisation,
         PaperBooksRequest request,
-        Asking caller,
+        Caller caller,
         PaperBookCommands commands
     ) =>
         await commands.SetAsync(
@@ -86,7 +86,7 @@ internal static class SetupEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<SwitchView>>, ProblemHttpResult>> SwitchOn(
         SwitchRequest request,
-        Asking caller,
+        Caller caller,
         SwitchCommands commands
     ) =>
         await commands.SwitchOnAsync(
@@ -105,7 +105,7 @@ internal static class SetupEndpoints
         DateOnly? day,
         bool? fromNextPeriod,
         int[]? pilots,
-        Asking caller,
+        Caller caller,
         FirstDayQueries queries
     )
     {
@@ -121,7 +121,7 @@ internal static class SetupEndpoints
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> SetFirstDay(
         string procedure,
         FirstDayRequest request,
-        Asking caller,
+        Caller caller,
         RolloutCommands commands,
         FirstDayQueries queries
     )

@@ -44,14 +44,14 @@ internal static class NationalEndpoints
 
     private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> Read(
         string id,
-        Asking caller,
+        Caller caller,
         NationalQueries queries
     ) => caller.OkOrNotFound(await queries.ReadAsync(caller.Viewer, id, caller.Language));
 
     /// <summary>Stores the draft from the step's saved form.</summary>
     private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> StoreDraft(
         string id,
-        Asking caller,
+        Caller caller,
         NationalDrafts drafts,
         NationalQueries queries
     ) =>
@@ -59,7 +59,7 @@ internal static class NationalEndpoints
             ? caller.Refuse(refusal)
             : await Read(id, caller, queries);
 
-    private static async Task<IResult> DownloadDraft(string id, Asking caller, NationalQueries queries) =>
+    private static async Task<IResult> DownloadDraft(string id, Caller caller, NationalQueries queries) =>
         await queries.ReadAsync(caller.Viewer, id, Language.Vietnamese) is { Html: { } html } view
             ? PaperFiles.Download(caller.Http, $"Dự thảo {view.Name} {view.CaseNumber}", [new(html)])
             : PaperFileEndpoints.NotFound(caller.Http);
@@ -73,7 +73,7 @@ internal static class NationalEndpoints
         string id,
         string? number,
         DateOnly? date,
-        Asking caller,
+        Caller caller,
         NationalReturns returns,
         NationalQueries queries,
         IssueQueries issued
@@ -90,7 +90,7 @@ internal static class NationalEndpoints
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> Issue(
         string id,
         TakeBackPaperRequest request,
-        Asking caller,
+        Caller caller,
         NationalReturns returns,
         NationalQueries queries,
         IssueQueries issued
@@ -100,7 +100,7 @@ internal static class NationalEndpoints
         return await RespondAsync(refusal, id, caller, queries, issued);
     }
 
-    private static async Task<IResult> DownloadDiffering(string id, Asking caller, ApprovalQueries queries) =>
+    private static async Task<IResult> DownloadDiffering(string id, Caller caller, ApprovalQueries queries) =>
         await queries.SignedFileAsync(caller.Viewer, id) is { } pdf
             ? PaperFiles.Download(caller.Http, pdf)
             : PaperFileEndpoints.NotFound(caller.Http);
@@ -108,7 +108,7 @@ internal static class NationalEndpoints
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> RespondAsync(
         Refusal? refusal,
         string id,
-        Asking caller,
+        Caller caller,
         NationalQueries queries,
         IssueQueries issued
     )

@@ -33,10 +33,10 @@ internal static class SignedFileEndpoints
     private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Status(
         string id,
         string paper,
-        Asking caller,
+        Caller caller,
         PaperStatusQueries queries
     ) =>
-        CaseEndpoints.Id(id) is { } @case
+        CaseEndpoints.ParseId(id) is { } @case
         && await queries.OfAsync(caller.Viewer, @case, paper, caller.Language) is { } view
             ? TypedResults.Ok(view)
             : caller.Refuse(Refusals.NotFound);
@@ -45,12 +45,12 @@ internal static class SignedFileEndpoints
     private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Upload(
         string id,
         string paper,
-        Asking caller,
+        Caller caller,
         SignedFiles files,
         PaperStatusQueries queries
     )
     {
-        var refusal = CaseEndpoints.Id(id) is { } @case
+        var refusal = CaseEndpoints.ParseId(id) is { } @case
             ? await files.UploadAsync(caller.Viewer, @case, paper, caller.Http.Request.Body)
             : Refusals.NotFound;
         return refusal is null ? await Status(id, paper, caller, queries) : caller.Refuse(refusal);
@@ -60,10 +60,10 @@ internal static class SignedFileEndpoints
         string id,
         string paper,
         string file,
-        Asking caller,
+        Caller caller,
         SignedFiles files
     ) =>
-        CaseEndpoints.Id(id) is { } @case && await files.SignedAsync(caller.Viewer, @case, paper, file) is { } pdf
+        CaseEndpoints.ParseId(id) is { } @case && await files.SignedAsync(caller.Viewer, @case, paper, file) is { } pdf
             ? PaperFiles.Download(caller.Http, pdf)
             : PaperFileEndpoints.NotFound(caller.Http);
 }

@@ -40,7 +40,7 @@ internal static class SigningEndpoints
 
     private static async Task<Results<Ok<SigningSwitchView>, ProblemHttpResult>> ReadSwitch(
         int id,
-        Asking caller,
+        Caller caller,
         SigningSwitch signing
     ) => caller.OkOrNotFound(await signing.ReadAsync(caller.Viewer, new(id), caller.Language));
 
@@ -51,7 +51,7 @@ internal static class SigningEndpoints
     private static async Task<Results<NoContent, ProblemHttpResult>> Switch(
         int id,
         SwitchSigningRequest request,
-        Asking caller,
+        Caller caller,
         SigningSwitch signing
     ) =>
         caller.NoContentOrRefuse(
@@ -60,33 +60,33 @@ internal static class SigningEndpoints
                 : Refusals.BadRequest
         );
 
-    private static async Task<Ok<PapersToApproveView>> Waiting(Asking caller, ApprovalQueries queries) =>
+    private static async Task<Ok<PapersToApproveView>> Waiting(Caller caller, ApprovalQueries queries) =>
         TypedResults.Ok(await queries.WaitingAsync(caller.Viewer, caller.Language));
 
     private static async Task<Results<Ok<DraftToReadView>, ProblemHttpResult>> Read(
         string id,
-        Asking caller,
+        Caller caller,
         ApprovalQueries queries
     ) => caller.OkOrNotFound(await queries.ReadAsync(caller.Viewer, id, caller.Language));
 
     /// <summary><c>items</c> are ids of work items. Each step's draft is used, so save its form first.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
         SubmitPapersRequest request,
-        Asking caller,
+        Caller caller,
         SubmitCommands commands
     ) => caller.NoContentOrRefuse(await commands.SubmitAsync(caller.Viewer, request.Items ?? []));
 
     /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
         ApprovePapersRequest request,
-        Asking caller,
+        Caller caller,
         ApprovalCommands commands
     ) => caller.NoContentOrRefuse(await commands.ApproveAsync(caller.Viewer, request.Items ?? [], request.Reason));
 
     /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Return(
         ReturnPapersRequest request,
-        Asking caller,
+        Caller caller,
         ApprovalCommands commands
     ) => caller.NoContentOrRefuse(await commands.ReturnAsync(caller.Viewer, request.Items ?? [], request.Reason));
 }

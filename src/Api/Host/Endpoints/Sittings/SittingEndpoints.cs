@@ -33,7 +33,7 @@ internal static class SittingEndpoints
 
     private static async Task<Results<FileStreamHttpResult, NotFound>> PackAsFile(
         Guid id,
-        Asking caller,
+        Caller caller,
         SittingPacks packs
     )
     {
@@ -48,20 +48,20 @@ internal static class SittingEndpoints
 
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Agenda(
         Guid id,
-        Asking caller,
+        Caller caller,
         SittingQueries sittings
     ) => caller.OkOrNotFound(await sittings.AgendaAsync(caller.Viewer, new(id), caller.Language));
 
     private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> Waiting(
         Guid id,
-        Asking caller,
+        Caller caller,
         SittingQueries sittings
     ) => caller.OkOrNotFound(await sittings.WaitingAsync(caller.Viewer, new(id), caller.Language));
 
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Add(
         Guid id,
         AddItemsRequest request,
-        Asking caller,
+        Caller caller,
         SittingCommands commands,
         SittingQueries sittings
     ) =>

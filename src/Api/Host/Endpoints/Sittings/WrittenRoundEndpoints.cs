@@ -15,8 +15,10 @@ internal static class WrittenRoundEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Work items");
         round
-            .MapPost("", ([AsParameters] OnWorkItem target, AskInWritingRequest request, WrittenRounds rounds) =>
-                target.DoAsync((viewer, key, idempotency) => rounds.AskAsync(viewer, key, request, idempotency))
+            .MapPost(
+                "",
+                ([AsParameters] WorkItemTarget target, AskInWritingRequest request, WrittenVoteCommands rounds) =>
+                    target.DoAsync((viewer, key, idempotency) => rounds.AskAsync(viewer, key, request, idempotency))
             )
             .Describe("AskInWriting", "Ask the members of a committee for a vote in writing")
             .WithDescription(
@@ -24,14 +26,18 @@ internal static class WrittenRoundEndpoints
             )
             .Idempotent();
         round
-            .MapPost("answer", ([AsParameters] OnWorkItem target, WrittenAnswerRequest request, WrittenRounds rounds) =>
-                target.DoAsync((viewer, key, idempotency) => rounds.AnswerAsync(viewer, key, request, idempotency))
+            .MapPost(
+                "answer",
+                ([AsParameters] WorkItemTarget target, WrittenAnswerRequest request, WrittenVoteCommands rounds) =>
+                    target.DoAsync((viewer, key, idempotency) => rounds.AnswerAsync(viewer, key, request, idempotency))
             )
             .Describe("AnswerInWriting", "Answer a question that was asked in writing")
             .Idempotent();
         round
-            .MapPost("stop", ([AsParameters] OnWorkItem target, StopAskingRequest request, WrittenRounds rounds) =>
-                target.DoAsync((viewer, key, idempotency) => rounds.StopAsync(viewer, key, request, idempotency))
+            .MapPost(
+                "stop",
+                ([AsParameters] WorkItemTarget target, StopAskingRequest request, WrittenVoteCommands rounds) =>
+                    target.DoAsync((viewer, key, idempotency) => rounds.StopAsync(viewer, key, request, idempotency))
             )
             .Describe("StopAskingInWriting", "Stop asking in writing")
             .Idempotent();

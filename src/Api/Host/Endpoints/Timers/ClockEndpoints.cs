@@ -32,7 +32,7 @@ internal static partial class ClockEndpoints
 
     private static async Task<Results<Ok<ClockAnswer>, ProblemHttpResult>> Move(
         ClockRequest request,
-        Asking caller,
+        Caller caller,
         DemoMode demo,
         CaseClock clock,
         [FromServices] IClockAdvance advance

@@ -48,7 +48,7 @@ internal static class ApprovalEndpoints
     }
 
     /// <summary>It also lists the answers of the last 30 days.</summary>
-    private static async Task<Ok<Page<AccessRequestView>>> List(Asking caller, RequestQueries requests) =>
+    private static async Task<Ok<Page<AccessRequestView>>> List(Caller caller, RequestQueries requests) =>
         TypedResults.Ok(
             new Page<AccessRequestView>([.. await requests.ListAsync(caller.Viewer, caller.Language)], null)
         );
@@ -56,14 +56,14 @@ internal static class ApprovalEndpoints
     private static async Task<Results<Ok<Page<AuditLogEntryView>>, ProblemHttpResult>> AuditLog(
         string? act,
         string? cursor,
-        Asking caller,
+        Caller caller,
         UserQueries users
-    ) => caller.OkOrNotFound(await users.ConcerningAsync(caller.Viewer, act, cursor, caller.Language));
+    ) => caller.OkOrNotFound(await users.CommitteeAuditLogAsync(caller.Viewer, act, cursor, caller.Language));
 
     /// <summary>The answer has any one-time passwords in <c>accounts</c>.</summary>
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
         int number,
-        Asking caller,
+        Caller caller,
         RequestCommands requests
     )
     {
@@ -91,20 +91,20 @@ internal static class ApprovalEndpoints
     private static async Task<Results<NoContent, ProblemHttpResult>> Decline(
         int number,
         DeclineApprovalRequest request,
-        Asking caller,
+        Caller caller,
         RequestCommands requests
     ) => caller.NoContentOrRefuse(await requests.DeclineAsync(caller.Viewer, number, request.Reason));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
         int number,
-        Asking caller,
+        Caller caller,
         RequestCommands requests
     ) => caller.NoContentOrRefuse(await requests.WithdrawAsync(caller.Viewer, number));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConfirmAccount(
         ConfirmAccountRequest request,
-        Asking caller,
-        Confirmations confirmations
+        Caller caller,
+        AccountConfirmations confirmations
     ) =>
         caller.NoContentOrRefuse(
             await confirmations.ConfirmAsync(ActingUser.Of(caller.Viewer), request.UserName, request.Code)

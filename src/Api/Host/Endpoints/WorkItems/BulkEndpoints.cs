@@ -33,21 +33,21 @@ internal static class BulkEndpoints
             .Idempotent();
     }
 
-    private static async Task<Answer> Complete(CompleteManyRequest request, Asking caller, BulkCommands commands) =>
+    private static async Task<Answer> Complete(CompleteManyRequest request, Caller caller, BulkCommands commands) =>
         IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
                 await commands.CompleteAsync(caller.Viewer, request, caller.Idempotency(), caller.Language)
             )
             : caller.Refuse(PickedItems.TooMany);
 
-    private static async Task<Answer> Claim(ReleaseRequest request, Asking caller, BulkCommands commands) =>
+    private static async Task<Answer> Claim(ReleaseRequest request, Caller caller, BulkCommands commands) =>
         IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
                 await commands.ClaimAsync(caller.Viewer, request.Items!, caller.Idempotency(), caller.Language)
             )
             : caller.Refuse(PickedItems.TooMany);
 
-    private static async Task<Answer> Release(ReleaseRequest request, Asking caller, BulkCommands commands) =>
+    private static async Task<Answer> Release(ReleaseRequest request, Caller caller, BulkCommands commands) =>
         IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
                 await commands.ReleaseAsync(caller.Viewer, request.Items!, caller.Idempotency(), caller.Language)
@@ -56,15 +56,15 @@ internal static class BulkEndpoints
 
     private static async Task<Answer> HandOver(
         HandOverRequest request,
-        Asking caller,
+        Caller caller,
         BulkCommands commands,
-        People people
+        PersonLookup people
     )
     {
         if (!IsAllowedCount(request.Items?.Count))
             return caller.Refuse(PickedItems.TooMany);
         if (await people.FindAsync(request.To) is not { } to)
-            return caller.Refuse(People.Unknown);
+            return caller.Refuse(PersonLookup.Unknown);
         var key = caller.Idempotency();
         return TypedResults.Ok(
             await commands.HandOverAsync(caller.Viewer, request.Items!, to, request.Reason, key, caller.Language)

@@ -40,7 +40,7 @@ internal static class PreviewEndpoints
     private static async Task<Results<Ok<StepPreviewView>, ProblemHttpResult>> Preview(
         string id,
         string? outcome,
-        Asking caller,
+        Caller caller,
         WorkItemQueries work,
         WorkItemCommands commands,
         StepPreviews previews
@@ -54,7 +54,7 @@ internal static class PreviewEndpoints
         if (!item.Mine)
             return caller.Refuse(item.State is "done" or "closed" ? Refusal.AlreadyDone : Refusal.NotYours);
 
-        var form = await commands.DraftedAsync(caller.Viewer, key) ?? CompleteRequest.Untouched(item.Form);
+        var form = await commands.DraftedAsync(caller.Viewer, key) ?? CompleteRequest.WithInitialValues(item.Form);
         var request = form with { Outcome = outcome ?? form.Outcome ?? item.UsualOutcome };
         var preview = await previews.OfAsync(caller.Viewer, key, request, caller.Language);
         var papers = preview.Papers.Select(paper => new PreviewedPaperView(

@@ -21,7 +21,7 @@ internal static class SuggestionEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Suggestions");
         suggestions
-            .MapGet("", async (string? cursor, Asking caller, SuggestedWork suggested) =>
+            .MapGet("", async (string? cursor, Caller caller, SuggestedWork suggested) =>
                 TypedResults.Ok(
                     await suggested.WaitingAsync(caller.Viewer, cursor, caller.Language, cancel: caller.Aborted)
                 )
@@ -34,7 +34,7 @@ internal static class SuggestionEndpoints
                 async Task<Results<NoContent, ProblemHttpResult>> (
                     long id,
                     DismissRequest request,
-                    Asking caller,
+                    Caller caller,
                     SuggestedWork commands
                 ) =>
                     caller.NoContentOrRefuse(
@@ -46,7 +46,7 @@ internal static class SuggestionEndpoints
 
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         long id,
-        Asking caller,
+        Caller caller,
         SuggestedWork commands,
         CaseQueries queries
     )

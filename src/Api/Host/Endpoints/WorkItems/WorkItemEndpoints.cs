@@ -111,7 +111,7 @@ internal static class WorkItemEndpoints
         items.MapGet("", GetInbox).Describe("GetInbox", "One tab of the caller's inbox");
         // the search uses POST, so that names appear in no URL
         items
-            .MapPost("search", async (InboxQuery query, Asking caller, InboxQueries queries) =>
+            .MapPost("search", async (InboxQuery query, Caller caller, InboxQueries queries) =>
                 TypedResults.Ok(await queries.InboxAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchInbox", "Search the caller's inbox");
@@ -144,7 +144,7 @@ internal static class WorkItemEndpoints
     /// <summary>A sheet without rows for the caller is not found.</summary>
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
         string sheet,
-        Asking caller,
+        Caller caller,
         BulkCompletionQueries queries
     ) =>
         SheetKey.Read(sheet) is { } key
@@ -154,7 +154,7 @@ internal static class WorkItemEndpoints
 
     private static async Task<Ok<InboxView>> GetInbox(
         [AsParameters] InboxFilter filter,
-        Asking caller,
+        Caller caller,
         InboxQueries queries
     ) => TypedResults.Ok(await queries.InboxAsync(caller.Viewer, filter.Query, caller.Language));
 
@@ -168,7 +168,7 @@ internal static class WorkItemEndpoints
     /// <param name="id">the id of a work item, from <c>openWorkItems</c> of a case or from the inbox</param>
     private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> Get(
         string id,
-        Asking caller,
+        Caller caller,
         WorkItemQueries queries
     ) =>
         WorkItemKey.TryParse(id, out var key)
@@ -186,7 +186,7 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<CompleteAnswer>, NoContent, ProblemHttpResult>> Complete(
         string id,
         CompleteRequest request,
-        Asking caller,
+        Caller caller,
         AgendaCommands agenda,
         StepPreviews previews,
         BlankQueries blanks,
@@ -228,7 +228,7 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<DraftAnswer>, ProblemHttpResult>> SaveDraft(
         string id,
         DraftRequest request,
-        Asking caller,
+        Caller caller,
         WorkItemCommands commands
     )
     {
@@ -240,18 +240,18 @@ internal static class WorkItemEndpoints
             : caller.Refuse(result.Refusal!);
     }
 
-    private static Task<Answer> Claim([AsParameters] OnWorkItem target, WorkItemCommands commands) =>
+    private static Task<Answer> Claim([AsParameters] WorkItemTarget target, WorkItemCommands commands) =>
         target.DoAsync(commands.ClaimAsync);
 
-    private static Task<Answer> Release([AsParameters] OnWorkItem target, WorkItemCommands commands) =>
+    private static Task<Answer> Release([AsParameters] WorkItemTarget target, WorkItemCommands commands) =>
         target.DoAsync(commands.ReleaseAsync);
 
     /// <summary>It also takes back a count that waits for its second person.</summary>
-    private static Task<Answer> TakeBack([AsParameters] OnWorkItem target, WorkItemCommands commands) =>
+    private static Task<Answer> TakeBack([AsParameters] WorkItemTarget target, WorkItemCommands commands) =>
         target.DoAsync(commands.TakeBackAsync);
 
     private static Task<Answer> Void(
-        [AsParameters] OnWorkItem target,
+        [AsParameters] WorkItemTarget target,
         VoidRequest request,
         WorkItemCommands commands
     ) =>
@@ -260,34 +260,34 @@ internal static class WorkItemEndpoints
         );
 
     private static Task<Answer> Postpone(
-        [AsParameters] OnWorkItem target,
+        [AsParameters] WorkItemTarget target,
         PutOffRequest request,
         WorkItemCommands commands
     ) => target.DoAsync((viewer, key, idempotency) => commands.PutOffAsync(viewer, key, request, idempotency));
 
     private static async Task<Answer> Delegate(
-        [AsParameters] OnWorkItem target,
+        [AsParameters] WorkItemTarget target,
         DelegateRequest request,
         WorkItemCommands commands,
-        People people
+        PersonLookup people
     ) =>
         await people.FindAsync(request.To) is { } to
             ? await target.DoAsync(
                 (viewer, key, idempotency) => commands.DelegateAsync(viewer, key, to, request.Reason, idempotency)
             )
-            : target.Caller.Refuse(People.Unknown);
+            : target.Caller.Refuse(PersonLookup.Unknown);
 }
 
 /// <summary>The work item that a route names, with what every act on it needs.</summary>
-internal sealed record OnWorkItem(
+internal sealed record WorkItemTarget(
     [FromRoute(Name = "id")] string Id,
-    Asking Caller,
+    Caller Caller,
     [FromServices] WorkItemQueries Items,
     [FromServices] CaseQueries Cases
 )
 {
     /// <summary>Runs the act and returns the updated work item. Returns the case if the item no longer exists (it was taken back).</summary>
-    public async Task<Answer> DoAsync(Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act)
+    public async Task<Answer> DoAsync(Func<Viewer, WorkItemKey, Idempotency?, Task<CommandResult>> act)
     {
         if (!WorkItemKey.TryParse(Id, out var key))
             return Caller.Refuse(Refusals.NotFound);

@@ -13,7 +13,7 @@ public abstract class PaperPageBase : PortalPage
     internal PaperRegisterQueries Papers { get; set; } = default!;
 
     [Inject]
-    internal PaperCommands Acts { get; set; } = default!;
+    internal PaperCommands Commands { get; set; } = default!;
 
     [SupplyParameterFromQuery]
     public int? Organisation { get; set; }
@@ -27,32 +27,33 @@ public abstract class PaperPageBase : PortalPage
     private protected PaperQuery Query => new(Organisation, Series, Book);
 
     /// <summary>The book. It is set once the viewer is known to be its keeper.</summary>
-    private protected PaperBookPage? Open { get; set; }
+    private protected PaperBookPage? OpenBook { get; set; }
 
-    private protected (string, string?)[] Place =>
+    private protected (string, string?)[] BookQuery =>
         [
-            ("organisation", Open!.Issuer.Id.ToString(CultureInfo.InvariantCulture)),
-            ("series", Open.Book.Series),
-            ("book", Open.Book.Begins.ToString(CultureInfo.InvariantCulture)),
+            ("organisation", OpenBook!.Issuer.Id.ToString(CultureInfo.InvariantCulture)),
+            ("series", OpenBook.Book.Series),
+            ("book", OpenBook.Book.Begins.ToString(CultureInfo.InvariantCulture)),
         ];
 
-    private protected PaperPlace Of => new(new OrganisationId(Open!.Issuer.Id), Open.Book.Series, Open.Book.Begins);
+    private protected PaperPlace Location =>
+        new(new OrganisationId(OpenBook!.Issuer.Id), OpenBook.Book.Series, OpenBook.Book.Begins);
 
-    private protected string Home => Addresses.With("/papers", Place);
+    private protected string Home => Addresses.With("/papers", BookQuery);
 
     private protected (string, string)[] Trail =>
-        [("/papers", T("Sổ văn bản đi", "Issued papers")), (Home, Open!.Book.Name)];
+        [("/papers", T("Sổ văn bản đi", "Issued papers")), (Home, OpenBook!.Book.Name)];
 
     protected override async Task LoadAsync()
     {
-        Open = await Papers.PageAsync(Viewer, Query, null, 1, Language);
-        if (Open is null)
-            NotThere();
+        OpenBook = await Papers.PageAsync(Viewer, Query, null, 1, Language);
+        if (OpenBook is null)
+            ShowNotFound();
     }
 
     /// <summary>Redirects to the book, or shows the form again with its errors.</summary>
     /// <param name="series">the series whose open book was written to; null: the series of the page</param>
-    private protected void End((PaperActAnswer? Answer, Refusal? Refusal) done, string? series = null)
+    private protected void Respond((PaperActAnswer? Answer, Refusal? Refusal) done, string? series = null)
     {
         if (done.Refusal is { } refusal)
             Refuse(FormErrors.Of(refusal, Language));
@@ -60,7 +61,7 @@ public abstract class PaperPageBase : PortalPage
             Go(
                 Addresses.With(
                     "/papers",
-                    [.. series is null ? Place : [Place[0], ("series", series)], ("done", "true")]
+                    [.. series is null ? BookQuery : [BookQuery[0], ("series", series)], ("done", "true")]
                 )
             );
     }

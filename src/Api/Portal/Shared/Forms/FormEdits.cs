@@ -7,16 +7,20 @@ namespace Procedures.Api.Portal.Shared.Forms;
 public static class FormEdits
 {
     /// <summary>The form after a button that enters a day, or adds, removes or fills rows; any other button changes nothing.</summary>
-    public static JsonElement Pressed(JsonElement data, string? act) =>
+    public static JsonElement ApplyButton(JsonElement data, string? act) =>
         act?.Split(':') switch
         {
             ["add-row", var path] => AddRow(data, path),
-            ["leave-out", var path, var row] when int.TryParse(row, out var index) && index >= 0 => LeaveOut(
+            ["leave-out", var path, var row] when int.TryParse(row, out var index) && index >= 0 => RemoveRow(
                 data,
                 path,
                 index
             ),
-            ["day", var path, var typed] when TypedDay.Read(typed) is { } day => Put(data, path, Written.Iso(day)),
+            ["day", var path, var typed] when TypedDay.Read(typed) is { } day => Put(
+                data,
+                path,
+                DisplayFormat.Iso(day)
+            ),
             ["fill-down", var path, var column] => FillDown(data, path, column),
             _ => data,
         };
@@ -29,7 +33,7 @@ public static class FormEdits
             return rows;
         });
 
-    public static JsonElement LeaveOut(JsonElement data, string path, int row) => Change(data, path, node =>
+    public static JsonElement RemoveRow(JsonElement data, string path, int row) => Change(data, path, node =>
         {
             if (node is not JsonArray rows || row >= rows.Count)
                 return node?.DeepClone();

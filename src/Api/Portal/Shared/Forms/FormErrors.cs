@@ -78,7 +78,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
     private static readonly string[] AfterFields = ["outcome", "returnTo", "comment"];
 
     /// <summary>Checks for an error at a field, or in one of its rows or parts.</summary>
-    public bool Concern(string path) =>
+    public bool HasAt(string path) =>
         ByPath.Keys.Any(errorPath =>
             errorPath.StartsWith(path, StringComparison.Ordinal)
             && (errorPath.Length == path.Length || errorPath[path.Length] is '.' or '[')

@@ -54,11 +54,11 @@ internal static class FormLayout
     {
         if (!field.Shown)
             return FieldPlace.Absent;
-        if (errors.Concern(field.Id))
+        if (errors.HasAt(field.Id))
             return FieldPlace.Asked;
-        if (!JsonWords.HasContent(field.Value))
+        if (!FormJson.HasContent(field.Value))
             return PlaceOfEmpty(field);
-        var isUnchanged = field.ReadOnly || JsonWords.AreSame(field.Value, field.Given);
+        var isUnchanged = field.ReadOnly || FormJson.AreSame(field.Value, field.Given);
         return isUnchanged && FitsInLine(field) ? FieldPlace.Known : FieldPlace.Asked;
     }
 
@@ -82,7 +82,7 @@ internal static class FormLayout
         if (field is not { Type: FieldType.Choice, Required: true, Options: [var only] })
             return field;
         var value = JsonSerializer.SerializeToElement(only.Id);
-        var isOpen = field.Value is null || JsonWords.AreSame(field.Value, value);
+        var isOpen = field.Value is null || FormJson.AreSame(field.Value, value);
         return isOpen ? field with { Value = value, Given = value, ValueWords = only.Label } : field;
     }
 }

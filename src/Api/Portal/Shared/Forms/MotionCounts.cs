@@ -13,8 +13,8 @@ internal static class MotionCounts
 
     public static JsonElement WithNobodyAgainst(JsonElement data)
     {
-        foreach (var (number, motion) in RowsOf(JsonWords.Property(data, Motions)).Index())
-            if (JsonWords.TextAt(motion, Motion).Length > 0 && !HasCount(motion))
+        foreach (var (number, motion) in RowsOf(FormJson.Property(data, Motions)).Index())
+            if (FormJson.TextAt(motion, Motion).Length > 0 && !HasCount(motion))
                 data = FormEdits.Put(data, FieldPath.Under(FieldPath.Row(Motions, number), Against), "0");
         return data;
     }
@@ -47,20 +47,20 @@ internal static class MotionCounts
     private static string CountsOf(JsonElement motion, FieldView motions)
     {
         var typed = motions.Fields!.Where(column =>
-            Counts.Contains(column.Id) && JsonWords.TextAt(motion, column.Id).Length > 0
+            Counts.Contains(column.Id) && FormJson.TextAt(motion, column.Id).Length > 0
         );
-        return string.Join(", ", typed.Select(column => $"{column.Label} {JsonWords.TextAt(motion, column.Id)}"));
+        return string.Join(", ", typed.Select(column => $"{column.Label} {FormJson.TextAt(motion, column.Id)}"));
     }
 
     private static string? NameOf(JsonElement motion, FieldView motions) =>
-        motions.Fields![0].Options?.FirstOrDefault(option => option.Id == JsonWords.TextAt(motion, Motion))?.Label;
+        motions.Fields![0].Options?.FirstOrDefault(option => option.Id == FormJson.TextAt(motion, Motion))?.Label;
 
-    private static bool HasCount(JsonElement motion) => Counts.Any(count => JsonWords.TextAt(motion, count).Length > 0);
+    private static bool HasCount(JsonElement motion) => Counts.Any(count => FormJson.TextAt(motion, count).Length > 0);
 
     private static bool IsUnopposed(JsonElement motion) =>
-        JsonWords.TextAt(motion, For).Length == 0
-        && JsonWords.TextAt(motion, Against) is "" or "0"
-        && JsonWords.TextAt(motion, NoOpinion) is "" or "0";
+        FormJson.TextAt(motion, For).Length == 0
+        && FormJson.TextAt(motion, Against) is "" or "0"
+        && FormJson.TextAt(motion, NoOpinion) is "" or "0";
 
     private static JsonElement[] RowsOf(JsonElement? rows) =>
         rows is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : [];

@@ -51,7 +51,7 @@ public static class PostedForm
         return field.Type switch
         {
             FieldType.YesNo when text is "true" or "false" => JsonValue.Create(text == "true"),
-            FieldType.Date when ParseDate(text) is { } day => JsonValue.Create(Written.Iso(day)),
+            FieldType.Date when ParseDate(text) is { } day => JsonValue.Create(DisplayFormat.Iso(day)),
             FieldType.Member
             or FieldType.Organisation when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
                 JsonValue.Create(id),

@@ -69,7 +69,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         await SettleAsync(http, sending);
     }
 
-    private async Task SettleAsync(HttpContext http, FormSending sending)
+    private async Task SettleAsync(HttpContext http, FormSubmission sending)
     {
         var address = http.Response.Headers.Location is [{ } location] ? OutboxPosts.Remember(http, location) : null;
         var hasActed = http.Items[HasActed] as bool? ?? address is not null;
@@ -77,18 +77,18 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         {
             await (hasActed ? forms.EndAsync(sending, address) : forms.ForgetAsync(sending));
         }
-        catch (Exception fault) when (DatabaseFaults.IsAway(fault))
+        catch (Exception fault) when (DatabaseFaults.IsUnavailable(fault))
         {
             // The user must get the true answer of the form. The sending stays open, so a repeat still does not act.
         }
     }
 
     /// <summary>Null: the request is not a form that is guarded.</summary>
-    private async Task<FormSending?> SendingOfAsync(HttpContext http)
+    private async Task<FormSubmission?> SendingOfAsync(HttpContext http)
     {
         var request = http.Request;
         var isGuarded = HttpMethods.IsPost(request.Method) && http.GetEndpoint() is { } page && Guards(page);
-        if (!isGuarded || !request.HasFormContentType || FormOpenings.Of(http) is not { } openedAt)
+        if (!isGuarded || !request.HasFormContentType || FormTimestamps.Of(http) is not { } openedAt)
             return null;
 
         var form = await request.ReadFormAsync(http.RequestAborted);

@@ -11,12 +11,12 @@ internal static class RowErrors
         [.. errors.ByPath.Keys.Select(path => RowAt(path, list)).OfType<int>().Distinct().Order()];
 
     /// <summary>Adds its row to each error, for the summary. For a long list, only the rows on the page are reported.</summary>
-    public static FormErrors Named(FormErrors errors, IEnumerable<FieldView> fields, Language language) =>
+    public static FormErrors WithRowNumbers(FormErrors errors, IEnumerable<FieldView> fields, Language language) =>
         fields
-            .Where(field => RowUploads.Fits(field) || RowWindow.IsLong(field))
-            .Aggregate(errors, (named, list) => Named(named, list, language));
+            .Where(field => RowUploads.CanImport(field) || RowWindow.IsLong(field))
+            .Aggregate(errors, (named, list) => WithRowNumbers(named, list, language));
 
-    private static FormErrors Named(FormErrors errors, FieldView list, Language language)
+    private static FormErrors WithRowNumbers(FormErrors errors, FieldView list, Language language)
     {
         if (list.Value is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() < 2)
             return errors;
@@ -35,7 +35,7 @@ internal static class RowErrors
     }
 
     private static Text NameOf(JsonElement rows, int row) =>
-        JsonWords.Property(rows.EnumerateArray().ElementAtOrDefault(row), RowImport.FileRow) is { } inFile
+        FormJson.Property(rows.EnumerateArray().ElementAtOrDefault(row), RowImport.FileRow) is { } inFile
             ? new($"Dòng {row + 1} (dòng {inFile} của tệp)", $"Row {row + 1} (row {inFile} of the file)")
             : new($"Dòng {row + 1}", $"Row {row + 1}");
 

@@ -36,7 +36,7 @@ internal sealed class RowUploads(CaseClock clock)
     public static string Replaces(string path) => "rows-replace." + path;
 
     /// <summary>A table that may grow long, and whose columns can all be written in words.</summary>
-    public static bool Fits(FieldView field) =>
+    public static bool CanImport(FieldView field) =>
         field is { ReadOnly: false, Ballot: null, Fields: { Count: > 1 } columns, MaxItems: null or > FewRows }
         && columns.All(column =>
             column.ReadOnly
@@ -56,7 +56,7 @@ internal sealed class RowUploads(CaseClock clock)
     )
     {
         var filled = new Filled(data, FormErrors.None);
-        foreach (var list in fields.Where(Fits))
+        foreach (var list in fields.Where(CanImport))
         {
             var (rows, refusal) = await ReadAsync(data, list, form);
             if (refusal is not null)
@@ -72,7 +72,7 @@ internal sealed class RowUploads(CaseClock clock)
         if (form.Files.GetFile(File(list.Id)) is not { } file)
             return (null, form["act"] == $"read-rows:{list.Id}" ? new("Đề nghị chọn tệp.", "Choose a file.") : null);
         var present =
-            JsonWords.Property(data, list.Id) is { } rows && !form.ContainsKey(Replaces(list.Id))
+            FormJson.Property(data, list.Id) is { } rows && !form.ContainsKey(Replaces(list.Id))
                 ? JsonArray.Create(rows)!
                 : [];
         await using var content = file.OpenReadStream();

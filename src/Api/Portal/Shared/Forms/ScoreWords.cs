@@ -10,19 +10,19 @@ internal static class ScoreWords
     /// "89,9 điểm · cao nhất được xếp Hoàn thành tốt nhiệm vụ, vì tổng điểm là 89,9"; empty while something is missing.
     /// If only a total is typed, it is not repeated.
     /// </summary>
-    public static string Found(ScoresView scores, Language language)
+    public static string Summary(ScoresView scores, Language language)
     {
         if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best)
             return "";
         var better = scores.Bands.TakeWhile(band => band.Id != best.Id).LastOrDefault();
-        var points = language.Say("tổng điểm là ", "the points are ") + Written.Points(sum);
+        var points = language.Say("tổng điểm là ", "the points are ") + DisplayFormat.Points(sum);
         var why = better is null ? "" : $", {language.Say("vì", "because")} {better.Barred ?? points}";
         return Best(scores, language)
-                .Replace("{sum}", Written.Points(sum), StringComparison.Ordinal)
+                .Replace("{sum}", DisplayFormat.Points(sum), StringComparison.Ordinal)
                 .Replace("{best}", best.Label, StringComparison.Ordinal) + why;
     }
 
-    public static string Of(ScoresView scores, string path, Language language)
+    public static string ScriptData(ScoresView scores, string path, Language language)
     {
         return JsonSerializer.Serialize(
             new
@@ -61,13 +61,13 @@ internal static class ScoreWords
             return "";
         if (stored.ValueKind != JsonValueKind.Object)
             return Plain(stored);
-        return JsonWords.Property(JsonWords.Property(stored, "given") ?? stored, line.Id) is { } points
+        return FormJson.Property(FormJson.Property(stored, "given") ?? stored, line.Id) is { } points
             ? Plain(points)
             : "";
     }
 
     private static string Plain(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var points)
-            ? Written.Points(points)
-            : JsonWords.Plain(value);
+            ? DisplayFormat.Points(points)
+            : FormJson.ToText(value);
 }

@@ -14,7 +14,7 @@ internal static class VoteCounts
     private static readonly string[] Chain = [Present, Issued, Collected, Valid];
 
     /// <summary>Makes the counts that follow optional, and empties those that have the value that follows anyway.</summary>
-    public static IReadOnlyList<FieldView> WithoutWhatFollows(IReadOnlyList<FieldView> fields, Language language)
+    public static IReadOnlyList<FieldView> WithoutDerivedCounts(IReadOnlyList<FieldView> fields, Language language)
     {
         if (fields.All(field => field.Id != Present))
             return fields;
@@ -41,7 +41,7 @@ internal static class VoteCounts
                 Follows = false,
                 Shown = count.Shown || isFormOpen,
                 Help = help.In(language),
-                Value = JsonWords.AreSame(count.Value, follows) ? null : count.Value,
+                Value = FormJson.AreSame(count.Value, follows) ? null : count.Value,
             };
         }
 
@@ -49,7 +49,7 @@ internal static class VoteCounts
     }
 
     /// <summary>Fills in the counts that follow and were left empty.</summary>
-    public static JsonElement WithWhatFollows(JsonElement data, IReadOnlyList<FieldView> fields)
+    public static JsonElement WithDerivedCounts(JsonElement data, IReadOnlyList<FieldView> fields)
     {
         if (Number(Present) is not { } present || TextOf(GradedFields.Listed).Length > 0)
             return data;
@@ -64,7 +64,7 @@ internal static class VoteCounts
             data = FormEdits.Put(data, NoOpinion, "0");
         return data;
 
-        string TextOf(string id) => JsonWords.TextAt(data, id);
+        string TextOf(string id) => FormJson.TextAt(data, id);
 
         int? Number(string id) =>
             int.TryParse(TextOf(id), CultureInfo.InvariantCulture, out var number) ? number : null;
@@ -73,7 +73,7 @@ internal static class VoteCounts
     }
 
     /// <summary>Whether the error of a count only repeats that of a count from which it follows.</summary>
-    public static bool OnlyFollows(string path, Func<string, bool> isWrong) =>
+    public static bool IsDerivedError(string path, Func<string, bool> isWrong) =>
         path switch
         {
             Issued or Collected or Valid => isWrong(Present),
@@ -89,7 +89,7 @@ internal static class VoteCounts
 
     /// <summary>Enters the count that the main button named, unless the user has typed another.</summary>
     public static JsonElement WithAllInFavour(JsonElement data, IEnumerable<FieldView> fields, string all) =>
-        PresetIn(fields) is { } count && JsonWords.Property(data, count.Id) is null
+        PresetIn(fields) is { } count && FormJson.Property(data, count.Id) is null
             ? FormEdits.Put(data, count.Id, all)
             : data;
 }

@@ -5,7 +5,7 @@ namespace Procedures.Api.Portal.Shared.Frame;
 /// <summary>What the frame of every page shows: whose page it is, and through which posts.</summary>
 public sealed record FrameView(string Organisation, string Name, IReadOnlyList<string> Posts, ViewerMenu Menu);
 
-internal sealed class FrameQueries(Views views)
+internal sealed class FrameQueries(ViewContexts views)
 {
     public FrameView Of(Viewer viewer, Language language)
     {
@@ -15,7 +15,7 @@ internal sealed class FrameQueries(Views views)
             .Select(post => context.Organisation(post.Organisation).Name)
             .FirstOrDefault();
         var posts = viewer
-            .Posts.Select(post => $"{context.Role(post.Role)}, {context.OrganisationWords(post.Organisation)}")
+            .Posts.Select(post => $"{context.Role(post.Role)}, {context.OrganisationWithParents(post.Organisation)}")
             .Distinct()
             .ToArray();
         return new FrameView(

@@ -117,8 +117,8 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         yield return new("chart-column", new("Thống kê", "Statistics"), [.. OnlyIf(reports, Forms), .. FigureEntries]);
         yield return MenuGroup.Of(Guide);
 
-        var settings = viewer.Administrator ? AdministratorEntries : OnlyIf(viewer.KeepsRules(), Rules);
-        var approvals = OnlyIf(viewer.Approves || viewer.KeepsRules(), Approvals);
+        var settings = viewer.Administrator ? AdministratorEntries : OnlyIf(viewer.MayEditRules(), Rules);
+        var approvals = OnlyIf(viewer.IsApprover || viewer.MayEditRules(), Approvals);
         yield return new("wrench", new("Quản trị", "Administration"), [.. settings, .. approvals]);
     }
 

@@ -144,7 +144,7 @@ public static class Problems
             StatusCodes.Status405MethodNotAllowed => WrongMethod,
             StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge(BodyLimit.Of(http)),
             StatusCodes.Status415UnsupportedMediaType => WrongType,
-            StatusCodes.Status429TooManyRequests => Allowances.TooManyRequests,
+            StatusCodes.Status429TooManyRequests => RequestLimiter.TooManyRequests,
             StatusCodes.Status503ServiceUnavailable => Busy,
             >= 500 => Refusals.Unexpected,
             _ => Refusals.NotFound,

@@ -10,19 +10,19 @@ public static class ListAddresses
 {
     /// <summary>Query parameters: the page that showed the list, and the refusal to show.</summary>
     public const string From = "from",
-        Wrong = "wrong";
+        RefusalParameter = "wrong";
 
     private const string Seal = "s",
         Cursor = "cursor";
 
-    public static ListFilter FilterOf(this IQueryCollection query, SealedWords words) =>
+    public static ListFilter FilterOf(this IQueryCollection query, SearchProtector words) =>
         new(
             query
-                .Where(pair => pair.Key is not (From or Wrong or Seal or Cursor))
+                .Where(pair => pair.Key is not (From or RefusalParameter or Seal or Cursor))
                 .Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString()))
                 .Concat(
                     words.Open(query[Seal]) is { } searched
-                        ? [KeyValuePair.Create(ListFilter.Words, (string?)searched)]
+                        ? [KeyValuePair.Create(ListFilter.SearchParameter, (string?)searched)]
                         : []
                 )
         );
@@ -40,7 +40,8 @@ public static class ListAddresses
                 .. extraFilters,
                 .. http
                     .Request.Query.Where(pair =>
-                        pair.Key is not (From or Wrong or Cursor) && extraFilters.All(other => other.Name != pair.Key)
+                        pair.Key is not (From or RefusalParameter or Cursor)
+                        && extraFilters.All(other => other.Name != pair.Key)
                     )
                     .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
                 (From, http.WithQuery(Cursor, null)),

@@ -54,10 +54,10 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected int? Sent { get; set; }
 
     [Inject]
-    internal BulkCompletionQueries Reads { get; set; } = default!;
+    internal BulkCompletionQueries Queries { get; set; } = default!;
 
     [Inject]
-    internal WorkItemCommands Acts { get; set; } = default!;
+    internal WorkItemCommands Commands { get; set; } = default!;
 
     [Inject]
     internal WorkItemQueries Work { get; set; } = default!;
@@ -80,14 +80,14 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected StepPreview Preview { get; private set; } = StepPreview.Empty;
     private protected IReadOnlyList<BulkStepView> Steps { get; private set; } = [];
     private protected BulkCompletionView? Sheet { get; private set; }
-    private protected Draft? Kept { get; private set; }
+    private protected Draft? SavedDraft { get; private set; }
     private protected FormErrors Errors { get; private set; } = FormErrors.None;
 
     /// <summary>Null: no row was refused.</summary>
     private protected SheetErrors? Refused { get; private set; }
 
     /// <summary>The errors for the top of the page.</summary>
-    private protected FormErrors ErrorsInShort => Refused?.Summary ?? Errors;
+    private protected FormErrors SummaryErrors => Refused?.Summary ?? Errors;
 
     /// <summary>The warnings to show before recording, by line. None of them blocks the line.</summary>
     private protected Dictionary<WorkItemKey, IReadOnlyList<string>> Warnings { get; private set; } = [];
@@ -97,18 +97,18 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected SheetQuota? Quota { get; private set; }
 
     /// <summary>Who else has typed into the same sheet; null: nobody has.</summary>
-    private protected string? Others { get; private set; }
+    private protected string? OtherEditors { get; private set; }
 
     /// <summary>The part with which the sitting continues when all rows are written.</summary>
     private protected SheetPartView? Next { get; private set; }
     private protected string Back => From is null ? LastInbox.AddressOf(Http) : Addresses.Local(From);
-    private protected int Open => Sheet!.Rows.Count(row => row.IsOpen);
+    private protected int OpenCount => Sheet!.Rows.Count(row => row.IsOpen);
 
     /// <summary>Whether any row has a result or an error to show.</summary>
     private protected bool HasResults =>
         Sheet!.Rows.Any(row => State(row).Length > 0) || Refused is { MarksLines: true };
-    private protected int Written => Sent ?? Sheet!.Rows.Count(row => row.DoneBy == Viewer.Person);
-    private protected IReadOnlyList<FieldView> Own => Sheet!.Trouble is null ? Sheet.Own : [];
+    private protected int RecordedCount => Sent ?? Sheet!.Rows.Count(row => row.DoneBy == Viewer.Person);
+    private protected IReadOnlyList<FieldView> RowColumns => Sheet!.Trouble is null ? Sheet.Own : [];
     private protected bool AsksPapers =>
         Sheet!.Trouble is null
         && Sheet.Rows.Any(row => row.IsOpen && row.Papers.Any(paper => Sheet.Sheet is null || paper.Required));
@@ -117,32 +117,32 @@ public abstract class BulkCompletionPageBase : PortalPage
     {
         var items = PickedItems.Read(Items);
         if (Key is null)
-            (Steps, Sheet) = await Reads.ReadAsync(Viewer, items, Language);
+            (Steps, Sheet) = await Queries.ReadAsync(Viewer, items, Language);
         else if (SheetKey.Read(Key) is { } sheet)
-            Sheet = await Reads.ReadAsync(Viewer, sheet, items, Language);
+            Sheet = await Queries.ReadAsync(Viewer, sheet, items, Language);
         else
         {
-            NotThere();
+            ShowNotFound();
             return;
         }
         if (Sheet?.Sheet is { } sheetKey)
         {
-            var readingOthers = Typists.SayAsync(Viewer.Person, sheetKey, Language);
-            if ((Kept = await Drafts.FindAsync(Viewer, sheetKey)) is { } draft)
+            var readingOthers = Typists.DescribeAsync(Viewer.Person, sheetKey, Language);
+            if ((SavedDraft = await Drafts.FindAsync(Viewer, sheetKey)) is { } draft)
                 Typed = SheetForm.OfDraft(Sheet, draft.Data).WithFilledBlanks();
-            Others = await readingOthers;
+            OtherEditors = await readingOthers;
         }
         if (Sheet is null || IsPost)
             return;
-        if (Sheet.Rows.Count > 0 && Open == 0)
-            Next = await Reads.NextAsync(Viewer, Sheet);
+        if (Sheet.Rows.Count > 0 && OpenCount == 0)
+            Next = await Queries.NextAsync(Viewer, Sheet);
         // the user has just finished this sheet, and is also assigned the next part of the sitting
-        if (Next is { } next && Written > 0 && Sheet.Rows.All(row => row.Item is not { State: "confirm" }))
+        if (Next is { } next && RecordedCount > 0 && Sheet.Rows.All(row => row.Item is not { State: "confirm" }))
         {
             Go(
                 Addresses.With(
                     $"/work/sheets/{next.Key}",
-                    ("sent", $"{Written}"),
+                    ("sent", $"{RecordedCount}"),
                     ("done", "completed"),
                     ("from", From)
                 )
@@ -151,7 +151,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         }
         Warnings = await WarningsAsync(Typed);
         ShowErrors(await RefusalsOfAsync(UnrecordedRows(), Typed), FormErrors.None);
-        if (Sheet.Trouble is null && (SheetPreview.Numbers(Sheet) || Typed is { HasBlanks: true }))
+        if (Sheet.Trouble is null && (SheetPreview.IssuesNumbers(Sheet) || Typed is { HasBlanks: true }))
             Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, Typed, Language);
         if (Typed is { } draftForm)
             Sheet = await WithScoresAsync(Sheet, draftForm);
@@ -222,7 +222,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             return [];
         var lines = Sheet
             .Lines.Where(line =>
-                line is { IsOpen: true, IsAlone: false, Item.MayWarn: true } && typed?.IsTaken(line) != false
+                line is { IsOpen: true, IsAlone: false, Item.MayWarn: true } && typed?.IsIncluded(line) != false
             )
             .Select(line => (line.Key, Row: line.Rows.First(row => row.IsOpen), Line: line))
             .ToArray();
@@ -240,7 +240,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     }
 
     private Task<SheetQuota?> CountQuotaAsync(BulkCompletionView filled) =>
-        Reads.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
+        Queries.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
 
     /// <summary>Rows that were sent and still wait.</summary>
     private int[] UnrecordedRows() =>
@@ -249,7 +249,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             [
                 .. Sheet!
                     .Rows.Index()
-                    .Where(row => row.Item.IsOpen && Typed?.IsTaken(Sheet.LineOf(row.Item)) == true)
+                    .Where(row => row.Item.IsOpen && Typed?.IsIncluded(Sheet.LineOf(row.Item)) == true)
                     .Select(row => row.Index)
                     .Take(MostRowsWithErrors),
             ]
@@ -283,8 +283,8 @@ public abstract class BulkCompletionPageBase : PortalPage
         foreach (var index in rows)
         {
             var row = Sheet.Rows[index];
-            var request = typed?.Completion(Sheet.LineOf(row), row) ?? await Acts.DraftedAsync(Viewer, row.Key);
-            if (request is not null && await Acts.CheckAsync(Viewer, row.Key, request) is { } refusal)
+            var request = typed?.Completion(Sheet.LineOf(row), row) ?? await Commands.DraftedAsync(Viewer, row.Key);
+            if (request is not null && await Commands.CheckAsync(Viewer, row.Key, request) is { } refusal)
                 refusals[index] = refusal;
         }
         return refusals;
@@ -316,7 +316,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         && typed.Outcome is null
         && Sheet.Lines.Any(line =>
             line is { IsOpen: true, Item.FindsOutcome: false }
-            && typed.IsTaken(line)
+            && typed.IsIncluded(line)
             && typed.Of("outcome", line) is null
         );
 
@@ -355,7 +355,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     {
         if (Sheet is null || Sheet.Trouble is not null)
             return;
-        var act = PostedWord("act")?.Split(':') ?? [];
+        var act = PostedText("act")?.Split(':') ?? [];
         var posted = new SheetForm(Sheet, Posted).WithFilledBlanks();
         if (await RefuseOverLimitAsync(posted))
             return;
@@ -378,7 +378,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         // a warning must come before recording: the page is shown once more, with its errors, and its warnings then count as seen
-        if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null))
+        if ((await WarningsAsync(typed)).Keys.Any(line => PostedText(SheetForm.Name("warned", line)) is null))
         {
             Go(Addresses.With(Here, ("left", All), ("from", From)));
             return;
@@ -427,7 +427,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         foreach (var (index, row) in withOwnDrafts.Index().Where(numbered => numbered.Item.IsOpen))
         {
             var draft = DraftOf(typed.Completion(Sheet!.LineOf(row), row));
-            if (await Acts.CheckLimitsAsync(Viewer, row.Key, draft) is { } refusal)
+            if (await Commands.CheckLimitsAsync(Viewer, row.Key, draft) is { } refusal)
                 rowRefusals[index] = refusal;
         }
         if (sheetErrors is null && rowRefusals.Count == 0)
@@ -458,10 +458,10 @@ public abstract class BulkCompletionPageBase : PortalPage
             && int.TryParse(index, CultureInfo.InvariantCulture, out var number)
             && Sheet!.Same.ElementAtOrDefault(number) is { } same
         )
-            typed = typed.Answered(same);
+            typed = typed.WithAnswer(same);
         if (act is ["day", var field, var day])
             typed = typed.With([(field, day)]);
-        if (act is ["usual-votes", ..] && UsualRows.WrongCount(Sheet!, typed) is null)
+        if (act is ["usual-votes", ..] && UsualRows.FindInvalidCount(Sheet!, typed) is null)
             typed = typed.With(UsualRows.Votes(Sheet!, typed, only: act.ElementAtOrDefault(1)));
         if (points.Length == 0)
             return typed;
@@ -472,7 +472,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             let scores = measured[row.Line.Key].Field(row.Column.Id)?.Scores
             where
                 scores is { Sum: not null, Field: not null, Ceiling: not null }
-                && typed.Given(row.Line, scores.Field) is null
+                && typed.ValueOf(row.Line, scores.Field) is null
             select (SheetForm.Path(row.Line, scores.Field!), scores.Ceiling!);
         return typed.With(grades);
     }
@@ -488,7 +488,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         )
             typed = typed.MovedDown(quota, over.Over);
         // a refusal shows the form again, which must carry the version of this draft
-        Kept = await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
+        SavedDraft = await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
         if (
             act is ["open", var id]
             && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } alone
@@ -499,7 +499,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             Go($"/work-items/{id}");
             return true;
         }
-        if (act is ["usual-votes", ..] && UsualRows.WrongCount(Sheet!, typed) is var (count, why))
+        if (act is ["usual-votes", ..] && UsualRows.FindInvalidCount(Sheet!, typed) is var (count, why))
         {
             Errors = FormErrors.At(count, why.In(Language));
             Sheet = typed.Filled();
@@ -551,7 +551,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         foreach (var (index, row) in rows)
         {
             var request = typed.Completion(Sheet!.LineOf(row), row);
-            if ((await Acts.CompleteAsync(Viewer, row.Key, request)).IsDone)
+            if ((await Commands.CompleteAsync(Viewer, row.Key, request)).IsDone)
                 continue;
             await Cases.TickAsync(Viewer, row.Key.Case, request.Dossier!);
             await SaveRowDraftAsync(row, request);
@@ -561,7 +561,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     }
 
     private Task<DraftSaving> SaveRowDraftAsync(BulkCompletionRowView row, CompleteRequest request) =>
-        Acts.SaveDraftAsync(Viewer, row.Key, DraftOf(request));
+        Commands.SaveDraftAsync(Viewer, row.Key, DraftOf(request));
 
     private static DraftRequest DraftOf(CompleteRequest request) =>
         new(request.Data, null, request.Outcome, null, request.Comment)

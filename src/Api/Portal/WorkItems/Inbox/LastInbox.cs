@@ -19,7 +19,7 @@ internal static class LastInbox
     private static readonly string[] Parameters = ["box", "only", "step", "organisation", "group", "sort", "s"];
 
     /// <summary>Remembers the filter of this request. A box without work for its reader is not remembered.</summary>
-    public static void Keep(HttpContext http, string box)
+    public static void Remember(HttpContext http, string box)
     {
         var filter = Addresses.With("", [.. Parameters.Select(name => (name, (string?)http.Request.Query[name]))]);
         var hasOwnWork = box is InboxQueries.Mine or InboxQueries.Queue or InboxQueries.Returned;
@@ -48,7 +48,7 @@ internal static class LastInbox
         return address == Unfiltered && isAtWork ? AddressOf(http) : address;
     }
 
-    public static InboxQuery QueryOf(HttpContext http, SealedWords words)
+    public static InboxQuery QueryOf(HttpContext http, SearchProtector words)
     {
         var filter = new QueryCollection(QueryHelpers.ParseQuery(FilterOf(http)));
         var query = new InboxQuery(
@@ -59,10 +59,10 @@ internal static class LastInbox
             Organisation: int.TryParse(filter["organisation"], CultureInfo.InvariantCulture, out var id) ? id : null,
             Sort: filter["sort"]
         );
-        return query with { WithQueue = true, Sheets = !IsNarrowed(query) && query.Box != InboxQueries.Returned };
+        return query with { WithQueue = true, Sheets = !IsFiltered(query) && query.Box != InboxQueries.Returned };
     }
 
-    public static bool IsNarrowed(InboxQuery query) =>
+    public static bool IsFiltered(InboxQuery query) =>
         query is not { Q: null, Only: null, Step: null, Organisation: null };
 
     private static string FilterOf(HttpContext http) =>

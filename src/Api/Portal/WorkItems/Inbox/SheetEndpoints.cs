@@ -20,14 +20,14 @@ internal static class SheetEndpoints
 
     private static async Task<IResult> Save(
         string sheet,
-        Asking caller,
+        Caller caller,
         SheetDrafts drafts,
         SheetTypists typists,
         HttpContext http
     )
     {
-        if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes)
-            return Problems.Of(Refusals.TooLarge(TypingEndpoints.MostBytes), http);
+        if (http.Request.ContentLength is not <= AutosaveEndpoints.MostBytes)
+            return Problems.Of(Refusals.TooLarge(AutosaveEndpoints.MostBytes), http);
         if (!http.Request.HasFormContentType)
             return Problems.Of(Problems.WrongType, http);
         if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(caller.Viewer, key))
@@ -37,14 +37,14 @@ internal static class SheetEndpoints
             return Problems.Of(tooLong, http);
         if (await drafts.SaveAsync(caller.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
             return TypedResults.Ok(
-                new TypingEndpoints.TypingAnswer(
+                new AutosaveEndpoints.TypingAnswer(
                     saved.Version,
                     string.Join(
                         ". ",
                         new[]
                         {
-                            Written.Saved(saved.At.InVietnam, caller.Language),
-                            await typists.SayAsync(caller.Viewer.Person, key, caller.Language),
+                            DisplayFormat.DraftSaved(saved.At.InVietnam, caller.Language),
+                            await typists.DescribeAsync(caller.Viewer.Person, key, caller.Language),
                         }.OfType<string>()
                     )
                 )

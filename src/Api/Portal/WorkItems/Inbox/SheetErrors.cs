@@ -72,7 +72,7 @@ internal sealed class SheetErrors
             yield return OfLine(PathOf(line), refusal.Sentence);
         foreach (var (path, sentences) in refusal.Errors)
         {
-            if (VoteCounts.OnlyFollows(path, refusal.Errors.ContainsKey))
+            if (VoteCounts.IsDerivedError(path, refusal.Errors.ContainsKey))
                 continue;
             foreach (var sentence in sentences)
                 yield return At(path, sentence);

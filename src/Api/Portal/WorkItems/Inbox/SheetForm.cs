@@ -87,10 +87,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 
     /// <summary>The row was on the page when it was sent, and is to be written. One that came later, or that somebody left out, stays as it is.</summary>
     public bool IsSent(BulkLineView line, BulkCompletionRowView row) =>
-        TextOf(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsTaken(line));
+        TextOf(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsIncluded(line));
 
     /// <summary>A line is written unless it was unticked. A line that has a page of its own can only be put off here.</summary>
-    public bool IsTaken(BulkLineView line) =>
+    public bool IsIncluded(BulkLineView line) =>
         line.IsAlone
             ? IsPutOff(line)
             : !form.ContainsKey(Name("version", line.Key)) || form.ContainsKey(Name("take", line.Key));
@@ -106,17 +106,17 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     }
 
     /// <summary>It is written, and not put off.</summary>
-    public bool IsCompleted(BulkLineView line) => IsTaken(line) && !IsPutOff(line);
+    public bool IsCompleted(BulkLineView line) => IsIncluded(line) && !IsPutOff(line);
 
     /// <summary>Checks whether the line's columns differ from what the page showed.</summary>
     public bool IsFilled(BulkLineView line)
     {
         var typed = PostedForm.ReadAt(sheet.Own, form, line.Key.ToString());
         return sheet.Own.Any(field =>
-            line.Field(field.Id) is { } own && Plain(JsonWords.Property(typed, field.Id)) != Plain(own.Value)
+            line.Field(field.Id) is { } own && Plain(FormJson.Property(typed, field.Id)) != Plain(own.Value)
         );
 
-        static string Plain(JsonElement? value) => value is { } known ? JsonWords.Plain(known) : "";
+        static string Plain(JsonElement? value) => value is { } known ? FormJson.ToText(known) : "";
     }
 
     public string? Of(string prefix, BulkLineView line) => TextOf(Name(prefix, line.Key));
@@ -139,7 +139,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             ?? (
                 item.Outcomes.Any(option => option.Id == Outcome) ? Outcome
                 : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id
-                : line.Straight?.Id
+                : line.DefaultOutcome?.Id
             );
         // values of the item's form that the sheet does not show (rows, files) are sent unchanged
         HashSet<string> shownFields = line.IsAlone
@@ -154,7 +154,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var shared = new CompleteManyRequest(
             null,
             null,
-            BulkCommands.Over(
+            BulkCommands.Merge(
                 JsonSerializer.SerializeToElement(hiddenValues),
                 PostedForm.Read(sheet.Shared.Where(IsAsked), Shortened)
             ),
@@ -171,7 +171,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 Of("comment", line)
             )
         );
-        return request with { Passages = RowWords.OfSheetRow(row.Key, Passages) };
+        return request with { Passages = RowTexts.OfSheetRow(row.Key, Passages) };
     }
 
     /// <summary>Builds the request for a row: either put it off to another day, or complete it.</summary>
@@ -190,7 +190,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 
     /// <summary>Returns the form with one answer filled into all rows that have none. Typed values stay.</summary>
     /// <param name="same">the label of that answer on the sheet</param>
-    public SheetForm Answered(string same)
+    public SheetForm WithAnswer(string same)
     {
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
         foreach (var line in sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false }))
@@ -223,8 +223,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 (
                     path,
                     value.ValueKind == JsonValueKind.Array
-                        ? new StringValues([.. value.EnumerateArray().Select(JsonWords.Plain)])
-                        : JsonWords.Plain(value)
+                        ? new StringValues([.. value.EnumerateArray().Select(FormJson.ToText)])
+                        : FormJson.ToText(value)
                 ),
             ],
         };
@@ -237,7 +237,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var shared = PostedForm.Read(sheet.Shared, form);
         return sheet with
         {
-            Shared = [.. sheet.Shared.Select(field => field with { Value = JsonWords.Property(shared, field.Id) })],
+            Shared = [.. sheet.Shared.Select(field => field with { Value = FormJson.Property(shared, field.Id) })],
             Lines = [.. sheet.Lines.Select(Filled)],
         };
     }
@@ -252,7 +252,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             sheet.Own.Concat(line.More).Any(own => own.Id == field.Id) && !IsLeftOut(line, field.Id)
                 ? field with
                 {
-                    Value = JsonWords.Property(typed, field.Id),
+                    Value = FormJson.Property(typed, field.Id),
                 }
                 : field;
         return line with
@@ -279,7 +279,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         && !form.ContainsKey(FieldPath.Name(Path(line, field)));
 
     /// <summary>What was typed into a field of a row; null: nothing.</summary>
-    public string? Given(BulkLineView line, string field) => TextOf(FieldPath.Name(Path(line, field)));
+    public string? ValueOf(BulkLineView line, string field) => TextOf(FieldPath.Name(Path(line, field)));
 
     /// <summary>What was typed into a field that all rows share; null: nothing.</summary>
     public string? Shared(string field) => TextOf(FieldPath.Name(field));

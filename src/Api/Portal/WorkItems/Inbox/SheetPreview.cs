@@ -11,7 +11,7 @@ internal static class SheetPreview
     public static bool Prints(BulkCompletionView sheet) => PrintingRows(sheet).Any();
 
     /// <summary>A number cannot be taken back, so such a sheet shows its paper without being asked.</summary>
-    public static bool Numbers(BulkCompletionView sheet) => PrintingRows(sheet).Any(row => row.Item!.Issues);
+    public static bool IssuesNumbers(BulkCompletionView sheet) => PrintingRows(sheet).Any(row => row.Item!.Issues);
 
     /// <param name="typed">null: the sheet as it opens</param>
     public static Task<StepPreview> OfAsync(
@@ -35,7 +35,7 @@ internal static class SheetPreview
         sheet.Rows.Where(row => row is { IsOpen: true, Item: { Prints: true, ToConfirm: null } });
 
     private static CompleteRequest Untouched(WorkItemView item) =>
-        CompleteRequest.Untouched(item.Form) with
+        CompleteRequest.WithInitialValues(item.Form) with
         {
             Outcome = item.UsualOutcome,
             OnSheet = true,

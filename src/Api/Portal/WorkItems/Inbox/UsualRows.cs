@@ -38,7 +38,7 @@ internal static class UsualRows
         let points = typed.ForAll(column)
         where points is not null
         from line in OpenLines(sheet)
-        where line.Field(column.Id) is not null && typed.Given(line, column.Id) is null
+        where line.Field(column.Id) is not null && typed.ValueOf(line, column.Id) is null
         select (line, column, points);
 
     /// <summary>The inputs that give all valid votes of a row to its usual grade. A row with votes for another grade stays as it is.</summary>
@@ -55,10 +55,10 @@ internal static class UsualRows
                 continue;
             var grades = line.Field(GradedFields.Votes)!.Ballot!.Grades;
             var isSplit = grades.Any(grade =>
-                grade.Id != usual.Id && typed.Given(line, VotesFor(grade)) is not (null or "0")
+                grade.Id != usual.Id && typed.ValueOf(line, VotesFor(grade)) is not (null or "0")
             );
             var valid = BallotCounts
-                .Select(count => typed.Given(line, count) ?? typed.Shared(count))
+                .Select(count => typed.ValueOf(line, count) ?? typed.Shared(count))
                 .OfType<string>()
                 .FirstOrDefault();
             if (!isSplit && valid is not null)
@@ -69,7 +69,7 @@ internal static class UsualRows
     }
 
     /// <summary>Says which count at the head of the sheet cannot give the rows their votes, and why; null if all can.</summary>
-    public static (string Field, Text Why)? WrongCount(BulkCompletionView sheet, SheetForm typed)
+    public static (string Field, Text Why)? FindInvalidCount(BulkCompletionView sheet, SheetForm typed)
     {
         if (typed.Shared(VoteSheetFields.Present) is null)
             return (VoteSheetFields.Present, new("Đồng chí ghi số có mặt trước.", "Enter the number present first."));

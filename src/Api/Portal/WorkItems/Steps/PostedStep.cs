@@ -28,7 +28,7 @@ internal sealed record PostedStep(
     public static PostedStep Read(WorkItemView item, IFormCollection form)
     {
         var outcome = OutcomeOf(item, form);
-        var data = VoteCounts.WithWhatFollows(PostedForm.Read(item.Form.Fields, form), item.Form.Fields);
+        var data = VoteCounts.WithDerivedCounts(PostedForm.Read(item.Form.Fields, form), item.Form.Fields);
         if (form.ContainsKey(OutboxPosts.WithoutPrivate))
             data = WithSavedPrivateValues(data, item);
         if (TextOf(form, "act") is "send" or "example" && TextOf(form, "allInFavour") is { } all)
@@ -54,7 +54,7 @@ internal sealed record PostedStep(
     /// <summary>Reads the preview or the check page. All but the passages and the blanks stays as it is in the draft.</summary>
     public static PostedStep ReadPassages(WorkItemView item, CompleteRequest? drafted, IFormCollection form)
     {
-        var rest = drafted ?? CompleteRequest.Untouched(new StepForm(item, Language.Vietnamese).Item.Form);
+        var rest = drafted ?? CompleteRequest.WithInitialValues(new StepForm(item, Language.Vietnamese).Item.Form);
         var dossier = item.Draft?.Dossier ?? ImmutableDictionary<string, TypedLine>.Empty;
         var version = rest.Version ?? item.Version;
         var data = rest.Data!.Value;

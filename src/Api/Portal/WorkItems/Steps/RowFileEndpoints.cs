@@ -18,7 +18,7 @@ internal static class RowFileEndpoints
     private static async Task<IResult> Download(
         string id,
         IFormCollection form,
-        Asking caller,
+        Caller caller,
         WorkItemQueries work,
         RowExport export,
         HttpContext http
@@ -27,12 +27,12 @@ internal static class RowFileEndpoints
         if (
             !WorkItemKey.TryParse(id, out var key)
             || await work.WorkItemAsync(caller.Viewer, key, caller.Language) is not { Mine: true } item
-            || item.Form.Fields.FirstOrDefault(field => field.Id == form["list"] && RowUploads.Fits(field))
+            || item.Form.Fields.FirstOrDefault(field => field.Id == form["list"] && RowUploads.CanImport(field))
                 is not { } list
         )
             return Problems.Of(Refusals.NotFound, http);
 
-        var typed = list with { Value = JsonWords.Property(PostedForm.Read([list], form), list.Id) };
+        var typed = list with { Value = FormJson.Property(PostedForm.Read([list], form), list.Id) };
         using var file = new MemoryStream();
         var (name, refusal) = await export.WriteAsync(caller.Viewer, key, typed, caller.Language, file);
         return refusal is null

@@ -12,12 +12,12 @@ public sealed class StepForm
     public StepForm(WorkItemView item, Language language)
     {
         originalFields = item.Form.Fields;
-        Straight = item.Outcomes is [var first, ..] && IsOneTap(first, item) ? first : null;
-        Others = [.. item.Outcomes.Where(outcome => outcome != Straight)];
+        MainOutcome = item.Outcomes is [var first, ..] && IsOneTap(first, item) ? first : null;
+        Others = [.. item.Outcomes.Where(outcome => outcome != MainOutcome)];
         var preset = item.Returned is null ? VoteCounts.PresetIn(item.Form.Fields) : null;
-        AllInFavour = preset?.Given is { } all ? JsonWords.Plain(all) : null;
+        AllInFavour = preset?.Given is { } all ? FormJson.ToText(all) : null;
         var fields = VoteCounts
-            .WithoutWhatFollows(item.Form.Fields, language)
+            .WithoutDerivedCounts(item.Form.Fields, language)
             .Select(field => field.Id == preset?.Id ? WithoutPreset(field, item) : Placed(field, item));
         Item = item with { Form = new FormView([.. fields]) };
     }
@@ -25,7 +25,7 @@ public sealed class StepForm
     public WorkItemView Item { get; }
 
     /// <summary>The outcome of the main button; null if the step has no outcomes, or no usual one.</summary>
-    public OutcomeView? Straight { get; }
+    public OutcomeView? MainOutcome { get; }
 
     public IReadOnlyList<OutcomeView> Others { get; }
 
@@ -39,8 +39,8 @@ public sealed class StepForm
     /// <param name="outcome">null: the outcome of the draft, or else the usual one</param>
     public CompleteRequest AsSent(CompleteRequest? drafted, string? outcome)
     {
-        var request = drafted ?? CompleteRequest.Untouched(Item.Form);
-        var data = VoteCounts.WithWhatFollows(request.Data!.Value, Item.Form.Fields);
+        var request = drafted ?? CompleteRequest.WithInitialValues(Item.Form);
+        var data = VoteCounts.WithDerivedCounts(request.Data!.Value, Item.Form.Fields);
         data = MotionCounts.WithNobodyAgainst(data);
         return request with
         {
@@ -71,7 +71,7 @@ public sealed class StepForm
         var required = field with { Required = field.RequiredWithIt };
         if (Others.Any(other => other.Id == outcome))
             return required;
-        if (outcome == Straight?.Id)
+        if (outcome == MainOutcome?.Id)
             return required with { OnlyWith = null };
         // nobody knows yet which outcome will be computed
         return item.FindsOutcome ? field with { OnlyWith = null } : field;

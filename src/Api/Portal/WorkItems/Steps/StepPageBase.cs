@@ -46,7 +46,7 @@ public abstract class StepPageBase : PortalPage
     internal WorkItemQueries Work { get; set; } = default!;
 
     [Inject]
-    internal WorkItemCommands Acts { get; set; } = default!;
+    internal WorkItemCommands Commands { get; set; } = default!;
 
     [Inject]
     internal CaseCommands Cases { get; set; } = default!;
@@ -92,14 +92,14 @@ public abstract class StepPageBase : PortalPage
     {
         if (!WorkItemKey.TryParse(Id, out var key))
         {
-            NotThere();
+            ShowNotFound();
             return;
         }
         Key = key;
         View = await Work.WorkItemAsync(Viewer, key, Language);
         if (View is null)
         {
-            NotThere();
+            ShowNotFound();
             return;
         }
         Approval = View is { Mine: true, Prints: true }
@@ -115,7 +115,7 @@ public abstract class StepPageBase : PortalPage
             Choose(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
         if (PostErrors.Any)
             Errors = PostErrors;
-        else if (Checked is not null && !IsPost && View.Mine && await Acts.DraftedAsync(Viewer, key) is { } drafted)
+        else if (Checked is not null && !IsPost && View.Mine && await Commands.DraftedAsync(Viewer, key) is { } drafted)
             Errors =
                 Checked == OnlyRows
                     ? await ValidateRowsAsync(drafted)
@@ -170,7 +170,7 @@ public abstract class StepPageBase : PortalPage
         if (filled.Errors.Any)
             fileErrors = filled.Errors.And(fileErrors);
         var act = PostedStep.ActOf(Posted) ?? "recheck";
-        if (fileErrors is not null && (await Acts.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
+        if (fileErrors is not null && (await Commands.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
         {
             // the files that were good are in the draft now
             var ofForm = act == "send" ? await ValidateAsync(typed.Completion, typed.Dossier) : null;
@@ -181,7 +181,7 @@ public abstract class StepPageBase : PortalPage
         if (filled is { List: { } list, Rows: { } rows })
         {
             var report = RowUploads.Report(Here, OnlyRows, rows);
-            await KeepAsync(typed, RowWindow.Around(list, 0).At($"{report}#top"));
+            await SaveDraftAsync(typed, RowWindow.Around(list, 0).At($"{report}#top"));
             return;
         }
         await HandleButtonAsync(View, typed, act);
@@ -196,53 +196,59 @@ public abstract class StepPageBase : PortalPage
                 await SendAsync(typed);
                 return;
             case ["preview", ..]:
-                await KeepAsync(typed, Here + "/preview");
+                await SaveDraftAsync(typed, Here + "/preview");
                 return;
             case ["add-row" or "leave-out" or "fill-down" or "show-rows", var path, ..]:
                 await EditRowsAsync(typed, act, path);
                 return;
             case ["day", var path, _]:
-                await KeepAsync(typed with { Data = FormEdits.Pressed(data, act) }, $"{Here}#{FieldPath.Id(path)}");
+                await SaveDraftAsync(
+                    typed with
+                    {
+                        Data = FormEdits.ApplyButton(data, act),
+                    },
+                    $"{Here}#{FieldPath.Id(path)}"
+                );
                 return;
             case ["photo", _, ..]:
                 var paper = Uri.EscapeDataString(act["photo:".Length..]);
-                await KeepAsync(typed, Addresses.With($"/cases/{item.Case.Id}/scans/{paper}", ("to", Here)));
+                await SaveDraftAsync(typed, Addresses.With($"/cases/{item.Case.Id}/scans/{paper}", ("to", Here)));
                 return;
             case ["ask"]:
-                await KeepAsync(typed, Addresses.With($"/cases/{item.Case.Id}/talk", ("step", $"{Key}")));
+                await SaveDraftAsync(typed, Addresses.With($"/cases/{item.Case.Id}/talk", ("step", $"{Key}")));
                 return;
             case ["recheck"] when RowWindow.After(Posted, item.Form.Fields, data).List is { } searched:
                 await EditRowsAsync(typed, act, searched);
                 return;
             case ["way", var path, var way]:
                 data = FormEdits.Put(data, FieldPath.Under(path, ItemWays.Field), way);
-                await KeepAsync(typed with { Data = data }, $"{Here}#{FieldPath.Id(path)}");
+                await SaveDraftAsync(typed with { Data = data }, $"{Here}#{FieldPath.Id(path)}");
                 return;
             case ["pick", var path]:
-                await KeepAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
+                await SaveDraftAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
                 return;
             case ["record", var id]:
                 await Agenda.PrepareAsync(Viewer, item, id, data, Language);
-                await KeepAsync(typed, item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
+                await SaveDraftAsync(typed, item.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
                 return;
             case ["example"]:
                 await FillInExampleAsync(typed);
                 return;
             case ["claim"]:
-                await AnswerAsync(await Acts.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
+                await AnswerAsync(await Commands.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
                 return;
             case ["release"]:
                 await AnswerAsync(
-                    await Acts.ReleaseAsync(Viewer, Key),
+                    await Commands.ReleaseAsync(Viewer, Key),
                     typed,
                     $"/cases/{item.Case.Id}?done={(item.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}"
                 );
                 return;
             case ["draft"]:
-                await KeepAsync(typed, $"{Here}?done=draft");
+                await SaveDraftAsync(typed, $"{Here}?done=draft");
                 return;
             default:
-                await KeepAsync(typed, EndOfForm);
+                await SaveDraftAsync(typed, EndOfForm);
                 return;
         }
     }
@@ -254,10 +260,10 @@ public abstract class StepPageBase : PortalPage
             await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", formErrors);
         else if (
             NeedsCheck(typed.Outcome)
-            || (await Acts.EndsAsync(Viewer, Key, request, Language)).Count > 0
+            || (await Commands.TasksEndedByAsync(Viewer, Key, request, Language)).Count > 0
             || (await PreviewAsync(request)).NeedsCheck
         )
-            await KeepAsync(typed, Here + "/check?draft={draft}", isValid: true);
+            await SaveDraftAsync(typed, Here + "/check?draft={draft}", isValid: true);
         else
             await CompleteAsync(typed);
     }
@@ -271,18 +277,18 @@ public abstract class StepPageBase : PortalPage
                 line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
             );
         var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? typed.Data;
-        await KeepAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
+        await SaveDraftAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
     }
 
     private Task EditRowsAsync(PostedStep typed, string act, string path)
     {
-        var data = FormEdits.Pressed(typed.Data, act);
+        var data = FormEdits.ApplyButton(typed.Data, act);
         var window = RowWindow.After(Posted, View!.Form.Fields, data);
         // after removing a wrong row from a long list, the user continues with the other wrong rows
         var isCorrecting =
             Checked is not null && window.List is not null && act.StartsWith("leave-out", StringComparison.Ordinal);
         var page = isCorrecting ? $"{Here}?checked={OnlyRows}" : Here;
-        return KeepAsync(typed with { Data = data }, window.At($"{page}#{FieldPath.Id(path)}"));
+        return SaveDraftAsync(typed with { Data = data }, window.At($"{page}#{FieldPath.Id(path)}"));
     }
 
     /// <summary>Validates the rows of the list that the address names. The rest of the form may still be empty.</summary>
@@ -311,21 +317,21 @@ public abstract class StepPageBase : PortalPage
                 "outcome",
                 T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step.")
             );
-        var ofForm = await Acts.CheckAsync(Viewer, Key, request) is { } refusal
+        var ofForm = await Commands.CheckAsync(Viewer, Key, request) is { } refusal
             ? FormErrors.Of(refusal, Language)
             : FormErrors.None;
-        var errors = ofForm.Without(path => VoteCounts.OnlyFollows(path, ofForm.Concern));
+        var errors = ofForm.Without(path => VoteCounts.IsDerivedError(path, ofForm.HasAt));
         foreach (var (code, line) in dossier)
             if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null)
                 errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
         // the lines of an agenda take their day and their people from the meeting, so they would repeat those errors
-        var isMeetingKnown = !errors.Any || errors.ByPath.Count > 0 && !SharedMeetingFields.Any(errors.Concern);
+        var isMeetingKnown = !errors.Any || errors.ByPath.Count > 0 && !SharedMeetingFields.Any(errors.HasAt);
         if (
             isMeetingKnown
             && View is { Lines.Count: > 0 } meeting
             && request is { Outcome: null, Data: { } meetingData }
         )
-            foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, meetingData, Language))
+            foreach (var (path, sentence) in await Agenda.ValidateLinesAsync(Viewer, meeting, meetingData, Language))
                 errors = errors.With(path, T(sentence));
         if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null })
         {
@@ -340,11 +346,11 @@ public abstract class StepPageBase : PortalPage
     /// the draft.
     /// </summary>
     /// <param name="isValid">the step would be accepted, so a line that only its completion may tick is no error</param>
-    private protected async Task KeepAsync(PostedStep typed, string next, bool isValid = false)
+    private protected async Task SaveDraftAsync(PostedStep typed, string next, bool isValid = false)
     {
         if (!View!.Mine)
         {
-            var refusal = await Acts.CheckAsync(Viewer, Key, typed.Completion);
+            var refusal = await Commands.CheckAsync(Viewer, Key, typed.Completion);
             var reason = refusal is { Errors.IsEmpty: true } ? refusal : Refusal.NotYours;
             await RefuseAsync(typed, FormErrors.Of(reason, Language));
             return;
@@ -367,8 +373,8 @@ public abstract class StepPageBase : PortalPage
         await SaveAsync(typed with { Dossier = unticked }, address);
     }
 
-    private protected Task KeepAsync(JsonElement data, string next) =>
-        KeepAsync(
+    private protected Task SaveDraftAsync(JsonElement data, string next) =>
+        SaveDraftAsync(
             new PostedStep(
                 data,
                 TypedDossier,
@@ -384,7 +390,7 @@ public abstract class StepPageBase : PortalPage
     /// <param name="formErrors">the errors that the next page would show</param>
     private async Task SaveAsync(PostedStep typed, string next, FormErrors? formErrors = null)
     {
-        var saving = await Acts.SaveDraftAsync(Viewer, Key, typed.Draft);
+        var saving = await Commands.SaveDraftAsync(Viewer, Key, typed.Draft);
         if (saving.Refusal is { } refusal)
             await RefuseAsync(typed, FormErrors.Of(refusal, Language).And(refusal.Errors.IsEmpty ? null : formErrors));
         else
@@ -394,10 +400,10 @@ public abstract class StepPageBase : PortalPage
     private async Task CompleteAsync(PostedStep typed)
     {
         var completion = await Agenda.CompleteAsync(Viewer, Key, typed.Completion, Language);
-        await AnswerAsync(completion.Result, typed, await AfterAsync(completion));
+        await AnswerAsync(completion.Result, typed, await AddressAfterAsync(completion));
     }
 
-    private async Task AnswerAsync(ActResult result, PostedStep typed, string next)
+    private async Task AnswerAsync(CommandResult result, PostedStep typed, string next)
     {
         if (result.Refusal is { } refusal)
             await RefuseAsync(typed, FormErrors.Of(refusal, Language));
@@ -406,7 +412,7 @@ public abstract class StepPageBase : PortalPage
     }
 
     /// <summary>The user's next step in the case, if they can do it at once. Otherwise the case page.</summary>
-    private protected async Task<string> AfterAsync(Completion completion)
+    private protected async Task<string> AddressAfterAsync(CompletionResult completion)
     {
         var isComplete =
             completion is
@@ -417,7 +423,7 @@ public abstract class StepPageBase : PortalPage
     }
 
     /// <summary>The page of the case says what was done, and names the lines of an agenda that were not recorded.</summary>
-    private string CasePageAfter(Completion completion) =>
+    private string CasePageAfter(CompletionResult completion) =>
         Addresses.With(
             $"/cases/{View!.Case.Id}",
             (
@@ -442,7 +448,7 @@ public abstract class StepPageBase : PortalPage
         Choose(typed.Outcome, typed.ReturnTo, typed.Comment, typed.Dossier);
         // A closed item shows what was recorded; what this person typed is shown beside it.
         Typed = View is { State: "done" or "closed" } closed
-            ? TypedWords.Of(closed.Form.Fields, typed.Data, Language)
+            ? InputSummary.Of(closed.Form.Fields, typed.Data, Language)
             : [];
     }
 }

@@ -17,7 +17,7 @@ internal sealed class NumberFieldKind : FieldKind
     {
         if (FieldConversion.NumberOf(sent.Json) is not { } number)
             return sent.Refuse("cần một số.", "a number is needed.");
-        if (Math.Abs(number) > (sent.Field.Whole ? int.MaxValue : FieldConversion.MostNumber))
+        if (Math.Abs(number) > (sent.Field.Whole ? int.MaxValue : FieldConversion.MaxNumber))
             return sent.Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large, check it.");
         if (!sent.Field.Whole)
             return FieldConversion.AsPrinted(number);

@@ -31,7 +31,7 @@ internal sealed class RepeatFieldKind : FieldKind
     {
         var rows = value.AsArray();
         foreach (var (index, row) in rows.Index())
-            input.Form.Row(input.Field.Fields, row!.AsObject(), input.Values, $"{input.Path}[{index}].");
+            input.Form.CheckRow(input.Field.Fields, row!.AsObject(), input.Values, $"{input.Path}[{index}].");
         foreach (var column in input.Field.Fields.Where(column => column.Unique))
             CheckUnique(column, rows, input);
         input.CheckCount(rows.Count, new("dòng", "rows"));

@@ -1,0 +1,64 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.OfficeFiles.Excel;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>Posts with their holders and accounts as a workbook, for administrators.</summary>
+internal sealed class PostExport(PostQueries posts) : IListExport
+{
+    public string Id => "posts";
+    public Text RowNoun { get; } = new("chức danh", "posts");
+
+    public ValueTask<ExportTable?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        if (!viewer.Administrator)
+            return new((ExportTable?)null);
+
+        var query = new PostQuery(filter.Number("organisation"), filter["state"]);
+        return new(
+            new ExportTable(
+                null,
+                [
+                    new(language.Say("Chức danh", "Post"), 30),
+                    new(language.Say("Tổ chức", "Organisation"), 44),
+                    new(language.Say("Người giữ", "Holder"), 30),
+                    new(language.Say("Tên đăng nhập", "User name"), 18),
+                    new(language.Say("Tài khoản", "Account"), 24),
+                ],
+                Paged
+                    .AllAsync(
+                        async cursor =>
+                        {
+                            var page = await posts.ListAsync(viewer, query with { Cursor = cursor }, language);
+                            return new Page<PostRowView>(page.Items, page.Next);
+                        },
+                        cancel
+                    )
+                    .Select<PostRowView, SheetValue[]>(row =>
+                        [
+                            row.RoleName,
+                            row.OrganisationWords,
+                            row.Name,
+                            row.UserName,
+                            row.Person is null ? null : row.AccountWords,
+                        ]
+                    )
+            )
+            {
+                Filters = query.State switch
+                {
+                    PostQueries.Open => [new("chưa có người hoặc tài khoản", "without holder or account")],
+                    PostQueries.Waiting => [new("chưa đặt mật khẩu", "password not chosen yet")],
+                    _ => [],
+                },
+            }
+        );
+    }
+}

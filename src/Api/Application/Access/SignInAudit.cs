@@ -1,0 +1,58 @@
+using Procedures.Api.Application.Auditing;
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>The acts of the audit log about signing in.</summary>
+public static class SignInAudit
+{
+    public static readonly AuditAct SignedIn = Act(SignInActs.SignedIn, account =>
+        new($"Đăng nhập tài khoản {account}", $"Signed in as {account}")
+    );
+
+    public static readonly AuditAct Failed = Act(SignInActs.Failed, account =>
+        account is null
+            ? new("Từ chối một tên đăng nhập không có trong hệ thống", "Refused an unknown user name")
+            : new($"Từ chối đăng nhập tài khoản {account}", $"Refused a sign-in as {account}")
+    );
+
+    public static readonly AuditAct CodeFailed = Act(SignInActs.CodeFailed, account =>
+        new(
+            $"Từ chối đăng nhập tài khoản {account}: đúng mật khẩu, sai mã xác thực",
+            $"Refused a sign-in as {account}: the password was right, the code was wrong"
+        )
+    );
+
+    public static readonly AuditAct LockedOut = Act(SignInActs.LockedOut, account =>
+        account is null
+            ? new("Tạm chặn một tên đăng nhập không có trong hệ thống", "Locked out an unknown user name")
+            : new(
+                $"Tạm chặn đăng nhập tài khoản {account} vì nhập sai nhiều lần",
+                $"Locked out sign-ins as {account} after many failures"
+            )
+    );
+
+    public static readonly AuditAct FactorSet = Act(SignInActs.FactorSet, account =>
+        new($"Cài xác thực hai bước cho tài khoản {account}", $"Set up the second factor of {account}")
+    );
+
+    public static readonly AuditAct FactorRemoved = Act(SignInActs.FactorRemoved, account =>
+        new($"Tắt xác thực hai bước của tài khoản {account}", $"Removed the second factor of {account}")
+    );
+
+    public static readonly AuditAct RecoveryCodeUsed = Act(SignInActs.RecoveryCodeUsed, account =>
+        new($"Dùng một mã dự phòng của tài khoản {account}", $"Used a recovery code of {account}")
+    );
+
+    /// <summary>"Chrome, Windows, 10.0.0.7"</summary>
+    public static string DescribeOrigin(SignInOrigin origin) =>
+        string.Join(", ", new[] { origin.Device, origin.Address }.Where(part => part.Length > 0));
+
+    private static AuditAct Act(string code, Func<string?, Text> whatHappened) => new(code, (row, _) =>
+        {
+            var what = whatHappened(row.UserName);
+            var origin = DescribeOrigin(new SignInOrigin(row.OtherName ?? "", row.Detail ?? ""));
+            var end = origin.Length == 0 ? "." : $" ({origin}).";
+            return new(what.Vi + end, what.En + end);
+        });
+}

@@ -1,0 +1,55 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <summary>Says why a task is the viewer's: "vì đồng chí là bí thư chi bộ".</summary>
+internal static class AssignmentReasons
+{
+    /// <summary>The engine's value for an assignee who has the task by name, not by post.</summary>
+    private const string AsPerson = "person";
+
+    public static string Of(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)
+    {
+        if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } assignment)
+            return Waiting(assignees.Select(assignee => assignee.Role), context);
+        return confirms
+            ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were named to confirm it")
+            : Of(assignment.Role, assignment.How, context);
+    }
+
+    public static string Of(string role, string how, ViewContext context)
+    {
+        var post = context.RoleInSentence(role);
+        return how switch
+        {
+            Holder.AsSubstitute => context.Say(
+                $"vì đồng chí được phân công thay {post} đang vắng",
+                $"because you stand in for the {post}, who is away"
+            ),
+            Holder.AsDeputy => context.Say(
+                $"vì đồng chí là {post}, làm thay cấp trưởng đang vắng",
+                $"because you are {post} and act for the head, who is away"
+            ),
+            Holder.Colleague => context.Say("vì việc này được giao cho đồng chí", "because this was given to you"),
+            Holder.OnBehalf => context.Say(
+                $"nhập thay, vì đồng chí là {post} và đơn vị chưa có người giữ việc này",
+                $"on behalf: you are {post}, and nobody there holds this post"
+            ),
+            AsPerson when context.Organisations.Roles.IsCasePerson(role) => context.Say(
+                $"vì đồng chí là {post} trong hồ sơ này",
+                $"because you are the {post} in this case"
+            ),
+            AsPerson => context.Say("vì hồ sơ nêu tên đồng chí", "because the case names you"),
+            _ => context.Say($"vì đồng chí là {post}", $"because you are {post}"),
+        };
+    }
+
+    /// <summary>"đang chờ bí thư đảng ủy".</summary>
+    public static string Waiting(IEnumerable<string> roles, ViewContext context)
+    {
+        var names = string.Join(", ", roles.Distinct().Select(context.RoleInSentence));
+        return names.Length == 0 ? "" : context.Say($"đang chờ {names}", $"waiting for {names}");
+    }
+}

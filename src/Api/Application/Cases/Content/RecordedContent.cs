@@ -1,0 +1,183 @@
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Cases.Content;
+
+/// <summary>One completion of a step, or one interrupt: what was typed, and by whom.</summary>
+/// <param name="Definition">the version on which the case ran at that time; field labels come from it</param>
+internal sealed record StepSubmission(
+    CaseEntry Entry,
+    int? WorkItem,
+    string Step,
+    JsonElement Data,
+    Definition Definition
+)
+{
+    public string? Outcome { get; init; }
+    public string? Comment { get; init; }
+    public string? ReturnTo { get; init; }
+
+    /// <summary>The human step from which the case had come.</summary>
+    public string? From { get; init; }
+    public bool OnBehalf { get; init; }
+
+    /// <summary>The entry of whoever filled in the form. It differs from <see cref="Entry"/> if a second person confirmed the form.</summary>
+    public CaseEntry Author { get; init; } = Entry;
+
+    /// <summary>The entry of whoever wrote the comment.</summary>
+    public CaseEntry Commenter { get; init; } = Entry;
+    public bool IsAtSitting { get; init; }
+
+    /// <summary>This round corrects the previous one.</summary>
+    public bool IsCorrection => Corrects is not null;
+
+    /// <summary>The entry that this round corrects; null if it is not a correction.</summary>
+    public int? Corrects { get; init; }
+    public VoteRecord? Vote { get; init; }
+
+    /// <summary>What the step's kind computed in addition to the form.</summary>
+    public JsonElement? Record { get; init; }
+
+    /// <summary>The result with its calculation.</summary>
+    public Text? Explanation { get; init; }
+
+    public HumanStep? Node => Definition.Nodes.GetValueOrDefault(Step) as HumanStep;
+    public ImmutableArray<Field> Fields => MergeFieldBuilder.FieldsOf(Definition, Step);
+    public Outcome? ChosenOutcome => Outcome is { } id ? Node?.Outcome(id) : null;
+
+    /// <summary>Whether the round ended with the step's first outcome, which is the main path.</summary>
+    public bool IsOnMainPath => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
+
+    public JsonElement? At(string field) => FieldViews.At(Data, field);
+}
+
+/// <summary>
+/// A step with its rounds, oldest first. A repeated form starts with its earlier values, so its rounds are one record with corrections.
+/// Each meeting and each paper is a separate record.
+/// </summary>
+internal sealed record RecordedStep(string Id, ImmutableArray<StepSubmission> Submissions)
+{
+    public StepSubmission Last => Submissions[^1];
+
+    /// <summary>Whether anybody typed anything.</summary>
+    public bool HasContent =>
+        Submissions.Any(round =>
+            round.Comment is { Length: > 0 }
+            || round.Explanation is not null
+            || round.Fields.Any(formField => round.At(formField.Id) is not null)
+        );
+}
+
+/// <summary>Words that belong to no form: a remark in the case, a second person's objection.</summary>
+internal sealed record Remark(CaseEntry Entry, string Words);
+
+/// <summary>What was typed into a case, read from its history in one pass. Storage has already removed what the viewer may not see.</summary>
+/// <param name="Steps">ordered by their last completion</param>
+internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, ImmutableArray<Remark> Remarks)
+{
+    public static RecordedContent Of(
+        IEnumerable<CaseEntry> entries,
+        Definition latest,
+        Func<string, Definition?> versions
+    )
+    {
+        var definition = latest;
+        var rounds = new List<StepSubmission>();
+        var unconfirmed = new Dictionary<int, (CaseEntry Entry, string? Comment)>();
+        var remarks = ImmutableArray.CreateBuilder<Remark>();
+        foreach (var entry in entries)
+        foreach (var @event in entry.Events)
+        {
+            if (HistorySentences.VersionIn(@event) is { } version)
+                definition = versions(version) ?? definition;
+            switch (@event)
+            {
+                case SheetEntered entered:
+                    unconfirmed[entered.WorkItem] = (entry, entered.Sheet.Comment);
+                    break;
+                case WorkItemCompleted done:
+                    var (author, ownComment) = unconfirmed.GetValueOrDefault(done.WorkItem, (entry, null));
+                    rounds.Add(
+                        new StepSubmission(entry, done.WorkItem, done.Step, done.Data, definition)
+                        {
+                            Author = author,
+                            Commenter = ownComment is null ? entry : author,
+                            IsAtSitting = done.Sitting is not null,
+                            Outcome = done.Outcome,
+                            Comment = done.Comment,
+                            ReturnTo = done.ReturnTo,
+                            From = done.From,
+                            OnBehalf = done.How == Holder.OnBehalf,
+                            Vote = done.Vote,
+                            Record = done.Record,
+                            Explanation = done.Explanation,
+                        }
+                    );
+                    break;
+                case StepCorrected corrected
+                    when rounds.FindLast(round => round.Step == corrected.Step) is { } original:
+                    rounds.Add(
+                        original with
+                        {
+                            Entry = entry,
+                            Author = entry,
+                            Commenter = entry,
+                            Data = corrected.Data,
+                            Comment = corrected.ProposedBy is { } name
+                                ? $"Đính chính theo đề nghị của {name}: {corrected.Reason}"
+                                : $"Đính chính: {corrected.Reason}",
+                            OnBehalf = false,
+                            Corrects = corrected.Entry,
+                            Vote = corrected.Vote,
+                            Explanation = corrected.Vote is { } vote ? new(vote.Vi, vote.En) : corrected.Words,
+                        }
+                    );
+                    break;
+                case InterruptRaised raised:
+                    rounds.Add(new StepSubmission(entry, null, raised.Interrupt, raised.Data, definition));
+                    break;
+                // rounds that were taken back are left out
+                case TakenBack takenBack:
+                    rounds.RemoveAll(round => round.Entry.Number > takenBack.Before.Version);
+                    break;
+                case CaseRewound { KeepsCorrections: true } rewound:
+                    rounds.RemoveAll(round => (round.Corrects ?? round.Entry.Number) >= rewound.Entry);
+                    break;
+                case CaseRewound rewound:
+                    rounds.RemoveAll(round => round.Entry.Number >= rewound.Entry);
+                    break;
+                case CommentAdded comment:
+                    remarks.Add(new Remark(entry, comment.Text));
+                    break;
+                case SheetDisputed disputed:
+                    remarks.Add(new Remark(entry, disputed.Reason));
+                    break;
+            }
+        }
+        return new RecordedContent(GroupByStep(rounds), remarks.ToImmutable());
+    }
+
+    private static ImmutableArray<RecordedStep> GroupByStep(List<StepSubmission> rounds)
+    {
+        var steps = new List<RecordedStep>();
+        foreach (var round in rounds)
+        {
+            var before = steps.FindLastIndex(step => step.Last.Step == round.Step);
+            if (before >= 0 && (round.IsCorrection || round.Node is { StandsAlone: false }))
+            {
+                steps.Add(steps[before] with { Submissions = steps[before].Submissions.Add(round) });
+                steps.RemoveAt(before);
+            }
+            else
+            {
+                var times = steps.Count(step => step.Last.Step == round.Step) + 1;
+                steps.Add(new RecordedStep(times == 1 ? round.Step : $"{round.Step}-{times}", [round]));
+            }
+        }
+        return [.. steps];
+    }
+}

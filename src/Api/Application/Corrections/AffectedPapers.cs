@@ -1,0 +1,104 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Printing.Blanks;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Corrections;
+
+/// <summary>A numbered paper that states a wrong value, and what its correcting paper would say.</summary>
+/// <param name="Changes">empty if only private fields change, which no correcting paper may print</param>
+public sealed record AffectedPaper(CasePaper Paper, IReadOnlyList<FormChange> Changes)
+{
+    public string Wrong => CorrectedWords.Of(Changes).Wrong;
+    public string Right => CorrectedWords.Of(Changes).Right;
+}
+
+/// <summary>Finds the numbered papers that would disagree with their case after a correction.</summary>
+public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queries, ViewContexts views)
+{
+    /// <summary>A paper is left out once a correcting paper has given the right values.</summary>
+    internal async Task<List<AffectedPaper>> OfAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer)
+    {
+        var correction = proposal.Correction;
+        var context = views.Context(viewer, Language.Vietnamese);
+        var papers = CasePapers.Of(found.Entries, found.Definition, context);
+        var issuedSince = papers.Where(paper =>
+            paper is { Number: not null, LapsedOn: null, Correction: null } && paper.Entry >= correction.Entry
+        );
+        var print = new CorrectedPrint(printer, found, viewer);
+        var stating = new List<AffectedPaper>();
+        foreach (var paper in issuedSince)
+        {
+            if (await print.DifferenceAsync(paper, correction, found.State, proposal.Effects) is not { } difference)
+                continue;
+            var changes = await ChangesInAsync(paper, difference, correction, found, context);
+            var amendments = AmendmentsOf(paper, papers);
+            if (changes.Length == 0 || !changes.All(change => CorrectedWords.AlreadyCover(amendments, change)))
+                stating.Add(new(paper, changes));
+        }
+        return stating;
+    }
+
+    private static List<CorrectedWords> AmendmentsOf(CasePaper paper, IEnumerable<CasePaper> papers) =>
+        [
+            .. papers
+                .Where(later => later.LapsedOn is null && later.Correction?.Original.Id == paper.Id)
+                .Select(later => later.Correction!.Amendment)
+                .OfType<PaperAmendment>()
+                .Select(amendment => new CorrectedWords(amendment.Wrong, amendment.Right)),
+        ];
+
+    /// <summary>
+    /// Returns the changes that the paper states, or all of them if it words them differently. Those of another step name that step.
+    /// </summary>
+    private async Task<FormChange[]> ChangesInAsync(
+        CasePaper paper,
+        CorrectedWords difference,
+        StepCorrected correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var asPrinted = correction with { Before = WithFilledBlanks(correction, paper, found) };
+        var changes = await queries.NonPrivateChangesAsync(asPrinted, found, context);
+        var stated = changes.Where(change => IsStated(change, difference)).ToArray();
+        if (stated.Length == 0)
+            stated = [.. changes];
+
+        var isSecret = found.Definition.SecretStepsIn(found.State).Contains(correction.Step);
+        if (paper.Step == correction.Step || isSecret)
+            return stated;
+        var step = CaseLabels.Step(correction.Step, found.Definition, context).Name;
+        return [.. stated.Select(change => change with { Label = $"{step} – {change.Label}" })];
+    }
+
+    /// <summary>A small number is easily found by chance, so both its values must be there.</summary>
+    private static bool IsStated(FormChange change, CorrectedWords difference)
+    {
+        var hasWrong = CorrectedWords.ContainsWords(difference.Wrong, change.Was);
+        var hasRight = CorrectedWords.ContainsWords(difference.Right, change.Now);
+        var isCount = CorrectedWords.IsCount(change.Was) && CorrectedWords.IsCount(change.Now);
+        return isCount ? hasWrong && hasRight : hasWrong || hasRight;
+    }
+
+    /// <summary>Where a text was left empty and then typed into the paper's blank, the paper states what was typed.</summary>
+    private static JsonElement WithFilledBlanks(StepCorrected correction, CasePaper paper, FoundCase found)
+    {
+        var typed = TypedTexts.For(paper, found.Entries, PaperPrinter.AsOf(found.Entries, paper.Entry));
+        var ofStep = paper.Step == correction.Step ? TypedTexts.OfStep : $"{BlankIds.Prefix}{correction.Step}.";
+        var filled =
+            from field in found.Definition.Step(correction.Step).Fields
+            where field.Type is FieldType.Text or FieldType.LongText
+            where Value.At(correction.Before, field.Id).IsEmpty && !Value.At(correction.Data, field.Id).IsEmpty
+            let words = typed.GetValueOrDefault(ofStep + field.Id)
+            where words is not null && words != BlankIds.LeftBlank
+            select KeyValuePair.Create(field.Id, words);
+        return FormFields.Over(correction.Before, JsonSerializer.SerializeToElement(filled.ToDictionary()));
+    }
+}

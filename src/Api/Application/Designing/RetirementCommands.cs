@@ -1,0 +1,126 @@
+using Procedures.Api.Application.Auditing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>Retires a procedure or takes it back into use. Both acts are written to the audit log. Running cases continue either way.</summary>
+public sealed class RetirementCommands(
+    IDatabase database,
+    DefinitionVersionStore versions,
+    PublicationStore publications,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+)
+{
+    private static readonly AuditAct Stopped = new("procedure-stopped", (row, words) =>
+        new($"Thôi dùng quy trình {row.OtherName}.", $"Stopped using the procedure {words.ProcedureInEnglish}.")
+    );
+
+    private static readonly AuditAct UsedAgain = new("procedure-used-again", (row, words) =>
+        new($"Dùng lại quy trình {row.OtherName}.", $"Took the procedure {words.ProcedureInEnglish} back into use.")
+    );
+
+    private const int MaxReasonLength = 500;
+    public static readonly Refusal NotInUse = new(
+        "not-in-use",
+        "Quy trình này không đang dùng.",
+        "This procedure is not in use."
+    );
+    private static readonly Refusal NeverUsed = new(
+        "never-used",
+        "Quy trình này chưa từng được dùng; đồng chí công bố bản nháp.",
+        "This procedure was never in use; publish its draft."
+    );
+
+    public async Task<Refusal?> RetireAsync(string procedure, string? reason, ActingUser by)
+    {
+        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
+            return DefinitionRefusals.NoSuchDefinition;
+        if (all.FirstOrDefault(version => version.Published) is not { } inForce)
+            return NotInUse;
+        if (string.IsNullOrWhiteSpace(reason))
+            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+        if (reason.Length > MaxReasonLength)
+            return Refusal.At(
+                "reason",
+                "too-long",
+                new(
+                    $"Lý do dài quá {MaxReasonLength} chữ cái. Đề nghị viết ngắn lại.",
+                    $"The reason is longer than {MaxReasonLength} letters. Shorten it."
+                )
+            );
+        return await SetInForceAsync(inForce, false, by, Stopped, reason.Trim()) ? null : NotInUse;
+    }
+
+    /// <summary>Puts the last used version back into force, if everything that it refers to still exists.</summary>
+    /// <param name="reason">where the act was done, if not on the page of the procedures</param>
+    public async Task<Refusal?> ReinstateAsync(string procedure, ActingUser by, string? reason = null)
+    {
+        if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
+            return DefinitionRefusals.NoSuchDefinition;
+        if (all.Any(version => version.Published))
+            return null;
+        // a version whose publication was undone must not come back this way
+        var restored = await publications.LatestAsync(procedure) is { UndoneAt: not null } undone
+            ? undone.Previous
+            : null;
+        var retired = all.Where(version => version.State == DefinitionVersion.Retired);
+        if (
+            retired.OrderByDescending(version => version.Id == restored).FirstOrDefault() is not { } last
+            || await versions.JsonAsync(last.Id) is not { } json
+        )
+            return NeverUsed;
+        if (
+            DefinitionChecks.Errors(WorkflowDocument.Parse(json), referenceData.CheckFacts()) is
+            { IsEmpty: false } errors
+        )
+            return DefinitionRefusals.Of(errors);
+        await SetInForceAsync(last, true, by, UsedAgain, reason);
+        return null;
+    }
+
+    /// <summary>Returns false if somebody else has already made this change.</summary>
+    private async Task<bool> SetInForceAsync(
+        DefinitionVersion version,
+        bool inForce,
+        ActingUser by,
+        AuditAct act,
+        string? reason
+    )
+    {
+        var hasChanged = await database.RunAsync(
+            async transaction =>
+            {
+                await AuditLog.LockAsync(transaction);
+                var wasInForce = false;
+                await transaction.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => wasInForce = found));
+                if (wasInForce == inForce)
+                    return false;
+                await transaction.CommitAsync([
+                    DefinitionVersionStore.Setting(version.Id, inForce),
+                    await AuditLog.AddingAsync(
+                        transaction,
+                        clock.Now,
+                        by.Person,
+                        by.Name,
+                        act,
+                        new(Other: version.Name, Reason: reason)
+                    ),
+                    ReferenceDataCache.Invalidating(),
+                ]);
+                return true;
+            },
+            alone: true
+        );
+        await referenceData.RefreshAsync();
+        return hasChanged;
+    }
+}

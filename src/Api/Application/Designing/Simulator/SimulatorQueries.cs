@@ -1,0 +1,87 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Simulator;
+
+/// <summary>Finds the workflow under test, runs a scenario through it, and shows the result.</summary>
+public sealed class SimulatorQueries(
+    Simulations simulations,
+    DefinitionStore definitions,
+    ReferenceDataCache referenceData,
+    MailAddresses addresses,
+    TemplateCatalogue press
+)
+{
+    private static readonly Refusal Empty = new(
+        "no-steps",
+        "Quy trình chưa có bước nào để chạy thử.",
+        "The procedure has no steps to try."
+    );
+
+    /// <summary>The workflow from the designer or a stored version, with the problems found while reading it.</summary>
+    public sealed record WorkflowUnderTest(Definition Definition, ImmutableArray<DefinitionProblem> Problems);
+
+    public async Task<(WorkflowUnderTest? Tried, Refusal? Refusal)> DefinitionAsync(
+        string procedure,
+        JsonElement? unsaved,
+        string? version,
+        CancellationToken cancel
+    )
+    {
+        if (unsaved is { ValueKind: JsonValueKind.Object })
+            return UnsavedWorkflow.Read(unsaved, out var document) is { } refusal ? (null, refusal) : Read(document!);
+        if (version is null)
+            return referenceData.Current.Definitions.LatestEvenIfOff(procedure) is { } latest
+                ? (new(latest, []), null)
+                : (null, Refusals.NotFound);
+        return await definitions.JsonAsync(version, cancel) is { } json
+            ? Read(WorkflowDocument.Parse(json))
+            : (null, Refusals.NotFound);
+    }
+
+    private static (WorkflowUnderTest? Tried, Refusal? Refusal) Read(WorkflowDocument document)
+    {
+        var definition = document.ToDefinition();
+        return definition.Nodes.Count == 0 ? (null, Empty) : (new(definition, document.Problems), null);
+    }
+
+    public Task<(Simulations.Simulation? Simulation, Refusal? Refusal)> RunAsync(
+        Scenario scenario,
+        ScenarioCase variant,
+        WorkflowUnderTest workflow,
+        CancellationToken cancel
+    ) =>
+        simulations.RunAsync(
+            scenario with
+            {
+                Procedure = workflow.Definition.Id,
+            },
+            variant,
+            workflow.Definition,
+            cancel
+        );
+
+    public SimulationView Show(
+        Simulations.Simulation simulation,
+        WorkflowUnderTest workflow,
+        Viewer viewer,
+        Language language
+    ) =>
+        new SimulationViews(
+            simulation.Run,
+            workflow.Definition,
+            simulation.UserNames,
+            viewer,
+            language,
+            addresses,
+            simulations.DataFor(workflow.Definition),
+            press
+        ).Show(workflow.Problems);
+}

@@ -1,0 +1,119 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Mail;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>The texts of a follow-up: in lists, in the history of its cases, and in its email.</summary>
+public static class FollowUpWords
+{
+    public static readonly IReadOnlyList<string> AllAsks =
+    [
+        FollowUpReplyKinds.Nothing,
+        FollowUpReplyKinds.Reason,
+        FollowUpReplyKinds.NewDay,
+    ];
+
+    public static readonly Text Suggested = new(
+        "Đề nghị đồng chí sớm giải quyết việc quá hạn, hoặc báo lại vướng mắc.",
+        "Please finish your late work soon, or say what is in the way."
+    );
+
+    public static readonly Text SuggestedForFigures = new(
+        "Đề nghị đồng chí kiểm tra, cho biết nguyên nhân và hướng khắc phục.",
+        "Please look into this, and tell me the cause and what you will do."
+    );
+
+    public static Text Asks(string asks) =>
+        asks switch
+        {
+            FollowUpReplyKinds.Reason => new("Cần báo lý do chậm", "Give the reason"),
+            FollowUpReplyKinds.NewDay => new("Cần hẹn ngày xong", "Name a new day"),
+            _ => new("Không cần trả lời", "No answer is needed"),
+        };
+
+    /// <param name="followUps">the latest first</param>
+    internal static IEnumerable<string> Latest(IEnumerable<Urging> followUps, OverdueItem item, ViewContext context)
+    {
+        foreach (var ofPerson in followUps.GroupBy(followUp => followUp.Person))
+        {
+            if (NameIfResponsible(ofPerson.Key, item, context) is not { } name)
+                continue;
+            var latest = ofPerson.First();
+            var pendingNote = latest is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing }
+                ? context.Say(", chưa trả lời", ", no answer yet")
+                : "";
+            yield return context.Say(
+                $"Đã đôn đốc {name} ngày {latest.Day:dd/MM}{pendingNote}",
+                $"{name} was urged on {latest.Day:dd/MM}{pendingNote}"
+            );
+            if (ofPerson.FirstOrDefault(followUp => followUp.IsAnswered) is { } answered)
+                yield return Answer(answered, context.Language);
+        }
+    }
+
+    /// <summary>Null for somebody who neither holds the work any more nor leads its unit.</summary>
+    private static string? NameIfResponsible(PersonId person, OverdueItem item, ViewContext context)
+    {
+        var tree = context.Organisations;
+        var leadingPost = tree.PostsOf(person, context.Today)
+            .Where(post => tree.Roles.May(post.Role, PostRight.Lead))
+            .FirstOrDefault(post => tree.IsWithin(item.Case.Organisation, post.Organisation, context.Today));
+        return item.Assignees.FirstOrDefault(holder => holder.Person == person)?.Name ?? leadingPost?.Name;
+    }
+
+    internal static string Remark(IEnumerable<string> names, string asks, string message) =>
+        $"Đôn đốc {string.Join(", ", names)}: {message} ({Asks(asks).Vi})";
+
+    internal static string Answer(Urging followUp, Language language)
+    {
+        var title = new Text("Trả lời đôn đốc:", "Answer:");
+        Text? promise = followUp.PromisedDay is { } day
+            ? new($"Hẹn xong ngày {day.Print()}.", $"To be done by {day.Print()}.")
+            : null;
+        string?[] parts = [title.In(language), promise?.In(language), followUp.Answer];
+        return string.Join(' ', parts.OfType<string>());
+    }
+
+    internal static MailContent Mail(FollowUpMail mail, string name, MailAddresses addresses, Language language)
+    {
+        var followUp = mail.Urging;
+        var lead = language.Say(
+            $"Đồng chí {followUp.LeaderName} đôn đốc {mail.Count} việc quá hạn",
+            $"{followUp.LeaderName} urges you about late work ({mail.Count})"
+        );
+        var button =
+            followUp.Asks == FollowUpReplyKinds.Nothing
+                ? language.Say("Xem", "Read")
+                : language.Say("Xem và trả lời", "Read and answer");
+        var content = new MailContent
+        {
+            Language = language,
+            Subject = lead,
+            Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
+            Lead = $"{lead}.",
+            Paragraphs = [followUp.Message, $"{Asks(followUp.Asks).In(language)}."],
+            Button = new(button, addresses.Of("/urgings")),
+            Footer = language.Say(
+                "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
+                "The urging and the answer are recorded in the cases."
+            ),
+        };
+        if (followUp.Figures is not [var first, ..])
+            return content;
+        return content with
+        {
+            Subject = language.Say($"Đôn đốc {first.Words}", $"Follow-up for {first.Words}"),
+            Lead = language.Say($"Đồng chí {followUp.LeaderName} đôn đốc về:", $"{followUp.LeaderName} follows up on:"),
+            Paragraphs = [.. followUp.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
+            Button = new(button, addresses.Of($"/urgings?day={DisplayFormat.Iso(followUp.Day)}")),
+            Footer = language.Say(
+                "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
+                "Please answer in the system, not by email."
+            ),
+        };
+    }
+}

@@ -1,0 +1,116 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>One person's overdue tasks, the oldest first.</summary>
+internal sealed record AssigneeTasks(OverdueAssignee Assignee, IReadOnlyList<OverdueItem> Items)
+{
+    public PersonId Person => Assignee.Person;
+
+    /// <summary>The person is responsible as the head of a unit. The tasks may be assigned to others.</summary>
+    public bool IsHead { get; init; }
+
+    /// <summary>The person who holds most comes first. Work in a shared queue counts for each of its assignees.</summary>
+    public static AssigneeTasks[] Of(IEnumerable<OverdueItem> items) =>
+        [
+            .. from item in items
+            from holder in item.Assignees.DistinctBy(holder => holder.Person)
+            group (holder, item) by holder.Person into assigned
+            orderby assigned.Count() descending
+            let mainPost = assigned.GroupBy(pair => pair.holder.Role).MaxBy(ofRole => ofRole.Count())!
+            select new AssigneeTasks(mainPost.First().holder, [.. assigned.Select(pair => pair.item)]),
+        ];
+}
+
+/// <summary>The overdue tasks of one unit, as a line of a summary.</summary>
+/// <param name="Days">working days that the oldest is late</param>
+internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<OverdueItem> Items, int Days)
+{
+    public AssigneeTasks? MainAssignee => AssigneeTasks.Of(Items).FirstOrDefault();
+
+    public string PlaceName(ViewContext context) =>
+        context.Say(Filter.PlaceName(context.Organisation(Filter.Unit).Name));
+}
+
+/// <summary>The overdue tasks of a unit and of every unit below it, at one moment.</summary>
+internal sealed class OverdueTasks(IEnumerable<OverdueItem> items, ReferenceData referenceData, DateOnly today)
+{
+    private readonly ILookup<string, OverdueItem> byPath = UnitPaths.RollUp(items, item => item.UnitPath);
+
+    public int Count(LateFilter filter) => Within(filter.Unit).Count(filter.Matches);
+
+    /// <summary>Returns the overdue tasks that a unit is responsible for, without those waiting at a higher level.</summary>
+    public LateGroup? HeldIn(OrganisationId unit)
+    {
+        var filter = new LateFilter(unit) { WhereHeld = true };
+        return Within(unit).Where(filter.Matches).ToArray() is [_, ..] assigned ? GroupOf(filter, assigned) : null;
+    }
+
+    /// <summary>The oldest first.</summary>
+    public OverdueItem[] List(LateFilter filter) => [.. Within(filter.Unit).Where(filter.Matches).OrderBy(SortKeyOf)];
+
+    /// <summary>A group for each unit directly below, and one for the unit's own cases. The largest comes first.</summary>
+    public LateGroup[] Below(OrganisationId unit)
+    {
+        var top = referenceData.Directory.PathAt(unit, today);
+        return LargestFirst(
+            from item in Within(unit)
+            group item by UnitPaths.StepBelow(top, item.UnitPath) into below
+            select GroupOf(new(UnitPaths.Last(below.Key)) { Itself = below.Key == top }, [.. below])
+        );
+    }
+
+    /// <summary>Groups by where the work waits: in a unit directly below, in the unit itself, or above it.</summary>
+    public LateGroup[] ByHoldingUnit(LateFilter filter)
+    {
+        var top = referenceData.Directory.PathAt(filter.Unit, today);
+        return LargestFirst(
+            Within(filter.Unit).Where(filter.Matches).GroupBy(PartOf).Select(part => GroupOf(part.Key, [.. part]))
+        );
+
+        LateFilter PartOf(OverdueItem item)
+        {
+            var path = LateFilter.HeldAt(item);
+            if (path.Length < top.Length)
+                return filter with { HeldAbove = true };
+            var unit = UnitPaths.Last(UnitPaths.StepBelow(top, path));
+            return filter with { Unit = unit, Itself = unit == filter.Unit, WhereHeld = true };
+        }
+    }
+
+    public LateGroup[] BySteps(LateGroup group) =>
+        LargestFirst(
+            group
+                .Items.GroupBy(LateFilter.StepOf)
+                .Select(step => GroupOf(group.Filter with { Step = step.Key }, [.. step]))
+        );
+
+    public Text ProcedureName(OverdueItem item) => referenceData.Definitions.Find(item.Case.DefinitionVersion)!.Name;
+
+    /// <summary>In working days. Work that is late only by days off counts as one day late.</summary>
+    public int DaysLate(OverdueItem item) =>
+        Math.Max(1, referenceData.CalendarOf(item.Case.Organisation, today).WorkingDaysBetween(item.Due, today));
+
+    public Text StepName(OverdueItem item)
+    {
+        var definition = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
+        return definition.Nodes.GetValueOrDefault(item.Of)?.Label
+            ?? definition.Spans.FirstOrDefault(span => span.Id == item.Of)?.Name
+            ?? definition.Name;
+    }
+
+    /// <summary>The order of every list of overdue tasks.</summary>
+    public static (int Day, string Number, int Deadline) SortKeyOf(OverdueItem item) =>
+        (item.Due.DayNumber, item.Case.Number, item.Deadline);
+
+    private LateGroup GroupOf(LateFilter filter, OverdueItem[] tasks) =>
+        new(filter, tasks, DaysLate(tasks.MinBy(item => item.Due)!));
+
+    private static LateGroup[] LargestFirst(IEnumerable<LateGroup> groups) =>
+        [.. groups.OrderByDescending(group => (group.Items.Count, group.Days))];
+
+    private IEnumerable<OverdueItem> Within(OrganisationId unit) => byPath[referenceData.Directory.PathAt(unit, today)];
+}

@@ -1,0 +1,154 @@
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
+using Procedures.Figures;
+
+namespace Procedures.Api.Application.Leading.Situations;
+
+/// <summary>Admissions against the plan up to today. In the first weeks of a year: how the last one ended.</summary>
+internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indicator(top)
+{
+    public override Text Duty => new("kết nạp", "admissions");
+
+    public override HeatColumnView Column =>
+        new(
+            Figure.Admitted,
+            Context.Say("Kết nạp", "Admitted"),
+            Top.IsYearStart
+                ? Context.Say($"Kết nạp {LastYear}", $"Admitted {LastYear}")
+                : Context.Say("Kết nạp", "Admitted"),
+            Top.IsYearStart
+                ? Context.Say($"cả năm {LastYear}", $"all of {LastYear}")
+                : Context.Say("so với kế hoạch đến nay", "against the plan by today"),
+            Context.Say(Top.IsYearStart ? MethodOfLastYear : MethodOfPlan) + SmallGapMethod
+        );
+
+    private DateOnly Today => Context.Today;
+    private int LastYear => Today.Year - 1;
+
+    private Text MethodOfLastYear =>
+        new(
+            $"Kém khi năm trước đạt dưới {Thresholds.PlanPoorPercent} % chỉ tiêu, cần để ý khi không đạt chỉ tiêu. "
+                + $"Năm nay được đánh giá sau {Thresholds.YearStartDays} ngày đầu.",
+            $"Poor below {Thresholds.PlanPoorPercent} % of last year's target, to be watched if it was missed. "
+                + $"This year is judged after its first {Thresholds.YearStartDays} days."
+        );
+
+    private Text MethodOfPlan =>
+        new(
+            $"Kém khi dưới {Thresholds.PlanPoorPercent} % kế hoạch đến nay, cần để ý khi dưới {Thresholds.PlanWatchPercent} %. "
+                + $"Chậm không quá {Thresholds.PlanGraceDays} ngày vẫn là ổn.",
+            $"Poor below {Thresholds.PlanPoorPercent} % of the plan by today, to be watched below {Thresholds.PlanWatchPercent} %. "
+                + $"Up to {Thresholds.PlanGraceDays} days behind is fine."
+        );
+
+    public override Judgement Judge(OrganisationId unit)
+    {
+        if (!use.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
+            return new(Signal.NotInUse);
+        var overview = Top with { Unit = unit };
+        return Judgement.Of(Top.IsYearStart ? overview.LastYearSignal : overview.PaceSignal, FigureOf(unit).Number);
+    }
+
+    public override UnitFigure FigureOf(OrganisationId unit)
+    {
+        if (Top.IsYearStart)
+            return Top.Metrics.AdmittedLastYear(unit);
+        var admitted = Top.Metrics.Find(unit, Figure.Admitted);
+        var planned = (Top with { Unit = unit }).Pace?.Planned;
+        return admitted with { Number = new(admitted.Number.N, planned > 0 ? planned : null) };
+    }
+
+    public override IEnumerable<double?> MonthsOf(OrganisationId unit) => Top.Metrics.AdmittedByMonth(unit);
+
+    private DateOnly? BehindSince(OrganisationId unit)
+    {
+        // a past year cannot still be behind, and a typed number has no admission dates
+        if (Top.IsYearStart || FigureOf(unit).Address is null || (Top with { Unit = unit }).Pace is not { } pace)
+            return null;
+        var admittedOn = Top.Metrics.Admissions(unit, FigurePeriod.YearTo(Today)).CountBy(day => day).ToDictionary();
+        DateOnly? since = null;
+        while (pace.Behind > 0 && pace.Today.Year == Today.Year)
+        {
+            since = pace.Today;
+            pace = pace with
+            {
+                Done = pace.Done - admittedOn.GetValueOrDefault(pace.Today),
+                Today = pace.Today.AddDays(-1),
+            };
+        }
+        return since;
+    }
+
+    protected override UnitProblem Describe(OrganisationId unit, Signal signal) =>
+        Top.IsYearStart ? OfMissedYear(unit, signal) : OfPace(unit, signal);
+
+    protected override long? PartOf(UnitProblem problem, OrganisationId unit) =>
+        problem.Figure == Figure.Admitted && Judge(unit).Signal >= Signal.Fine ? ShortfallOf(unit) : null;
+
+    protected override UnitProblem? OtherNews() =>
+        Judge(Top.Unit).Signal == Signal.Unknown && !Top.IsYearStart ? OfMissingTarget() : null;
+
+    private long? ShortfallOf(OrganisationId unit)
+    {
+        var (admitted, planned) = FigureOf(unit).Number;
+        return planned - admitted;
+    }
+
+    private UnitProblem OfMissedYear(OrganisationId unit, Signal signal)
+    {
+        var result = FigureOf(unit).Number.Words;
+        var missing = Number(ShortfallOf(unit));
+        return new(
+            Figure.Admitted,
+            signal,
+            Context.Say(
+                $"kết nạp năm {LastYear} thiếu {missing} người so với chỉ tiêu",
+                $"admissions of {LastYear} were {missing} short of the target"
+            ),
+            Context.Say($"được {result.Vi}", $"{result.En} were admitted"),
+            Context.Say("Xem nơi thiếu", "See where"),
+            WeakestBelow(unit)
+        );
+    }
+
+    private UnitProblem OfPace(OrganisationId unit, Signal signal)
+    {
+        var behind = Number(ShortfallOf(unit));
+        var soFar = Top.Metrics.Find(unit, Figure.Admitted).Number.Words;
+        var detail = Context.Say($"mới được {soFar.Vi}", $"{soFar.En} so far");
+        if (BehindSince(unit) is { } since && SituationWords.DurationSince(since, Today) is var duration)
+            detail += Context.Say($", chậm đã {duration.Vi}", $", behind for {duration.En}");
+        return new(
+            Figure.Admitted,
+            signal,
+            Context.Say(
+                $"kết nạp năm {Today.Year} chậm {behind} người so với kế hoạch",
+                $"admissions of {Today.Year} are {behind} behind the plan"
+            ),
+            detail,
+            Context.Say("Xem nơi chậm", "See where"),
+            WeakestBelow(unit)
+        );
+    }
+
+    /// <summary>Without this, a unit that missed its target would look well as soon as it sets none.</summary>
+    private UnitProblem? OfMissingTarget()
+    {
+        var lastYear = Top.Metrics.AdmittedLastYear(Top.Unit).Number;
+        if (lastYear is not { IsKnown: true, Of: not null } || Top.Metrics.ThisYear.Targets.ContainsKey(Top.Unit))
+            return null;
+        return new(
+            FigureEntry.Target,
+            Signal.Watch,
+            Context.Say(
+                $"chưa ghi chỉ tiêu kết nạp năm {Today.Year}",
+                $"no admission target is entered for {Today.Year}"
+            ),
+            Context.Say($"năm {LastYear} được {lastYear.Words.Vi}", $"{LastYear} ended with {lastYear.Words.En}"),
+            Context.Say("Xem số liệu", "See the figures"),
+            $"/figures?unit={Top.Unit}"
+        );
+    }
+
+    private static string WeakestBelow(OrganisationId unit) => $"/units/{unit}/below?by={Figure.Admitted}";
+}

@@ -1,0 +1,175 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Leading;
+
+namespace Procedures.Api.Application.Leading.Situations;
+
+/// <summary>The results of the follow-ups in a unit and below it. Each person counts once.</summary>
+internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewContext context)
+{
+    private const int MostAnswers = 2;
+    private const int LongestAnswer = 120;
+
+    /// <summary>The most important first.</summary>
+    private enum State
+    {
+        Missed,
+        PromiseToCheck,
+        Waiting,
+        Promised,
+        Answered,
+        NoAnswerNeeded,
+        NoLongerLate,
+    }
+
+    /// <param name="Latest">the person's latest follow-up; one whose work is still late comes before the others</param>
+    /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still late</param>
+    private sealed record Result(FollowedUpTask Latest, Urging? Promise, State State);
+
+    private readonly ILookup<string, FollowedUpTask> byPath = UnitPaths.RollUp(all, work => work.UnitPath);
+
+    public UrgingTally? TallyOf(OrganisationId unit)
+    {
+        Result[] results = [.. Within(unit).DistinctBy(result => result.Latest.Urging.Person)];
+        if (results.Length == 0)
+            return null;
+        var answered = results.Count(result => result.Latest.Urging.IsAnswered || result.State == State.Missed);
+        var missed = results.Count(result => result.State == State.Missed);
+        var words = context.Say(
+            $"Đã đôn đốc {DisplayFormat.Number(results.Length)} người",
+            $"{DisplayFormat.Number(results.Length)} urged"
+        );
+        words +=
+            answered == 0
+                ? context.Say(", chưa ai trả lời", ", nobody has answered")
+                : context.Say(
+                    $", {DisplayFormat.Number(answered)} đã trả lời",
+                    $", {DisplayFormat.Number(answered)} answered"
+                );
+        if (missed > 0)
+            words += context.Say(
+                $", {missed} lỡ hẹn",
+                missed == 1 ? ", 1 promise missed" : $", {missed} promises missed"
+            );
+        return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
+    }
+
+    /// <summary>The worst state of those whose work is still late. Null if there is nobody.</summary>
+    public FollowUpView? FollowUpOf(OrganisationId unit) =>
+        Within(unit) is [{ State: not State.NoLongerLate } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
+
+    /// <summary>The same as part of a sentence about the unit.</summary>
+    public string? NoteOn(OrganisationId unit) =>
+        FollowUpOf(unit) is { } state
+            ? $"{context.Say("lần đôn đốc trước", "earlier follow-up")}: {state.Words.ToLowerInvariant()}"
+            : null;
+
+    public IEnumerable<FollowUpPersonView> PeopleOf(OrganisationId unit) =>
+        from result in Within(unit)
+        let place = PlaceOf(result.Latest, unit)
+        let answer = result.Latest.Urging.Answer ?? result.Promise?.Answer
+        let figures = result.Latest.Urging.Figures
+        select new FollowUpPersonView(
+            result.Latest.Name,
+            context.Organisation(place),
+            result.Latest.Urging.Day,
+            Describe(result, figures.Count > 0 ? $"/units/{place}" : new LateFilter(place).Address),
+            result.Latest.IsLate ? answer : null
+        )
+        {
+            Figures = figures,
+            EarlierDay = result.Latest.Urging.Answer is null ? result.Promise?.Day : null,
+            Message = figures.Count > 0 ? result.Latest.Urging.Message : null,
+        };
+
+    private string? LatestAnswersIn(OrganisationId unit)
+    {
+        var answers = WorkIn(unit)
+            .Where(work => work is { IsLate: true, Urging.IsAnswered: true })
+            .OrderByDescending(work => (work.Urging.Day, work.Urging.Person))
+            .DistinctBy(work => work.Urging.Person)
+            .Take(MostAnswers)
+            .Select(AnswerOf)
+            .ToArray();
+        return answers.Length == 0 ? null : string.Join('\n', answers);
+    }
+
+    private string AnswerOf(FollowedUpTask work)
+    {
+        var words = work.Urging.PromisedDay is { } day
+            ? context.Say($"{work.Name} trả lời, hẹn {day:dd/MM}", $"{work.Name} answered and promised {day:dd/MM}")
+            : context.Say($"{work.Name} trả lời", $"{work.Name} answered");
+        if (work.Urging.Answer?.ReplaceLineEndings(" ") is not { } answer)
+            return words;
+        var quoted = answer.Length > LongestAnswer ? $"{Spelling.Cut(answer, LongestAnswer)}…" : answer;
+        return $"{words}: “{quoted}”";
+    }
+
+    /// <summary>The lowest unit that contains all tasks of a follow-up, which may cover many cells.</summary>
+    private OrganisationId PlaceOf(FollowedUpTask followUp, OrganisationId unit)
+    {
+        var path = followUp.UnitPath;
+        foreach (var work in WorkIn(unit).Where(work => work.Urging == followUp.Urging))
+            while (!work.UnitPath.StartsWith(path, StringComparison.Ordinal))
+                path = path[..(path.LastIndexOf('/', path.Length - 2) + 1)];
+        return UnitPaths.Last(path);
+    }
+
+    private IEnumerable<FollowedUpTask> WorkIn(OrganisationId unit) =>
+        byPath[context.Organisations.PathAt(unit, context.Today)];
+
+    private Result[] Within(OrganisationId unit) =>
+        [
+            .. WorkIn(unit)
+                .OrderByDescending(work => (work.IsLate, work.Urging.Day))
+                // each follow-up about figures has its own answer
+                .GroupBy(work => (work.Urging.Person, work.Urging.Figures.Count > 0 ? work.Urging.Day : default))
+                .Select(ResultOf)
+                .OrderBy(result => (result.State, result.Promise?.PromisedDay, result.Latest.Urging.Person)),
+        ];
+
+    private Result ResultOf(IEnumerable<FollowedUpTask> ofPerson)
+    {
+        var latest = ofPerson.First();
+        var promise = ofPerson.FirstOrDefault(work => work is { IsLate: true, Urging.PromisedDay: not null })?.Urging;
+        var state = latest switch
+        {
+            { IsLate: false } => State.NoLongerLate,
+            // only the leader can say whether a figure has improved enough
+            { Urging.Figures.Count: > 0 } when promise?.PromisedDay < context.Today => State.PromiseToCheck,
+            // a second follow-up does not wipe out a missed promise; only a new promise does
+            _ when promise?.PromisedDay < context.Today => State.Missed,
+            _ when AwaitsAnswer(latest) => State.Waiting,
+            _ when promise is not null => State.Promised,
+            { Urging.IsAnswered: true } => State.Answered,
+            _ => State.NoAnswerNeeded,
+        };
+        return new(latest, promise, state);
+    }
+
+    private static bool AwaitsAnswer(FollowedUpTask work) =>
+        work.Urging is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing };
+
+    private FollowUpView Describe(Result result, string address)
+    {
+        var day = $"{result.Promise?.PromisedDay:dd/MM}";
+        var words = result.State switch
+        {
+            State.Missed when AwaitsAnswer(result.Latest) => context.Say(
+                $"Lỡ hẹn {day}, chờ trả lời",
+                $"Missed {day}, no new answer"
+            ),
+            State.Missed => context.Say($"Lỡ hẹn {day}", $"Missed {day}"),
+            State.PromiseToCheck => context.Say($"Đã qua hẹn {day}", $"Was due {day}"),
+            State.Waiting => context.Say("Chờ trả lời", "No answer yet"),
+            State.Promised => context.Say($"Hẹn {day}", $"Promised {day}"),
+            State.Answered => context.Say("Đã trả lời", "Answered"),
+            State.NoAnswerNeeded => context.Say("Đã đôn đốc", "Urged"),
+            State.NoLongerLate => context.Say("Không còn quá hạn", "No longer late"),
+        };
+        return new(words, address) { IsMissed = result.State == State.Missed };
+    }
+
+    private static string AddressOf(OrganisationId unit) => $"/units/{unit}/urgings";
+}

@@ -1,0 +1,68 @@
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Application.Leading.Situations;
+
+/// <summary>The work that is late today. Its past is known only from the weekly briefs.</summary>
+/// <param name="monthEnds">the figures of the last brief of each month</param>
+internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnlyList<WeekFigures> monthEnds)
+    : Indicator(top)
+{
+    public override Text Duty => new("việc quá hạn", "overdue tasks");
+
+    public override HeatColumnView Column =>
+        new(
+            UnitFigure.Late,
+            Context.Say("Việc quá hạn", "Late work"),
+            Context.Say("Quá hạn", "Late"),
+            Context.Say("hôm nay", "today"),
+            Context.Say(
+                $"Kém từ {Thresholds.LatePoor} việc; đơn vị lớn thì tính trên mỗi trăm chi bộ. "
+                    + $"Cần để ý từ {Thresholds.LateWatch} việc, hoặc khi có việc quá hạn {Thresholds.LateWatchDays} ngày làm việc "
+                    + $"(đảng bộ: từ {Thresholds.WatchLeast} việc). Không tính việc đang chờ cấp trên.",
+                $"Poor from {Thresholds.LatePoor} items on; in a large unit, for each hundred cells. "
+                    + $"To be watched from {Thresholds.LateWatch} on, or when one is {Thresholds.LateWatchDays} working days late "
+                    + $"(in a committee, from {Thresholds.WatchLeast} tasks on). Work that waits at a higher level is not counted."
+            )
+        );
+
+    public override Judgement Judge(OrganisationId unit)
+    {
+        if (Top.Late.HeldIn(unit) is not { } overdue)
+            return new(use.AnyWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
+        var count = overdue.Items.Count;
+        var signal = Thresholds.OfLate(count, overdue.Days, Context.CellsIn(unit));
+        return new(signal, Gap: count);
+    }
+
+    public override UnitFigure FigureOf(OrganisationId unit) => (Top with { Unit = unit }).HeldLateFigure;
+
+    public override IEnumerable<double?> MonthsOf(OrganisationId unit)
+    {
+        var now = FigureOf(unit);
+        var key = unit == Top.Unit ? WeekKeys.Of(now) : WeekKeys.OfLateAt(unit);
+        foreach (var month in Top.Metrics.Meetings.Months.SkipLast(1))
+            yield return monthEnds.FirstOrDefault(week => month.Contains(week.Day))?.Numbers.GetValueOrDefault(key);
+        yield return now.Number.N;
+    }
+
+    protected override long? PartOf(UnitProblem problem, OrganisationId unit) =>
+        Top.Late.Count(new(unit) { WhereHeld = true });
+
+    protected override UnitProblem Describe(OrganisationId unit, Signal signal)
+    {
+        var overdue = Top.Late.HeldIn(unit)!;
+        var count = Number(overdue.Items.Count);
+        return new(
+            UnitFigure.Late,
+            signal,
+            Context.Say(
+                $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
+                $"{count} overdue, by up to {overdue.Days} working days"
+            ),
+            LateWords.CauseOf(overdue, Top.Late, Context),
+            Context.Say("Xem ai giữ", "See who holds it"),
+            overdue.Filter.Address
+        );
+    }
+}

@@ -1,0 +1,87 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Meetings;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Meetings;
+
+/// <summary>How each cell kept its meetings in a year, as a workbook.</summary>
+public sealed class MeetingExport(MeetingFigures figures) : IListExport
+{
+    /// <summary>
+    /// The filter value for cells that held all their meetings. Any other value is a period, and selects the cells that met in it.
+    /// </summary>
+    public const string Kept = "kept";
+
+    public string Id => "meetings";
+    public Text RowNoun { get; } = new("chi bộ", "cells");
+    public Text Name { get; } = new("bảng sinh hoạt chi bộ", "table of cell meetings");
+
+    public async ValueTask<ExportTable?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        var view = await figures.OfAsync(
+            viewer,
+            Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998),
+            language,
+            filter.Number("organisation") is { } unit ? new OrganisationId(unit) : null,
+            cancel
+        );
+        var show = filter["show"];
+        return new(
+            null,
+            [
+                new(language.Say("Chi bộ", "Cell"), 44),
+                .. view.Periods.Select(period => new SheetColumn(period.Name, 14)),
+                new(language.Say("Đủ các kỳ", "Kept all"), 10),
+            ],
+            FilterCells(view, show)
+                .ToAsyncEnumerable()
+                .Select<CellMeetingsView, SheetValue[]>(cell =>
+                    [
+                        cell.Above,
+                        .. view.Periods.Select(period =>
+                            (SheetValue)(
+                                cell.Results.TryGetValue(period.Period, out var outcome)
+                                    ? ResultOf(outcome).In(language)
+                                    : null
+                            )
+                        ),
+                        cell.Keeps ? language.Say("có", "yes") : null,
+                    ]
+                )
+        )
+        {
+            Title = new($"Sinh hoạt chi bộ năm {view.Year}", $"Cell meetings of {view.Year}"),
+            Filters =
+                show == Kept ? [new("chi bộ duy trì nền nếp", "cells that keep their meetings")]
+                : view.Periods.FirstOrDefault(figure => figure.Period == show) is { } period
+                    ? [new($"đã họp {period.Name}", $"met in {period.Name}")]
+                : [],
+        };
+    }
+
+    public static IEnumerable<CellMeetingsView> FilterCells(MeetingFiguresView view, string? show) =>
+        view.Cells.Where(cell =>
+            show == Kept
+                ? cell.Keeps
+                : view.Periods.All(period => period.Period != show)
+                    || cell.Results.GetValueOrDefault(show!) == PeriodMeeting.Held
+        );
+
+    /// <param name="outcome">null: it may still be entered</param>
+    public static Text ResultOf(string? outcome) =>
+        outcome switch
+        {
+            PeriodMeeting.Held => new("Đã họp", "Held"),
+            PeriodEnds.NotHeld => new("Không họp", "Not held"),
+            PeriodEnds.NoEntry => new("Chưa có thông tin", "No entry"),
+            null => new("Đang mở", "Open"),
+            _ => ClosingReasons.NameOf(outcome) ?? new(outcome),
+        };
+}

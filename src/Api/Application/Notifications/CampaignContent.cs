@@ -1,0 +1,86 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Mail;
+using Procedures.Definitions;
+using Procedures.Mails;
+
+namespace Procedures.Api.Application.Notifications;
+
+/// <summary>One email that lists everything that a unit has not yet reached in a campaign. There is never an email for each case.</summary>
+internal static class CampaignContent
+{
+    public static MailContent Of(
+        CampaignMail mail,
+        string name,
+        MailWords words,
+        MailAddresses addresses,
+        Language language
+    )
+    {
+        var late = mail.Lines.Sum(line => line.Count);
+        string Line(CampaignMailLine line) =>
+            $"- {DisplayFormat.Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? language.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
+        return new MailContent
+        {
+            Language = language,
+            Subject = words.Say(
+                "subject",
+                ("unit", mail.Unit),
+                ("count", DisplayFormat.Number(late)),
+                ("campaign", mail.Campaign)
+            ),
+            Greeting = words.Say("greeting", ("name", name)),
+            Lead = words.Say(mail.IsAhead ? "leadAhead" : "leadLate", ("unit", mail.Unit), ("campaign", mail.Campaign)),
+            Paragraphs =
+            [
+                .. mail.Lines.Select(Line),
+                .. mail.Note is { Length: > 0 } note ? [note] : Array.Empty<string>(),
+            ],
+            Button = new(language.Say("Xem danh sách", "See the list"), addresses.OfCampaign(mail.Id, mail.UnitId)),
+            Footer = words.Say("footer"),
+        };
+    }
+
+    public static MailContent Of(
+        CampaignWeekMail mail,
+        string name,
+        MailWords words,
+        MailAddresses addresses,
+        Language language
+    )
+    {
+        string Line(CampaignWeekUnit unit) =>
+            language.Say(
+                $"- {unit.Name}: hoàn thành {DisplayFormat.Number(unit.Done)}/{DisplayFormat.Number(unit.Scope)}",
+                $"- {unit.Name}: {DisplayFormat.Number(unit.Done)} of {DisplayFormat.Number(unit.Scope)} done"
+            )
+            + (
+                unit.Late > 0
+                    ? language.Say(
+                        $", {DisplayFormat.Number(unit.Late)} chậm",
+                        $", {DisplayFormat.Number(unit.Late)} late"
+                    )
+                    : ""
+            );
+        return new MailContent
+        {
+            Language = language,
+            Subject = words.Say(
+                "subject",
+                ("campaign", mail.Campaign),
+                ("done", mail.Fraction),
+                ("day", mail.Day.Print())
+            ),
+            Greeting = words.Say("greeting", ("name", name)),
+            Lead = words.Say(
+                "lead",
+                ("done", mail.Fraction),
+                ("counted", mail.Counted.In(language)),
+                ("share", mail.Percent)
+            ),
+            Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(Line)],
+            Button = new(language.Say("Xem bảng theo dõi", "See the board"), addresses.OfBoard(mail.Id)),
+            Footer = words.Say("footer"),
+        };
+    }
+}

@@ -1,0 +1,42 @@
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Notifications;
+
+/// <summary>The lines of a morning email about overdue work in the units below its reader.</summary>
+internal sealed class LateUnitItems(MorningItems morning)
+{
+    public MailItem Of(MorningUnit unit)
+    {
+        var tasks = Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks");
+        var list = new LateFilter(unit.Unit)
+        {
+            Itself = unit.Itself,
+            WhereHeld = unit.WhereHeld,
+            HeldAbove = unit.HeldAbove,
+        };
+        var place = list.PlaceName(morning.ReferenceData.Directory.LabelOf(unit.Unit).In(morning.Language));
+        return new(
+            Lead: $"{place.In(morning.Language)}: {tasks}",
+            Text: unit is { Holders: [var most, ..], Held: { } count }
+                ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
+                : "",
+            Button: new(Say("Xem", "Look"), morning.Addresses.Of(list.Address)),
+            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"The longest: {unit.Days} working days"),
+            Pressing: true
+        );
+    }
+
+    private string Holder(PersonId person)
+    {
+        var directory = morning.ReferenceData.Directory;
+        var post = directory.PostsOf(person, morning.Day).FirstOrDefault();
+        var name = directory.NameOf(person) ?? Say("một đồng chí", "somebody");
+        return post is null
+            ? name
+            : $"{name}, {directory.Roles.LabelOf(post.Role).In(morning.Language).ToLowerInvariant()}";
+    }
+
+    private string Say(string vi, string en) => morning.Language.Say(vi, en);
+}

@@ -1,0 +1,83 @@
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Notifications;
+
+/// <summary>The words of an email's states and kinds.</summary>
+public static class OutboxWords
+{
+    public const string NoAddress = "no-address";
+
+    public static readonly string[] States = ["queued", "accepted", "bounced", "given-up", NoAddress];
+
+    public static string? KnownState(string? state) => States.Contains(state) ? state : null;
+
+    /// <summary>The kinds by which the outbox is searched.</summary>
+    public static readonly string[] Kinds =
+    [
+        MailKinds.Morning,
+        MailKinds.Brief,
+        MailKinds.FollowUp,
+        MailKinds.Question,
+        MailKinds.Message,
+        MailKinds.Invitation,
+        MailKinds.Reminder,
+        MailKinds.Notice,
+        MailKinds.Campaign,
+        MailKinds.CampaignWeek,
+        MailKinds.AccessRequest,
+        MailKinds.Password,
+        MailKinds.Health,
+    ];
+
+    public static string? KnownKind(string? kind) => Kinds.Contains(kind) ? kind : null;
+
+    public static bool HasFailed(string state) => state is "bounced" or "given-up";
+
+    public static Text State(string state) =>
+        state switch
+        {
+            "queued" => new("Chờ gửi", "Waiting"),
+            "accepted" => new("Máy chủ đã nhận", "Accepted"),
+            "bounced" => new("Bị trả lại", "Bounced"),
+            "given-up" => new("Không gửi được", "Given up"),
+            "not-configured" => new("Chưa có máy chủ thư", "No mail server"),
+            "gathering" => new("Chờ thư sáng", "Waits for the morning's mail"),
+            "gathered" => new("Đã gộp vào thư sáng", "Told in a morning's mail"),
+            "outdated" => new("Không còn đúng, không gửi", "No longer true, not sent"),
+            NoAddress => new("Chưa có địa chỉ thư", "No address"),
+            _ => new(state),
+        };
+
+    public static string Tone(string state) =>
+        state switch
+        {
+            "accepted" or "gathered" => "done",
+            "bounced" or "given-up" or NoAddress => "late",
+            "not-configured" or "outdated" => "paused",
+            _ => "soon",
+        };
+
+    public static Text Kind(string kind) =>
+        kind switch
+        {
+            "reminder" => new("Nhắc việc", "Reminder"),
+            "assigned" or "work-assigned" => new("Giao việc", "Assignment"),
+            "overdue" => new("Quá hạn", "Overdue"),
+            "notice" => new("Thông báo", "Notice"),
+            "access-request" => new("Duyệt quyền", "Approval"),
+            "password" => new("Mật khẩu dùng một lần", "One-time password"),
+            "health" => new("Tình trạng hệ thống", "Health of the system"),
+            "invitation" => new("Mời họp", "Invitation"),
+            "brief" => new("Bản tin tuần", "Weekly brief"),
+            "urging" => new("Đôn đốc", "Urging"),
+            "question" => new("Hỏi đáp", "Question or answer"),
+            "message" => new("Tin nhắn", "Short message"),
+            "campaign-week" => new("Đợt công tác, hằng tuần", "Campaign, weekly"),
+            "campaign" => new("Đợt công tác", "Campaign"),
+            "digest" => new("Thư tổng hợp", "Digest"),
+            "morning" => new("Thư sáng", "Morning's mail"),
+            "restricted" => new("Việc hạn chế", "Restricted work"),
+            "returned" => new("Bị trả lại", "Returned"),
+            _ => new(kind),
+        };
+}

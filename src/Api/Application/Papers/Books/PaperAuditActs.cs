@@ -1,0 +1,48 @@
+using Procedures.Api.Application.Auditing;
+
+namespace Procedures.Api.Application.Papers.Books;
+
+/// <summary>The acts of the audit log on registers of papers.</summary>
+internal static class PaperAuditActs
+{
+    public static readonly AuditAct Noted = Act(
+        "paper-noted",
+        new("Ghi vào sổ văn bản", "Noted in the register of papers")
+    );
+    public static readonly AuditAct Held = Act("paper-held", new("Giữ số văn bản", "Held a number of a paper"));
+    public static readonly AuditAct Cancelled = Act(
+        "paper-cancelled",
+        new("Hủy số văn bản", "Cancelled a number of a paper")
+    );
+    public static readonly AuditAct Corrected = Act(
+        "paper-corrected",
+        new("Sửa dòng trong sổ văn bản", "Corrected a line of the register of papers")
+    );
+    public static readonly AuditAct Revoked = Act(
+        "paper-revoked",
+        new("Ghi văn bản bị bãi bỏ", "Noted that a paper was revoked")
+    );
+    public static readonly AuditAct Dropped = Act(
+        "paper-dropped",
+        new("Bỏ dòng ghi nhầm trong sổ văn bản", "Took a mistaken line out of the register of papers")
+    );
+    public static readonly AuditAct Scanned = Act(
+        "paper-scan-kept",
+        new("Lưu bản chụp văn bản", "Kept the scan of a paper")
+    );
+    public static readonly AuditAct BookClosed = Act(
+        "paper-book-closed",
+        new("Khóa sổ văn bản", "Closed a register of papers")
+    );
+    public static readonly AuditAct BookBegun = Act(
+        "paper-book-begun",
+        new("Ghi số dùng trước khi có chương trình", "Noted the numbers of before the program")
+    );
+
+    private static AuditAct Act(string code, Text title) => new(code, (row, words) =>
+        {
+            var issuer = row.Organisation is null ? "" : $", {words.Organisation}";
+            var details = $"{row.OtherName}{issuer}. {row.Detail}".TrimEnd();
+            return new($"{title.Vi}: {details}", $"{title.En}: {details}");
+        }) { Title = title };
+}

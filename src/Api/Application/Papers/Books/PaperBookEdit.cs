@@ -1,0 +1,129 @@
+using Procedures.Api.Application.Auditing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Papers.Books;
+
+/// <summary>The state of a book as one command reads it, and the changes that the command writes.</summary>
+/// <param name="entry">number of the command's entry in the audit log</param>
+/// <param name="isOpen">papers dated today go into this book</param>
+internal sealed class PaperBookEdit(
+    ITransaction session,
+    PaperLedger ledger,
+    DateOnly? term,
+    DateOnly today,
+    int entry,
+    bool isOpen
+)
+{
+    private readonly List<Call> calls = [];
+    private (AuditAct Act, string Number, string? Detail, string? Reason)? audit;
+
+    public PaperLedger Ledger => ledger;
+    public DateOnly Today => today;
+    public int Entry => entry;
+    public bool IsOpen => isOpen;
+
+    /// <summary>The numbers that the command affected, as they are printed.</summary>
+    public List<string> AffectedNumbers { get; } = [];
+
+    /// <summary>Warnings that do not cause a refusal.</summary>
+    public List<Text> Warnings { get; } = [];
+
+    public static async Task<PaperBookEdit> ReadAsync(
+        ITransaction session,
+        PaperPlace place,
+        DateOnly? term,
+        DateOnly today,
+        int entry
+    )
+    {
+        var open = (
+            await PaperBookStore.CurrentBookAsync(session.ReadAsync, place.Issuer, place.Series, today, term)
+        ).Book;
+        var book = place.Book is { } begins ? open with { Begins = begins } : open;
+        return new(
+            session,
+            await PaperLedgerStore.ReadAsync(session.ReadAsync, book),
+            term,
+            today,
+            entry,
+            book == open
+        );
+    }
+
+    /// <summary>The book into which a paper of a day goes.</summary>
+    public async Task<PaperBook> BookOnAsync(DateOnly day) =>
+        (
+            await PaperBookStore.CurrentBookAsync(session.ReadAsync, ledger.Book.Issuer, ledger.Book.Series, day, term)
+        ).Book;
+
+    /// <summary>Finds a line of the book. Restricted lines are not found.</summary>
+    public async Task<PaperRow?> FindAsync(string number) =>
+        await PaperLedgerStore.FindAsync(session.ReadAsync, ledger.Book, number) is { } row
+        && (row.CaseId is null || row.Paper is not null)
+            ? row
+            : null;
+
+    /// <summary>Finds another paper of the issuer by its full number, in the current book of that number's series.</summary>
+    public async Task<PaperRow?> FindByFullNumberAsync(string written)
+    {
+        var series = written.SkipWhile(char.IsAsciiDigit).SkipWhile(letter => letter is '-' or ' ').ToArray()
+            is { Length: > 0 } rest
+            ? new string(rest)
+            : ledger.Book.Series;
+        var book =
+            series == ledger.Book.Series
+                ? ledger.Book
+                : (
+                    await PaperBookStore.CurrentBookAsync(session.ReadAsync, ledger.Book.Issuer, series, today, term)
+                ).Book;
+        var otherLedger = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
+        return
+            BookNumber.Read(written, series) is [var number]
+            && otherLedger.Find(number) is { State: PaperStates.Issued or PaperStates.Outside, Of: not null } found
+            ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number)
+            : null;
+    }
+
+    public void Add(IEnumerable<Call> more) => calls.AddRange(more);
+
+    public void Audit(AuditAct act, IReadOnlyCollection<BookNumber> numbers, string? detail, string? reason)
+    {
+        AffectedNumbers.AddRange(numbers.Select(number => number.In(ledger.Book.Series)));
+        var all = numbers.All(number => number.Letter.Length == 0)
+            ? NumberRange.Written(NumberRange.Of(numbers.Select(number => number.Serial)))
+            : string.Join(", ", AffectedNumbers);
+        audit = (act, numbers.Count == 1 ? AffectedNumbers[0] : $"{all} ({ledger.Book.Series})", detail, reason);
+    }
+
+    public void Audit(AuditAct act, string number, string? detail, string? reason)
+    {
+        AffectedNumbers.Add(PaperNumbers.InFull(number, ledger.Book.Series));
+        audit = (act, AffectedNumbers[^1], detail, reason);
+    }
+
+    public async Task<Call[]> CallsAsync(Instant at, Viewer by, Idempotency? idempotency) =>
+        [
+            .. calls,
+            await AuditLog.AddingAsync(
+                session,
+                at,
+                by.Person,
+                by.Name,
+                audit!.Value.Act,
+                new(
+                    Organisation: ledger.Book.Issuer,
+                    Other: audit.Value.Number,
+                    Reason: string.IsNullOrWhiteSpace(audit.Value.Reason) ? null : audit.Value.Reason.Trim(),
+                    Detail: audit.Value.Detail
+                ),
+                idempotency
+            ),
+        ];
+}

@@ -1,0 +1,73 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Papers.Books;
+
+/// <summary>A book of issued papers as a workbook, the latest number first.</summary>
+internal sealed class PaperExport(PaperRegisterQueries papers, ViewContexts views) : IListExport
+{
+    public string Id => "papers";
+    public Text RowNoun { get; } = new("văn bản", "papers");
+
+    public async ValueTask<ExportTable?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        var query = new PaperQuery(
+            filter.Number("organisation"),
+            filter["series"],
+            filter.Number("book"),
+            filter["state"],
+            filter[ListFilter.SearchParameter]
+        );
+        if (await papers.PageAsync(viewer, query, null, 1, language, cancel) is not { } book)
+            return null;
+        var context = views.Context(viewer, language);
+        return new(
+            new(book.Issuer.Name),
+            [
+                new(context.Say("Số, ký hiệu", "Number"), 16),
+                new(context.Say("Ngày", "Date"), 12),
+                new(context.Say("Loại", "Type"), 16),
+                new(context.Say("Trích yếu", "Subject"), 50),
+                new(context.Say("Người ký", "Signed by"), 24),
+                new(context.Say("Nơi nhận", "Sent to"), 36),
+                new(context.Say("Hồ sơ", "Case"), 16),
+                new(context.Say("Nơi lưu bản chính", "Original"), 24),
+                new(context.Say("Tình trạng", "State"), 16),
+                new(context.Say("Ghi chú", "Remark"), 40),
+            ],
+            papers
+                .AllAsync(viewer, query, descending: true, language, cancel)
+                .Where(line => !line.IsRestricted)
+                .Select<PaperLineView, SheetValue[]>(line =>
+                    [
+                        line.Written,
+                        line.Date,
+                        line.Kind,
+                        line.About,
+                        line.Signer,
+                        line.Recipients,
+                        line.Case?.Number,
+                        line.KeptAt,
+                        line.StateWords,
+                        string.Join(" ", new[] { line.Note, line.Remark }.OfType<string>()),
+                    ]
+                )
+        )
+        {
+            Title = new("Sổ văn bản đi", "Issued papers"),
+            Filters =
+            [
+                new(book.Book.Name),
+                .. PaperStates.All.Contains(query.State) ? [PaperStates.NameOf(query.State!)] : Array.Empty<Text>(),
+                .. filter.SearchLabels,
+            ],
+        };
+    }
+}

@@ -1,0 +1,32 @@
+using Procedures.Api.Application.Mail;
+using QRCoder;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>
+/// Makes the QR code in the upper corner of a paper. Scanning it leads, after sign-in, to the paper's step. There the user can send it,
+/// attach the signed sheet or continue. The code holds only a URL and none of the paper's content.
+/// </summary>
+public sealed class PaperQrCodes(MailAddresses addresses)
+{
+    private const int DotsPerSquare = 8;
+    private static readonly byte[] Black = [0, 0, 0];
+    private static readonly byte[] White = [255, 255, 255];
+
+    /// <summary>
+    /// Returns null for a paper that nobody signs, such as a ballot. It must not lead back to the case or reveal whose it is.
+    /// </summary>
+    public byte[]? Of(CaseId @case, string paper, string html) =>
+        html.Contains("class=\"sign\"", StringComparison.Ordinal) ? Draw(addresses.OfPaper(@case, paper)) : null;
+
+    /// <summary>For a form that is filled in by hand, and typed into its step later.</summary>
+    public byte[] OfStep(string workItem) => Draw(addresses.Of($"/work-items/{workItem}"));
+
+    private static byte[] Draw(string address)
+    {
+        using var squares = QRCodeGenerator.GenerateQrCode(address, QRCodeGenerator.ECCLevel.L);
+        using var picture = new PngByteQRCode(squares);
+        // with named colours the picture has a palette; PDFsharp cannot read the plain black and white one
+        return picture.GetGraphic(DotsPerSquare, Black, White, drawQuietZones: false);
+    }
+}

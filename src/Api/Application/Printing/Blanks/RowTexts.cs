@@ -1,0 +1,49 @@
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Printing.Blanks;
+
+/// <summary>One form takes the words for the blanks of many steps. The id of a blank that belongs to one of them begins with its key.</summary>
+public static class RowTexts
+{
+    private const char Separator = '/';
+
+    /// <summary>Returns a row's own words, and those that all rows of its sheet share.</summary>
+    public static Dictionary<string, string> OfSheetRow(WorkItemKey row, IReadOnlyDictionary<string, string> all)
+    {
+        var shared = all.Where(typed => !typed.Key.Contains(Separator, StringComparison.Ordinal));
+        // one more than a step takes is enough to be refused, and every row gets a copy
+        return AddOwn(row, all, shared.Take(FormLimits.MostPassages + 1).ToDictionary());
+    }
+
+    /// <summary>Returns a line's own words, and the hours and the place of its meeting.</summary>
+    internal static Dictionary<string, string> OfAgendaLine(
+        WorkItemKey line,
+        IReadOnlyDictionary<string, string>? all
+    ) => all is null ? [] : AddOwn(line, all, TypedTexts.OfMeeting(all));
+
+    /// <param name="owner">names the paper and whom it is about</param>
+    internal static PaperBlank Own(PaperBlank blank, WorkItemKey row, string owner) =>
+        blank with
+        {
+            Id = PrefixOf(row) + blank.Id,
+            ChoiceId = PrefixOf(row) + blank.ChoiceId,
+            Label = $"{blank.Label} ({owner})",
+            IsPassage = false,
+            Field = null,
+        };
+
+    private static string PrefixOf(WorkItemKey row) => $"{row}{Separator}";
+
+    private static Dictionary<string, string> AddOwn(
+        WorkItemKey row,
+        IReadOnlyDictionary<string, string> all,
+        Dictionary<string, string> shared
+    )
+    {
+        var prefix = PrefixOf(row);
+        foreach (var (id, words) in all.Where(typed => typed.Key.StartsWith(prefix, StringComparison.Ordinal)))
+            shared[id[prefix.Length..]] = words;
+        return shared;
+    }
+}

@@ -1,0 +1,41 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>
+/// A position in the tree of organisations: the ids on the path from the top. It stays valid when the organisation is gone, so the next
+/// page of a list can begin right after it.
+/// </summary>
+internal static class TreePosition
+{
+    private static readonly DirectoryCache<OrganisationId, int[]> Places = new(
+        (directory, day, id) => [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(unit => unit.Value)]
+    );
+
+    public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
+        Places.Get(directory, day, id);
+
+    public static IComparer<OrganisationId> OrderIn(OrganisationDirectory directory, DateOnly day) =>
+        Comparer<OrganisationId>.Create(
+            (a, b) => Of(a, directory, day).AsSpan().SequenceCompareTo(Of(b, directory, day))
+        );
+
+    public static bool IsAfter(this int[] place, int[] other) => place.AsSpan().SequenceCompareTo(other) > 0;
+
+    public static string Write(int[] place) => Cursor.Write(string.Join('/', place));
+
+    /// <summary>Returns null for a missing or invalid cursor, which means the first page.</summary>
+    public static int[]? Read(string? cursor)
+    {
+        if (Cursor.Read(cursor, 1) is not [var path])
+            return null;
+        var ids = path.Split('/');
+        var place = new int[ids.Length];
+        for (var i = 0; i < place.Length; i++)
+            if (!int.TryParse(ids[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i]))
+                return null;
+        return place;
+    }
+}

@@ -1,0 +1,46 @@
+namespace Procedures.Api.Application.Shared;
+
+/// <summary>How dates and numbers are written on every page, whatever the language: 05/01/2026, 147.994.</summary>
+public static class DisplayFormat
+{
+    private static readonly CultureInfo Vietnamese = CultureInfo.GetCultureInfo("vi-VN");
+    private static readonly TimeSpan VietnamOffset = TimeSpan.FromHours(7);
+
+    public static string Iso(DateOnly date) => date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+
+    public static string Timestamp(DateTimeOffset at) =>
+        at.ToOffset(VietnamOffset).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
+
+    /// <summary>"Đã lưu nháp 14:05". For another day, the date is added.</summary>
+    public static string DraftSaved(DateTimeOffset at, Language language, DateOnly? today = null)
+    {
+        var moment = at.ToOffset(VietnamOffset);
+        var when =
+            today is { } day && DateOnly.FromDateTime(moment.DateTime) != day
+                ? $"{moment:HH:mm, dd/MM}"
+                : $"{moment:HH:mm}";
+        return language == Language.English ? $"Draft saved {when}" : $"Đã lưu nháp {when}";
+    }
+
+    public static string Number(int number) => number.ToString("#,0", Vietnamese);
+
+    /// <summary>Formats points with a decimal comma: "89,9".</summary>
+    public static string Points(decimal points) => points.ToString("#,0.##", Vietnamese);
+
+    /// <summary>Formats a day for a sentence: "thứ Hai 05/01".</summary>
+    public static string Day(DateOnly date, Language language) =>
+        language == Language.English
+            ? date.ToString("dddd dd/MM", CultureInfo.GetCultureInfo("en-GB"))
+            : $"{Weekdays[(int)date.DayOfWeek]} {date:dd/MM}";
+
+    internal static readonly string[] Weekdays =
+    [
+        "Chủ nhật",
+        "thứ Hai",
+        "thứ Ba",
+        "thứ Tư",
+        "thứ Năm",
+        "thứ Sáu",
+        "thứ Bảy",
+    ];
+}

@@ -1,0 +1,165 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>Acts as an official of the demo. It uses the same commands as the pages and the API, and enters the workflow's example values.</summary>
+internal sealed class DemoActor(
+    CaseDryRun dryRuns,
+    CaseCommands cases,
+    WorkItemCommands items,
+    ViewContexts views,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    ILogger<DemoActor> log
+)
+{
+    private const string OverdueReason = "Tháng 12 họp tổng kết năm, cuộc họp phải lùi lại.";
+
+    public Viewer Viewer(PersonId person)
+    {
+        var directory = referenceData.Current.Directory;
+        return Application.Viewing.Viewer.Of("", person, "", DemoPeople.NameOf(person.Value), directory, clock.Today);
+    }
+
+    /// <summary>Returns the holder of a post at an organisation, or at the nearest one above it.</summary>
+    public Viewer Holder(string role, OrganisationId organisation)
+    {
+        var directory = referenceData.Current.Directory;
+        var upwards = directory.AncestorsAt(organisation, clock.Today).Prepend(organisation);
+        return Viewer(upwards.SelectMany(place => directory.Holders(role, place, clock.Today)).First().Person);
+    }
+
+    /// <returns>whether it was opened</returns>
+    public async Task<bool> OpenAsync(string role, OpenCaseRequest request)
+    {
+        var organisation = new OrganisationId(request.Organisation!.Value);
+        var opener = Holder(role, organisation);
+        // nobody opens a case about themselves
+        if (opener.Person.Value == request.Subject?.Id)
+            opener = Holder(Roles.OrganisationOfficer, organisation);
+        var result = await cases.OpenAsync(opener, request);
+        LogIfRefused(result.Refusal, $"{request.Procedure} in {request.Organisation}");
+        return result.IsDone;
+    }
+
+    /// <summary>Completes a task as the assignee whom the workflow names first. If that is refused, tries the next assignee.</summary>
+    /// <param name="detour">the outcome to take instead of the usual one</param>
+    /// <param name="answers">typed in place of the examples</param>
+    /// <returns>whether it was done</returns>
+    public async Task<bool> CompleteAsync(
+        CaseState @case,
+        WorkItem item,
+        DemoDetour? detour,
+        JsonObject? answers = null
+    )
+    {
+        var step = views.Definition(@case).Step(item.Step);
+        var result = CommandResult.Refused(Refusal.NotYours);
+        foreach (
+            var assignee in item.Assignees.OrderBy(candidate =>
+                step.Who.TakeWhile(who => who.Role != candidate.Role).Count()
+            )
+        )
+            if (!result.IsDone)
+                result = await CompleteAsync(@case, item, Viewer(assignee.Person), detour, answers ?? []);
+        LogIfRefused(result.Refusal, $"{@case.Number} {item.Step}");
+        return result.IsDone;
+    }
+
+    /// <summary>A refusal means that the demo no longer fits a workflow.</summary>
+    public void LogIfRefused(Refusal? refusal, string what)
+    {
+        if (refusal is null)
+            return;
+        var errors = refusal.Errors.Select(error => $"{error.Key}: {error.Value[0].En}");
+        log.LogWarning("{What} was refused: {Reason}", what, string.Join(" ", errors.Prepend(refusal.Sentence.En)));
+    }
+
+    private async Task<CommandResult> CompleteAsync(
+        CaseState @case,
+        WorkItem item,
+        Viewer viewer,
+        DemoDetour? detour,
+        JsonObject answers
+    )
+    {
+        var offer = await dryRuns.OfferAsync(
+            @case,
+            item.Id,
+            Actors.For(viewer, @case, item, views.Context(viewer, Language.Vietnamese))
+        );
+        var usualOutcome = offer.FindsOutcome ? null : offer.Outcomes.FirstOrDefault();
+        var outcome = detour is null
+            ? usualOutcome
+            : offer.Outcomes.FirstOrDefault(offered => offered.Outcome.Id == detour.Outcome);
+        var hasForm = item.Pending is null;
+        var step = offer.Step ?? views.Definition(@case).Step(item.Step);
+        var dossier = hasForm
+            ? step.Dossier.ToDictionary(
+                line => line.Code,
+                _ => new DossierTickRequest(DossierState.Checked, clock.Today)
+            )
+            : [];
+        var request = new CompleteRequest(
+            outcome?.Outcome.Id,
+            hasForm ? WithAnswers(ExampleValues(step, offer, @case, detour is not null)) : null,
+            dossier,
+            detour?.Reason,
+            outcome?.ReturnsTo.FirstOrDefault(),
+            null
+        );
+        var result = await items.CompleteAsync(viewer, new WorkItemKey(@case.Id, item.Id), request);
+        // an optional field that was left empty may be required after all, so retry with all example values
+        return result.IsDone || !hasForm
+            ? result
+            : await items.CompleteAsync(
+                viewer,
+                new WorkItemKey(@case.Id, item.Id),
+                request with
+                {
+                    Data = WithAnswers(JsonNode.Parse(offer.Examples.GetRawText())!.AsObject()),
+                }
+            );
+
+        JsonElement WithAnswers(JsonObject data)
+        {
+            DemoBallots.Adjust(data, @case);
+            if (item.Part == Meeting.Convene)
+            {
+                data[MeetingFields.Time] = DemoTexts.Hour;
+                data[MeetingFields.Place] = DemoTexts.Hall;
+            }
+            foreach (var (field, answer) in answers)
+                data[field] = answer?.DeepClone();
+            return JsonSerializer.SerializeToElement(data);
+        }
+    }
+
+    /// <summary>Returns the example values that an official would enter. Most optional fields stay empty.</summary>
+    private static JsonObject ExampleValues(HumanStep step, Offer offer, CaseState @case, bool isDetour)
+    {
+        var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
+        foreach (var field in step.Fields)
+        {
+            var mayStayEmpty = !step.IsConfirmed || field.Type is FieldType.Text or FieldType.LongText;
+            var isNeeded = field.Required || field.Example is not null || (isDetour && field.RequiredWhen is not null);
+            if (field.ReadOnly || (mayStayEmpty && !isNeeded))
+                data.Remove(field.Id);
+            if (field.Id == step.Deadline?.BreachReason && offer.Late is not null)
+                data[field.Id] = OverdueReason;
+            if (DemoTexts.Of(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
+                data[field.Id] = words;
+        }
+        return data;
+    }
+}

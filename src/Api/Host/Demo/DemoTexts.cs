@@ -1,0 +1,78 @@
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>
+/// Realistic texts for demo fields that have no example in the workflow.
+/// A decision page shows what others wrote, and that should read like the writing of a real office.
+/// </summary>
+internal static class DemoTexts
+{
+    private static readonly string[] Workplaces =
+    [
+        "Trường Tiểu học Mẫu 01",
+        "Trạm Y tế xã Mẫu 01",
+        "Hợp tác xã Chè Mẫu 01",
+        "Ủy ban nhân dân xã Mẫu 01",
+    ];
+
+    public const string Hall = "Nhà văn hóa thôn";
+    public const string Hour = "8 giờ";
+
+    private const string SittingTopics =
+        "Kế hoạch công tác quý I\nChăm lo Tết cho hộ khó khăn\nKết quả sinh hoạt chi bộ tháng 12";
+
+    private static readonly string[] Topics =
+    [
+        "Chuyển đổi số trong sinh hoạt chi bộ",
+        "Giữ gìn vệ sinh, cảnh quan thôn xóm",
+        "Giúp hộ khó khăn phát triển kinh tế",
+        "Nêu gương của người đứng đầu",
+    ];
+
+    private static readonly string[] Conclusions =
+    [
+        "Chi bộ thống nhất các nhiệm vụ đã bàn; đảng viên được phân công báo cáo kết quả tại kỳ họp sau.",
+        "Chi bộ tập trung vận động nhân dân làm đường thôn; chi ủy kiểm tra hằng tuần.",
+        "Chi bộ biểu dương các đồng chí hoàn thành tốt việc được giao; nhắc việc còn chậm.",
+    ];
+
+    private static readonly string[] Comments =
+    [
+        "Phẩm chất tốt, hăng hái với việc của thôn, được bà con tín nhiệm.",
+        "Làm việc có trách nhiệm, chấp hành tốt chủ trương của Đảng; cần mạnh dạn hơn khi phát biểu.",
+        "Gương mẫu, đoàn kết, hoàn thành tốt nhiệm vụ được giao.",
+    ];
+
+    /// <summary>Null where the example will do.</summary>
+    public static string? Of(Field field, CaseState @case) =>
+        field.Type is not (FieldType.Text or FieldType.LongText)
+            ? null
+            : field.Id switch
+            {
+                "residence" => $"Thôn {1 + (DemoTree.Hash(@case.Organisation.Value) % 14)}, xã Mẫu 01",
+                "workplace" => Pick(Workplaces, @case),
+                "place" when @case.Organisation != DemoProvince.Commune => Hall,
+                "certificateNo" => $"{10 + (DemoTree.Hash(@case.Subject.Name[^1]) % 80)}/GCN",
+                "topic" => Pick(Topics, @case),
+                "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => Conclusion(@case),
+                "conclusion" => "Lý lịch rõ ràng; các nơi thẩm tra đều xác nhận đúng như đã khai.",
+                "cellComment" or "comment" => Pick(Comments, @case),
+                "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
+                "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
+                "time" => "8 giờ",
+                "agenda" when @case.Organisation == DemoProvince.Commune => SittingTopics,
+                "agenda" => "Tổng kết nhiệm kỳ; phương hướng nhiệm kỳ mới; bầu chi ủy, bí thư, phó bí thư.",
+                "summary" or "violation" =>
+                    "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
+                _ when @case.Procedure == DemoStory.Discipline && field.Type == FieldType.LongText =>
+                    "Đồng chí nhận khuyết điểm và hứa sửa chữa.",
+                _ => null,
+            };
+
+    public static string Conclusion(CaseState meeting) => Pick(Conclusions, meeting);
+
+    private static string Pick(string[] words, CaseState @case) =>
+        words[DemoTree.Hash(@case.Subject.Name.Sum(letter => letter)) % words.Length];
+}

@@ -1,0 +1,23 @@
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>A repeated request writes nothing, and answers from the rows of the first one. These must be as durable as a commit.</summary>
+internal static class DurableResponses
+{
+    /// <summary>For routes that recognise a repeated request.</summary>
+    public static TBuilder Confirmed<TBuilder>(this TBuilder routes)
+        where TBuilder : IEndpointConventionBuilder => routes.AddEndpointFilter(ConfirmAsync);
+
+    private static async ValueTask<object?> ConfirmAsync(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
+    {
+        var http = call.HttpContext;
+        if (HttpMethods.IsGet(http.Request.Method))
+            return await next(call);
+        var database = http.RequestServices.GetRequiredService<IDatabase>();
+        return await database.ConfirmedAsync(() => next(call).AsTask());
+    }
+}

@@ -1,0 +1,234 @@
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>The result of the first pass over a sheet: its header, its organisation, its last data row and the formats of its columns.</summary>
+public sealed record SheetPlan(
+    int Sheet,
+    string Name,
+    Header Header,
+    FontEncoding Letters,
+    OrganisationId Scope,
+    ImmutableArray<OrganisationId> TitleCells,
+    string? TitleWords
+)
+{
+    /// <summary>The last row that has a date. The rows below it are the signature block.</summary>
+    public int LastRow { get; set; }
+
+    /// <summary>Columns where Excel may have taken the day for the month.</summary>
+    public HashSet<int> SwappedColumns { get; } = [];
+
+    /// <summary>Columns of texts that have the month before the day.</summary>
+    public HashSet<int> MonthFirst { get; } = [];
+
+    /// <summary>Columns of two-digit numbers: years of birth, or ages.</summary>
+    public HashSet<int> TwoDigitColumns { get; } = [];
+    public bool MarksWomen { get; set; }
+    public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(merge => merge.Row);
+
+    public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Letters));
+}
+
+/// <summary>The first pass over the rows below a header. It collects the facts that only a whole column reveals.</summary>
+public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
+{
+    private sealed class DayColumn
+    {
+        public int Swappable,
+            Differing,
+            DatesAfterTwelfth,
+            TextsAfterTwelfth,
+            OtherTexts,
+            AmbiguousTexts,
+            DayFirst,
+            MonthFirst,
+            TwoFigures,
+            Filled;
+        public (string Name, KnownDay Day, Field Field)? Example,
+            TextExample;
+    }
+
+    private readonly Dictionary<int, DayColumn> columns = [];
+
+    public int ExchangedCells { get; private set; }
+    public (string Name, KnownDay Day, Field Field)? Example { get; private set; }
+    public bool MarksFullMembers { get; private set; }
+    public int Rows { get; private set; }
+
+    private static readonly Field[] DayFields =
+    [
+        Field.BirthDate,
+        Field.Male,
+        Field.Female,
+        Field.JoinDate,
+        Field.OfficialDate,
+        Field.DecisionDate,
+    ];
+
+    public void Inspect(TableFileRow row)
+    {
+        Rows++;
+        var header = plan.Header;
+        var filled = 0;
+        var hasDateInDigits = false;
+        var hasDateInWords = false;
+        for (var column = 0; column < row.Width; column++)
+            filled += row[column].IsEmpty ? 0 : 1;
+        var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);
+        foreach (var field in DayFields)
+        {
+            if (
+                header[field] is not (>= 0 and var column)
+                || row[column] is not { IsEmpty: false, Kind: not CellKind.Error } cell
+            )
+                continue;
+            var text = cell.Kind == CellKind.Day ? "" : plan.Text(cell);
+            if (field == Field.Female && cell.Kind != CellKind.Day && MemberWords.IsMark(text))
+            {
+                plan.MarksWomen = true;
+                continue;
+            }
+            var isDay = Count(column, cell, text, field, name);
+            hasDateInWords |= isDay && text.Any(char.IsLetter);
+            hasDateInDigits |=
+                (isDay && !text.Any(char.IsLetter)) || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
+            MarksFullMembers |= isDay && field == Field.OfficialDate;
+        }
+        if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
+            MarksFullMembers |= MemberWords.State(plan.Text(row[state])) is { State: not null };
+        // the last person in a list may have no dates, but still has a row number
+        var continuesList =
+            plan.LastRow == row.Number - 1
+            && plan.LastRow > header.LastRow
+            && name.Length > 0
+            && header[Field.Order] is >= 0 and var order
+            && int.TryParse(row[order].Text, out _)
+            && !OrganisationNames.IsName(name)
+            && !RowWords.IsSum(name);
+        if ((hasDateInDigits && (name.Length > 0 || filled > 2)) || (hasDateInWords && filled > 2) || continuesList)
+            plan.LastRow = row.Number;
+    }
+
+    private bool Count(int number, in Cell cell, string text, Field field, string name)
+    {
+        if (!columns.TryGetValue(number, out var column))
+            columns[number] = column = new DayColumn();
+        column.Filled++;
+        if (text.Length == 2 && text.All(char.IsAsciiDigit))
+            column.TwoFigures++;
+        ImmutableArray<KnownDay>? days =
+            cell.Kind == CellKind.Day
+                ? DateParser.OfNumber(cell.Number, cell.Shown) is { } known
+                    ? [known]
+                    : null
+                : DateParser.Of(text, today);
+        if (days is not [var day, ..])
+        {
+            if (cell.Kind == CellKind.Day || DateParser.MonthFirst(text, today) is null)
+                return false;
+            column.MonthFirst++;
+            return true;
+        }
+        MarksFullMembers |= field == Field.JoinDate && days.Value.Length > 1;
+        if (day.Part != KnownPart.Day)
+            return true;
+        if (cell.Kind != CellKind.Day)
+        {
+            if (day.First.Day > 12 && DateParser.IsNumeric(text))
+                column.DayFirst++;
+            // a date whose first number could not be a month stayed text in Excel
+            if (day.First.Day > 12)
+                column.TextsAfterTwelfth++;
+            else if (text.Any(letter => !char.IsAsciiDigit(letter)))
+            {
+                column.OtherTexts++;
+                if (day.First.Day != day.First.Month && DateParser.IsNumeric(text))
+                {
+                    column.AmbiguousTexts++;
+                    column.TextExample ??= (name, day, field);
+                }
+            }
+        }
+        else if (day.First.Day > 12)
+            column.DatesAfterTwelfth++;
+        else
+        {
+            column.Swappable++;
+            if (day.First.Day == day.First.Month)
+                return true;
+            column.Differing++;
+            column.Example ??= (name, day, field);
+        }
+        return true;
+    }
+
+    /// <summary>
+    /// One program wrote all days of a file. If some can only have the month first and none can only have the day first,
+    /// every column is read with the month first, and the office is asked once.
+    /// </summary>
+    public static void AgreeOnOrder(IReadOnlyCollection<ColumnSurvey> sheets)
+    {
+        var all = sheets.SelectMany(sheet => sheet.columns.Values).ToArray();
+        var hasMonthFirst = all.Any(column => column.MonthFirst > 0);
+        var hasDayFirst = all.Any(column => column.DayFirst > 0);
+        // without a day that can be read both ways there is nothing to ask, and a lone odd day stays an error
+        var canAsk = all.Any(column => column.TextExample is not null);
+        if (!hasMonthFirst || hasDayFirst || !canAsk)
+            return;
+        foreach (var sheet in sheets)
+            sheet.ReadMonthFirst();
+    }
+
+    private void ReadMonthFirst()
+    {
+        foreach (var (number, column) in columns)
+        {
+            if (!plan.MonthFirst.Add(number))
+                continue;
+            ExchangedCells += column.MonthFirst + column.AmbiguousTexts;
+            Example ??= column.TextExample;
+        }
+    }
+
+    public void End(IReadOnlyList<Merge> merges)
+    {
+        plan.Merges = merges
+            .Where(merge => merge.LastRow > merge.Row && merge.Row > plan.Header.LastRow)
+            .ToLookup(merge => merge.Row);
+        foreach (var (number, column) in columns)
+        {
+            if (
+                column is
+                { DatesAfterTwelfth: 0, OtherTexts: 0, Swappable: >= 3, TextsAfterTwelfth: >= 3, Differing: > 0 }
+            )
+            {
+                plan.SwappedColumns.Add(number);
+                ExchangedCells += column.Differing;
+                // prefer a birth date as the example, because it helps the user most to answer
+                if (
+                    Example is null
+                    || (column.Example!.Value.Field <= Field.Female && Example.Value.Field > Field.Female)
+                )
+                    Example = column.Example;
+            }
+            // Excel converted the values that it could read with day and month swapped, and left the others as text
+            if (column is { TextsAfterTwelfth: 0, DatesAfterTwelfth: 0, MonthFirst: >= 3 })
+            {
+                plan.MonthFirst.Add(number);
+                plan.SwappedColumns.Add(number);
+                ExchangedCells += column.MonthFirst + column.AmbiguousTexts + column.Differing;
+                Example ??= column.TextExample ?? column.Example;
+            }
+            if (
+                column.TwoFigures == column.Filled
+                && (
+                    number == plan.Header[Field.BirthDate]
+                    || number == plan.Header[Field.Male]
+                    || number == plan.Header[Field.Female]
+                )
+            )
+                plan.TwoDigitColumns.Add(number);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+using System.Collections.Frozen;
+using Procedures.Organisations.Matching;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>What a column of a list can be.</summary>
+public enum Field
+{
+    Unknown,
+    Order,
+    Remark,
+
+    // of both lists
+    Name,
+
+    // of members
+    FamilyName,
+    GivenName,
+    BirthDate,
+    Male,
+    Female,
+    Cell,
+    CellCode,
+    JoinDate,
+    OfficialDate,
+    DecisionDate,
+    State,
+    PersonalId,
+    CardNumber,
+    MemberNumber,
+    Sex,
+    Ethnicity,
+    Post,
+    Email,
+
+    // of organisations
+    NameEn,
+    Code,
+    Parent,
+    Type,
+    Kind,
+    Area,
+    Flags,
+    Founded,
+    Members,
+}
+
+/// <summary>
+/// The column titles that offices use, compared without diacritics, case and punctuation.
+/// If two columns mean the same field, the title that is listed first below wins.
+/// </summary>
+internal static class ColumnTitles
+{
+    private static readonly FrozenDictionary<string, (Field Field, int Rank)> OfMembers = Table(
+        (Field.Order, "STT|TT|Số TT|Số thứ tự|No"),
+        (Field.Remark, "Ghi chú"),
+        (
+            Field.Name,
+            "Họ và tên|Họ tên|Họ và tên khai sinh|Họ tên khai sinh|Họ và tên đảng viên|Họ tên đảng viên|Họ, chữ đệm và tên|Họ, chữ đệm và tên khai sinh|Họ đệm và tên|Tên đảng viên"
+        ),
+        (Field.FamilyName, "Họ đệm|Họ và chữ đệm|Họ, chữ đệm|Họ và đệm|Họ và tên đệm|Họ"),
+        (Field.GivenName, "Tên"),
+        (
+            Field.BirthDate,
+            "Ngày sinh|Ngày, tháng, năm sinh|Ngày tháng năm sinh|Sinh ngày|Ngày/tháng/năm sinh|Năm sinh|NTNS"
+        ),
+        (Field.Male, "Ngày sinh Nam|Ngày, tháng, năm sinh Nam|Năm sinh Nam|Giới tính Nam|Nam"),
+        (Field.Female, "Ngày sinh Nữ|Ngày, tháng, năm sinh Nữ|Năm sinh Nữ|Giới tính Nữ|Nữ|Là nữ"),
+        (
+            Field.Cell,
+            "Chi bộ|Chi bộ đang sinh hoạt|Chi bộ sinh hoạt|Sinh hoạt tại chi bộ|Tên chi bộ|Thuộc chi bộ|Nơi sinh hoạt|Nơi đang sinh hoạt|Đơn vị sinh hoạt|Tổ chức đảng đang sinh hoạt|Đơn vị"
+        ),
+        (Field.CellCode, "Mã chi bộ|Mã tổ chức đảng|Mã TCĐ|Mã đơn vị"),
+        (
+            Field.JoinDate,
+            "Ngày vào Đảng|Ngày kết nạp|Ngày vào Đảng (dự bị)|Ngày vào Đảng, ngày chính thức|Ngày kết nạp, ngày chính thức|Ngày vào Đảng dự bị, chính thức|Ngày kết nạp Đảng|Ngày kết nạp vào Đảng|"
+                + "Ngày, tháng, năm vào Đảng|Ngày vào Đảng Cộng sản Việt Nam|Ngày vào ĐCSVN|Ngày vào Đảng Kết nạp|Vào Đảng|Vào Đảng Dự bị|Ngày dự bị|Năm vào Đảng"
+        ),
+        (
+            Field.OfficialDate,
+            "Ngày chính thức|Ngày vào Đảng (chính thức)|Ngày, tháng, năm vào Đảng Chính thức|Ngày công nhận|Ngày công nhận chính thức|Ngày công nhận đảng viên chính thức|Ngày chuyển chính thức|"
+                + "Ngày kết nạp Chính thức|Vào Đảng Chính thức|Chính thức"
+        ),
+        (Field.DecisionDate, "Ngày quyết định kết nạp|Ngày QĐ kết nạp|Ngày quyết định|Ngày QĐ"),
+        (Field.State, "Trạng thái|Tình trạng|Loại đảng viên|Trạng thái đảng viên|Tình trạng sinh hoạt|Diện đảng viên"),
+        (
+            Field.PersonalId,
+            "Số định danh cá nhân|Số định danh|Mã định danh cá nhân|Số CCCD|CCCD|Số căn cước|Số căn cước công dân|Căn cước công dân|Căn cước|CMND/CCCD|Số CMND/CCCD|CCCD/CMND|Số CCCD/CMND|Số định danh cá nhân/CCCD|"
+                + "Số CMND|CMND"
+        ),
+        (Field.CardNumber, "Số thẻ đảng viên|Số thẻ ĐV|Số TĐV|Số thẻ Đảng|Thẻ đảng viên|Số thẻ"),
+        (Field.MemberNumber, "Số lý lịch|Số lý lịch đảng viên|Số LL|Số LLĐV"),
+        (Field.Sex, "Giới tính|Nam/Nữ|Phái"),
+        (Field.Ethnicity, "Dân tộc"),
+        (
+            Field.Post,
+            "Chức vụ trong Đảng|Chức vụ Đảng|Chức vụ đảng hiện nay|Chức danh trong Đảng|Chức vụ trong cấp ủy|Chức danh|Chức vụ"
+        ),
+        (Field.Email, "Thư điện tử|Email|E-mail|Địa chỉ email|Địa chỉ thư điện tử|Hộp thư điện tử")
+    );
+
+    private static readonly FrozenDictionary<string, (Field Field, int Rank)> OfOrganisations = Table(
+        (Field.Order, "STT|TT|Số TT|Số thứ tự|No"),
+        (Field.Remark, "Ghi chú"),
+        (
+            Field.Name,
+            "Tên tổ chức đảng|Tổ chức đảng|Tên TCĐ|Đảng bộ/chi bộ|Đảng bộ, chi bộ|Tên đảng bộ, chi bộ|Tên đơn vị"
+        ),
+        (Field.NameEn, "Tên tiếng Anh"),
+        (Field.Code, "Mã tổ chức đảng|Mã TCĐ|Mã đơn vị|Mã chi bộ|Mã"),
+        (
+            Field.Parent,
+            "Trực thuộc (mã)|Mã cấp trên|Mã tổ chức đảng cấp trên|Trực thuộc|Tổ chức đảng cấp trên|Đảng bộ cấp trên|Cấp trên"
+        ),
+        (Field.Type, "Loại hình|Loại tổ chức|Loại hình tổ chức|Loại tổ chức đảng"),
+        (Field.Kind, "Loại hình cơ sở|Khối"),
+        (Field.Area, "Khu vực"),
+        (Field.Flags, "Đặc điểm"),
+        (Field.Founded, "Ngày thành lập|Ngày QĐ thành lập|Ngày quyết định thành lập"),
+        (Field.Members, "Số đảng viên|Tổng số đảng viên|Số lượng đảng viên|Tổng số ĐV|Số ĐV")
+    );
+
+    /// <summary>Returns the field that a title means and the rank of the match. 0 is the best match.</summary>
+    public static (Field Field, int Rank) Of(string title, ListKind kind)
+    {
+        var table = kind == ListKind.Members ? OfMembers : OfOrganisations;
+        if (
+            !table.TryGetValue(CellText.Key(title), out var found)
+            && title.IndexOf('(', StringComparison.Ordinal) is > 0 and var bracket
+        )
+            table.TryGetValue(CellText.Key(title[..bracket]), out found);
+        // without diacritics "Năm" would match "Nam"
+        return found.Field == Field.Male && title.EndsWith("năm", StringComparison.OrdinalIgnoreCase) ? default : found;
+    }
+
+    private static FrozenDictionary<string, (Field, int)> Table(params (Field Field, string Titles)[] fields)
+    {
+        var table = new Dictionary<string, (Field, int)>();
+        foreach (var (field, titles) in fields)
+        foreach (var (rank, title) in titles.Split('|').Index())
+            table.TryAdd(CellText.Key(title), (field, rank));
+        return table.ToFrozenDictionary();
+    }
+}

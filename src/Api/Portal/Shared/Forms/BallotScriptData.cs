@@ -1,0 +1,36 @@
+using Procedures.Api.Application.Forms;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>The data that the page's script needs to show the result of a ballot while its votes are typed.</summary>
+internal static class BallotScriptData
+{
+    public static string Of(BallotView ballot, Language language)
+    {
+        return JsonSerializer.Serialize(
+            new
+            {
+                needed = ballot.Needed,
+                present = ballot.PresentNeeded,
+                grades = ballot.Grades.Select(grade => new
+                {
+                    id = grade.Id,
+                    label = ballot.IsMixed && !grade.Decides
+                        ? $"{grade.Short}{language.Say(", đề nghị cấp trên", ", proposed")}"
+                        : grade.Short,
+                    needed = grade.Needed,
+                    sum = grade.Sum,
+                }),
+                words = new
+                {
+                    empty = language.Say("chưa nhập", "not entered"),
+                    sum = language.Say("Cộng được {sum}, phải bằng {valid}", "adds up to {sum}, must be {valid}"),
+                    added = language.Say("cộng dồn {sum}", "added up {sum}"),
+                    none = language.Say($"Không {ballot.One} nào đạt", $"No {ballot.One} reached"),
+                    few = language.Say("Không đủ điều kiện họp", "No quorum"),
+                },
+            },
+            JsonSerializerOptions.Web
+        );
+    }
+}

@@ -1,0 +1,49 @@
+using Procedures.Api.Application.Forms;
+using Procedures.Steps;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>A stored value as an input holds it.</summary>
+public static class FormJson
+{
+    public static string ToText(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.String => value.GetString() ?? "",
+            JsonValueKind.Number => value.GetRawText(),
+            JsonValueKind.True => "true",
+            JsonValueKind.False => "false",
+            _ => "",
+        };
+
+    /// <summary>A number gets a decimal comma: the form would read 7.125 as thousands.</summary>
+    public static string ToInputText(FieldView field, JsonElement value) =>
+        field.Type == FieldType.Number && value.ValueKind == JsonValueKind.Number
+            ? ToText(value).Replace('.', ',')
+            : ToText(value);
+
+    /// <summary>A list with an empty row has content: somebody has added that row.</summary>
+    public static bool HasContent(JsonElement? value) =>
+        value switch
+        {
+            null => false,
+            { ValueKind: JsonValueKind.Array } rows => rows.GetArrayLength() > 0,
+            { ValueKind: JsonValueKind.Object } parts => parts.EnumerateObject().Any(),
+            { } plain => ToText(plain).Length > 0,
+        };
+
+    /// <summary>Compares single values, or lists of them, as an input holds them: 20 equals "20".</summary>
+    public static bool AreSame(JsonElement? left, JsonElement? right) =>
+        left is { } first
+        && right is { } second
+        && Items(first).Select(ToText).SequenceEqual(Items(second).Select(ToText));
+
+    public static IEnumerable<JsonElement> Items(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Array ? value.EnumerateArray() : new[] { value };
+
+    /// <summary>A property as plain text; empty if the row does not have it.</summary>
+    public static string TextAt(JsonElement? row, string name) => Property(row, name) is { } value ? ToText(value) : "";
+
+    public static JsonElement? Property(JsonElement? row, string name) =>
+        row is { ValueKind: JsonValueKind.Object } known && known.TryGetProperty(name, out var value) ? value : null;
+}

@@ -1,0 +1,43 @@
+using Procedures.Api.Application.Forms;
+using Procedures.Steps;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>Turns what was typed into a form that is no longer open into text, so that the user can copy it elsewhere.</summary>
+internal static class InputSummary
+{
+    public static IReadOnlyList<FieldView> Of(IReadOnlyList<FieldView> fields, JsonElement typed, Language language) =>
+        [
+            .. fields.Select(field =>
+                field with
+                {
+                    Value = FormJson.Property(typed, field.Id),
+                    ValueWords = FormJson.Property(typed, field.Id) is { } value ? Words(field, value, language) : null,
+                }
+            ),
+        ];
+
+    private static string Words(FieldView field, JsonElement value, Language language) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.Array => string.Join(
+                "; ",
+                value.EnumerateArray().Select(item => Words(field, item, language))
+            ),
+            JsonValueKind.Object => string.Join(
+                ", ",
+                (field.Fields ?? [])
+                    .Select(column =>
+                        FormJson.Property(value, column.Id) is { } part ? Words(column, part, language) : ""
+                    )
+                    .Where(words => words.Length > 0)
+            ),
+            JsonValueKind.True => language == Language.English ? "Yes" : "Có",
+            JsonValueKind.False => language == Language.English ? "No" : "Không",
+            _ => Plain(field, FormJson.ToText(value)),
+        };
+
+    private static string Plain(FieldView field, string text) =>
+        field.Options?.FirstOrDefault(option => option.Id == text)?.Label
+        ?? (field.Type == FieldType.Date && PostedForm.ParseDate(text) is { } day ? day.Print() : text);
+}

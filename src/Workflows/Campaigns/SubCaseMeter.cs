@@ -1,0 +1,134 @@
+using Procedures.Definitions;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Campaigns;
+
+/// <summary>Measures the progress of a sub-case. Restricted data is never counted.</summary>
+internal static class SubCaseMeter
+{
+    /// <param name="secret">steps of the sub-case that are restricted</param>
+    /// <param name="completed">the step that has just been completed; null: none was</param>
+    public static SubCaseProgress Of(
+        Campaign campaign,
+        CaseState @case,
+        ImmutableHashSet<string> secret,
+        IValues values,
+        string? completed
+    )
+    {
+        var before = @case.Parent?.Progress;
+        var closing = ClosingReasons.Of(@case);
+        var meetsGoal = campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished;
+        // A closing in bulk makes no case done. It also takes nothing from a case that was done before its last steps.
+        var done = closing is null ? meetsGoal : before?.Done is not null;
+        ImmutableArray<MilestoneDay> days =
+        [
+            .. campaign.Milestones.Select(milestone => Applies(milestone) ? Of(milestone, @case, values) : default),
+        ];
+        return new SubCaseProgress(
+            days.All(day => day == default) ? [] : days,
+            done ? before?.Done ?? @case.ClosedAt?.Day ?? @case.EventDate : null,
+            Result()
+        )
+        {
+            Structure = done
+                ? StructureMark.Of(campaign.Structure, Holds, people =>
+                    ReadsSecret(people.References) ? 0 : people.Of(values).Whole ?? 0
+                )
+                : 0,
+            UndoneBy = done ? null : UndoneBy(),
+            Shown = campaign is { Table: null, Told.IsEmpty: true }
+                ? null
+                : Shown(
+                    [.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told],
+                    path => IsSecret(path) ? Value.Empty : values.At(path)
+                ),
+        };
+
+        bool Applies(Milestone milestone) =>
+            Campaign.IsOf(milestone.Of, @case.Procedure)
+            && !RevealsSecret(milestone)
+            && (milestone.When is null || Holds(milestone.When))
+            && (milestone.Unless is null || !Holds(milestone.Unless));
+
+        bool RevealsSecret(Milestone milestone) =>
+            !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || ReadsSecret(milestone.Due?.References ?? []));
+
+        string? UndoneBy()
+        {
+            if (before?.Done is null)
+                return before?.UndoneBy;
+            return completed is not null && !IsSecret(completed) ? completed : null;
+        }
+
+        string? Result()
+        {
+            if (closing is not null)
+                return done ? before!.Result : closing;
+            if (campaign.Results.IsEmpty)
+                return @case.Outcome;
+            var result = campaign.Results.FirstOrDefault(candidate =>
+                Campaign.IsOf(candidate.Of, @case.Procedure) && Holds(candidate.When)
+            );
+            return result is null ? null : ResultKey.Of(result.Id, Group());
+        }
+
+        string? Group() =>
+            campaign.Group is { } group && !ReadsSecret(group.References) ? group.Of(values).Print() : null;
+
+        bool IsSecret(string path) =>
+            !secret.IsEmpty
+            && secret.Contains(
+                (
+                    path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path
+                ).Split('.')[0]
+            );
+        bool ReadsSecret(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
+        bool Holds(Condition test) => (secret.IsEmpty || !ReadsSecret(test.References)) && test.Holds(values);
+    }
+
+    private static JsonElement? Shown(ImmutableArray<UnitColumn> columns, Func<string, Value> at)
+    {
+        var shown = new JsonObject();
+        foreach (var column in columns)
+            if (at(column.Of) is { YesNo: not false } value && value.ToJson() is { } json)
+                shown[column.Id] = json;
+        return shown.Count == 0 ? null : JsonSerializer.SerializeToElement(shown, CaseJson.Options);
+    }
+
+    private static MilestoneDay Of(Milestone milestone, CaseState @case, IValues values)
+    {
+        DateOnly? reached = null;
+        foreach (var target in milestone.Reached)
+            if (ReachedOn(target, @case, values) is { } day && !(reached <= day))
+                reached = day;
+        // A closed case cannot become late any more. A lapsed one keeps what it has missed, so that closing it improves no figure.
+        var isReleased = @case.IsClosed && ClosingReasons.Of(@case) != ClosingReasons.Lapsed;
+        return new(reached is null && isReleased ? null : DueOf(milestone, values), reached);
+    }
+
+    private static DateOnly? DueOf(Milestone milestone, IValues values)
+    {
+        try
+        {
+            return milestone.Due?.Of(values).Day;
+        }
+        catch (RuleFaultException)
+        {
+            // a rule that has no value on that day must not make the case late or block it
+            return null;
+        }
+    }
+
+    private static DateOnly? ReachedOn(string reached, CaseState @case, IValues values)
+    {
+        if (reached.StartsWith(Milestone.Opened, StringComparison.Ordinal))
+            return values.At(reached).Day;
+        var dot = reached.IndexOf('.', StringComparison.Ordinal);
+        var visit = @case.Visits.GetValueOrDefault(dot < 0 ? reached : reached[..dot]);
+        return visit is { Lapsed: false } && (dot < 0 || visit.Outcome == reached[(dot + 1)..])
+            ? visit.EventDate
+            : null;
+    }
+}

@@ -1,0 +1,162 @@
+using Procedures.Deadlines;
+using Procedures.Steps;
+
+namespace Procedures.Definitions;
+
+/// <summary>Reads how long a step may take.</summary>
+internal static class DeadlineReader
+{
+    /// <summary>Longer than any deadline that an office sets, and short enough that the due date is always a valid date.</summary>
+    private const int MaxAmount = 1000,
+        MaxReminders = 12;
+
+    private const int MaxNoteLength = 1000;
+
+    public static StepDeadline? Read(Source source)
+    {
+        if (!source.IsObject)
+            return null;
+        var starts = source["when"]
+            .Items.Select(item =>
+                item["when"].Condition is { } when && item["from"].Term is { } from ? new ChosenStart(when, from) : null
+            )
+            .OfType<ChosenStart>();
+        var rule = source["rule"].Text is { Length: > 0 } named ? named : null;
+        var deadline = new StepDeadline(
+            rule,
+            source["from"].Term,
+            [.. starts],
+            source["due"].Term,
+            source["statutory"].Flag,
+            source["ladder"].Text is { Length: > 0 } ladder ? ladder : null,
+            source["breachReason"].Text
+        )
+        {
+            Lasts = [.. source["lasts"].Items.Select(Length).OfType<ChosenLength>()],
+            Remind = Days(source["remind"]),
+            Schedule = Schedule(source["schedule"]),
+        };
+        if (deadline is { Rule: null, Due: null } && !source["lasts"].Items.Any())
+            source.Error(
+                "Thời hạn chưa có độ dài: nhập số ngày, chọn một quy định hoặc đặt một ngày.",
+                "The deadline has no length: type a number of days, choose a rule or set a day."
+            );
+        if (!source["lasts"].IsNothing && deadline is not { Rule: null, Due: null })
+            source["lasts"].Error("Thời hạn có hai độ dài; chỉ giữ một.", "The deadline has two lengths; keep one.");
+        return deadline;
+    }
+
+    private static ChosenLength? Length(Source source)
+    {
+        if (source["amount"].Whole is not (> 0 and <= MaxAmount and var amount))
+        {
+            source["amount"]
+                .Error(
+                    $"Độ dài là số nguyên từ 1 đến {MaxAmount}.",
+                    $"The length is a whole number from 1 to {MaxAmount}."
+                );
+            return null;
+        }
+        return Unit(source["unit"]) is { } unit
+            ? new ChosenLength(source["when"].Condition, new Duration(amount, unit))
+            : null;
+    }
+
+    private static DeadlineUnit? Unit(Source source)
+    {
+        var name = source.Text;
+        foreach (var known in Enum.GetValues<DeadlineUnit>())
+            if (JsonNamingPolicy.KebabCaseLower.ConvertName(known.ToString()) == name)
+                return known;
+        source.Error(
+            "Chọn đơn vị: ngày làm việc, ngày, tháng hoặc năm.",
+            "Choose the unit: working days, days, months or years."
+        );
+        return null;
+    }
+
+    /// <summary>Reads reminder rows in the order of the file. A faulty row keeps its place, so that checks can point at the others.</summary>
+    public static ImmutableArray<LadderRung>? Schedule(Source source)
+    {
+        if (source.IsNothing)
+            return null;
+        if (source.Items.Count() > MaxReminders)
+            source.Error(
+                $"Một thời hạn có nhiều nhất {MaxReminders} lần nhắc.",
+                $"A deadline has {MaxReminders} reminders at most."
+            );
+        return [.. source.Items.Take(MaxReminders).Select(Row)];
+    }
+
+    private static LadderRung Row(Source source)
+    {
+        var unit = source["unit"].IsNothing ? null : Unit(source["unit"]);
+        return new(
+            Offset(source["offset"]),
+            unit ?? DeadlineUnit.WorkingDays,
+            source["to"].Texts,
+            Repeat(source["repeat"])
+        )
+        {
+            OnDay = DayOfMonth(source["onDay"]),
+            Note = Note(source["note"]),
+        };
+    }
+
+    private static int Offset(Source source)
+    {
+        if (source.Whole is >= -MaxAmount and <= MaxAmount and var offset)
+            return offset;
+        source.Error(
+            $"Nhập số ngày nhắc trước hoặc sau hạn: số nguyên, không quá {MaxAmount}.",
+            $"Enter the days before or after the due day: a whole number up to {MaxAmount}."
+        );
+        return 0;
+    }
+
+    private static int? DayOfMonth(Source source)
+    {
+        if (source.IsNothing || source.Whole is >= 1 and <= 31)
+            return source.Whole;
+        source.Error("Ngày trong tháng là số từ 1 đến 31.", "The day of the month is a number from 1 to 31.");
+        return null;
+    }
+
+    private static string? Repeat(Source source)
+    {
+        var text = source.Text;
+        if (text is null || LadderRepeat.TryParse(text) is { Every.Amount: <= MaxAmount })
+            return text;
+        source.Error("Cách nhắc lại không đọc được.", "Write the repetition as “5 working-days digest”.");
+        return null;
+    }
+
+    /// <summary>A sentence that is typed in one language only serves both.</summary>
+    private static Text? Note(Source source)
+    {
+        var vietnamese = (source.IsObject ? source["vi"] : source).Text?.Trim() ?? "";
+        var english = source["en"].Text?.Trim() ?? "";
+        if (Math.Max(vietnamese.Length, english.Length) > MaxNoteLength)
+            source.Error(
+                $"Lời nhắc dài quá {MaxNoteLength} ký tự.",
+                $"The sentence is longer than {MaxNoteLength} characters."
+            );
+        if (vietnamese.Length == 0)
+            return english.Length == 0 ? null : new Text(english);
+        return new Text(vietnamese, english.Length == 0 ? null : english);
+    }
+
+    private static ImmutableArray<int>? Days(Source source)
+    {
+        if (source.IsNothing)
+            return null;
+        ImmutableArray<int?> offsets = [.. source.Items.Select(day => day.Whole)];
+        if (offsets.Length <= MaxReminders && offsets.All(day => day is >= -MaxAmount and <= MaxAmount))
+            return [.. offsets.OfType<int>().Distinct().Order()];
+        source.Error(
+            $"Ngày nhắc là số ngày làm việc trước hoặc sau hạn, nhiều nhất {MaxReminders} lần.",
+            $"Reminders are working days before or after the due day, {MaxReminders} at most."
+        );
+        return null;
+    }
+}

@@ -1,0 +1,128 @@
+using Procedures.Steps;
+
+namespace Procedures.Definitions;
+
+/// <summary>Makes the typed view of a form's fields.</summary>
+internal static class FieldReader
+{
+    public static ImmutableArray<Field> Fields(Source source) => Fields(source, []);
+
+    /// <summary>Reads the custom fields. A field with the id of one of the kind's own fields need not repeat its type and label.</summary>
+    public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> builtIn) =>
+        [.. source.Items.Select(item => Read(item, builtIn))];
+
+    /// <summary>The kind's own fields in front of the custom ones; a custom field of the same id adds its properties to the kind's.</summary>
+    public static ImmutableArray<Field> WithBuiltIn(ImmutableArray<Field> builtIn, ImmutableArray<Field> custom) =>
+        [
+            .. builtIn.Select(field =>
+                custom.FirstOrDefault(candidate => candidate.Id == field.Id) is { } overrides
+                    ? Merged(field, overrides)
+                    : field
+            ),
+            .. custom.Where(candidate => builtIn.All(field => field.Id != candidate.Id)),
+        ];
+
+    /// <summary>
+    /// Adds the custom fields to the kind's parts. A field with the id of a part's own field goes to that part. Any other field goes to the
+    /// part that it names, or else to the last part.
+    /// </summary>
+    public static ImmutableArray<Part> Parts(ImmutableArray<Part> builtIn, ImmutableArray<Field> custom)
+    {
+        return [.. builtIn.Select(part => part with { Fields = WithBuiltIn(part.Fields, CustomFieldsOf(part)) })];
+
+        ImmutableArray<Field> CustomFieldsOf(Part part) => [.. custom.Where(field => BelongsTo(part, field))];
+        bool BelongsTo(Part part, Field field) =>
+            builtIn.Any(other => Has(other, field)) ? Has(part, field) : (field.Part ?? builtIn[^1].Id) == part.Id;
+    }
+
+    private static bool Has(Part part, Field field) => part.Fields.Any(builtIn => builtIn.Id == field.Id);
+
+    private static Field Merged(Field builtIn, Field custom) =>
+        custom with
+        {
+            Type = builtIn.Type,
+            Required = builtIn.Required || custom.Required,
+            Help = custom.Help ?? builtIn.Help,
+            Options = custom.Options.IsEmpty ? builtIn.Options : custom.Options,
+            OptionsFrom = custom.OptionsFrom ?? builtIn.OptionsFrom,
+            Min = custom.Min ?? builtIn.Min,
+            Max = custom.Max ?? builtIn.Max,
+            Whole = builtIn.Whole || custom.Whole,
+            MinItems = custom.MinItems ?? builtIn.MinItems,
+            MaxItems = custom.MaxItems ?? builtIn.MaxItems,
+            Fields = custom.Fields.IsEmpty ? builtIn.Fields : custom.Fields,
+            Scores = custom.Scores ?? builtIn.Scores,
+            NotBefore = [.. builtIn.NotBefore, .. custom.NotBefore],
+            NotAfter = [.. builtIn.NotAfter, .. custom.NotAfter],
+            Future = builtIn.Future || custom.Future,
+            RequiredWhen = custom.RequiredWhen ?? builtIn.RequiredWhen,
+            ShownWhen = custom.ShownWhen ?? builtIn.ShownWhen,
+            Prefill = custom.Prefill ?? builtIn.Prefill,
+            Example = custom.Example ?? builtIn.Example,
+            ReadOnly = builtIn.ReadOnly || custom.ReadOnly,
+            Private = builtIn.Private || custom.Private,
+        };
+
+    private static Field Read(Source source, ImmutableArray<Field> builtIn)
+    {
+        var id = source["id"].RequiredText("id");
+        var builtInField = builtIn.FirstOrDefault(field => field.Id == id);
+        var type = builtInField is not null && source["type"].IsNothing ? builtInField.Type : Type(source["type"]);
+        var label = builtInField is not null && source["vi"].IsNothing ? builtInField.Label : source.Label(id);
+        return new Field(id, type, label)
+        {
+            Required = source["required"].Flag,
+            Help = source["help"].Words(),
+            Options = [.. source["options"].Items.Select(Option)],
+            OptionsFrom = source["optionsFrom"].Text,
+            Min = source["min"].Number,
+            Max = source["max"].Number,
+            Whole = source["whole"].Flag,
+            MinItems = source["minItems"].Whole,
+            MaxItems = source["maxItems"].Whole,
+            Fields = Fields(source["fields"]),
+            Scores = type == FieldType.Scores ? Scores.Read(source) : null,
+            NotBefore = source["notBefore"].TermList,
+            NotAfter = source["notAfter"].TermList,
+            Future = source["future"].Flag,
+            RequiredWhen = source["requiredWhen"].Condition,
+            ShownWhen = source["shownWhen"].Condition,
+            Prefill = source["prefill"].Term,
+            For = source["for"].Texts,
+            Example = Example(source["example"], type),
+            ReadOnly = source["readOnly"].Flag,
+            Private = source["private"].Flag,
+            Identity = source["identity"].Flag,
+            Unique = source["unique"].Flag,
+            Key = source["key"].Flag,
+            Part = source["part"].Text,
+        };
+    }
+
+    /// <summary>Reads a field's example. For a repeat, <c>{"rows": 2}</c> gives the number of rows.</summary>
+    private static Term? Example(Source source, FieldType type) =>
+        type == FieldType.Repeat && source["rows"].Json is { ValueKind: JsonValueKind.Number } rows
+            ? new LiteralTerm(rows.Clone())
+            : source.Term;
+
+    private static FieldOption Option(Source source)
+    {
+        var id = source.IsObject ? source["id"].RequiredText("id") : source.Text ?? "";
+        return new FieldOption(id, source.IsObject ? source.Label(id) : new Text(id));
+    }
+
+    private static FieldType Type(Source source)
+    {
+        var text = source.RequiredText("type");
+        foreach (var type in Enum.GetValues<FieldType>())
+            if (FieldKind.IdOf(type) == text)
+                return type;
+        var known = string.Join(", ", Enum.GetValues<FieldType>().Select(FieldKind.IdOf));
+        if (text.Length > 0)
+            source.Error(
+                $"Không có loại trường “{text}”. Có các loại: {known}.",
+                $"There is no type of field “{text}”. The types are: {known}."
+            );
+        return FieldType.Text;
+    }
+}

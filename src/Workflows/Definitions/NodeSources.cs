@@ -1,0 +1,76 @@
+using Procedures.Steps;
+
+namespace Procedures.Definitions;
+
+/// <summary>The activities of a workflow as JSON, used to find which of them another version has changed.</summary>
+internal readonly record struct NodeSources(JsonElement Activities)
+{
+    /// <summary>Properties that may change without changing what a node asks for and does.</summary>
+    private static readonly string[] IgnoredProperties =
+    [
+        "metadata",
+        "nodeId",
+        "name",
+        "version",
+        "customProperties",
+        "en",
+        "instructions",
+        "who",
+        "deadline",
+        "reminders",
+    ];
+
+    private static readonly string[] WordsOfPaper = ["html", "wording"];
+
+    /// <summary>The ids of the nodes that the next version has dropped, and of the steps whose forms it has changed.</summary>
+    public static ImmutableArray<string> ChangedNodeIds(Definition version, Definition next)
+    {
+        var before = version.Sources.ById();
+        var after = next.Sources.ById();
+        var redrawn = version.Nodes.Values.Where(node =>
+            !next.Nodes.ContainsKey(node.Id) || node is HumanStep && !IsSame(node.Id)
+        );
+        return [.. redrawn.Select(node => node.Id).Order(StringComparer.Ordinal)];
+
+        bool IsSame(string id) =>
+            before.TryGetValue(id, out var oldNode)
+            && after.TryGetValue(id, out var newNode)
+            && AreEquivalent(oldNode, newNode);
+    }
+
+    /// <summary>Whether both versions have the same nodes, and each asks for and does the same.</summary>
+    public static bool AreSame(Definition version, Definition next)
+    {
+        var before = version.Sources.ById();
+        var after = next.Sources.ById();
+        return before.Count == after.Count
+            && before.All(oldNode =>
+                after.TryGetValue(oldNode.Key, out var newNode) && AreEquivalent(oldNode.Value, newNode)
+            );
+    }
+
+    private static bool AreEquivalent(JsonElement oldNode, JsonElement newNode) =>
+        Contains(oldNode, newNode, IgnoredProperties) && Contains(newNode, oldNode, IgnoredProperties);
+
+    private static bool Contains(JsonElement node, JsonElement other, string[] ignored) =>
+        other
+            .EnumerateObject()
+            .Where(part => !ignored.Contains(part.Name) && part.Value.ValueKind != JsonValueKind.Null)
+            .All(part => node.TryGetProperty(part.Name, out var value) && HasSame(value, part));
+
+    private static bool HasSame(JsonElement value, JsonProperty part) =>
+        part is { Name: "document", Value.ValueKind: JsonValueKind.Object } && value.ValueKind == JsonValueKind.Object
+            ? Contains(value, part.Value, WordsOfPaper)
+            : JsonElement.DeepEquals(value, part.Value);
+
+    private Dictionary<string, JsonElement> ById()
+    {
+        var nodes = new Dictionary<string, JsonElement>();
+        foreach (var activity in Activities.ValueKind == JsonValueKind.Array ? Activities.EnumerateArray() : [])
+        {
+            if (Value.TextAt(activity, "id") is { } id)
+                nodes[id] = activity;
+        }
+        return nodes;
+    }
+}

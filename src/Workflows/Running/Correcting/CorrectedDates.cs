@@ -1,0 +1,61 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// Finds what the day of a finished step has decided outside the workflow's own terms: limits, competence and the order
+/// of events. An internal deadline decides nothing, so it keeps its day.
+/// </summary>
+internal sealed class CorrectedDates(Run run) : RunPart(run)
+{
+    /// <summary>Whether the case would have taken the same path if the step had happened on this day.</summary>
+    internal bool CanMoveTo(SentForm sent, DateOnly day)
+    {
+        var visit = State.Visits[sent.Done.Step];
+        return visit.Sitting is null
+            && !HoldsOtherSteps(Definition.Step(sent.Done.Step))
+            && !HasStartedLimit(sent.Entry, visit.EventDate)
+            && KeepsLateness(sent.Entry, visit.EventDate, day)
+            && KeepsOrder(visit, day)
+            && BodiesOn(day) == BodiesOn(visit.EventDate);
+    }
+
+    /// <summary>Elections and the items of a sitting take their day and their voters from their meeting.</summary>
+    private bool HoldsOtherSteps(HumanStep step) =>
+        step is Election or Meeting { IsSitting: true }
+        || (step is Meeting && Definition.Nodes.Values.OfType<Election>().Any());
+
+    private static bool HasStartedLimit(CaseEntry entry, DateOnly oldDate) =>
+        entry
+            .Events.OfType<DeadlineChanged>()
+            .Select(changed => changed.Deadline)
+            .Any(deadline => deadline.Start == oldDate && (deadline.Statutory || deadline.IsSpan || deadline.IsWait));
+
+    /// <summary>A correction neither hides that a step was late, nor makes it late.</summary>
+    private bool KeepsLateness(CaseEntry entry, DateOnly oldDate, DateOnly day)
+    {
+        var running = Facts.StateBefore(entry.Number).Deadlines;
+        return entry
+            .Events.OfType<DeadlineEnded>()
+            .Where(ended => ended.On is not null)
+            .Select(ended => running.GetValueOrDefault(ended.Deadline))
+            .OfType<Deadline>()
+            .All(deadline => StepDeadlines.IsLate(deadline, oldDate) == StepDeadlines.IsLate(deadline, day));
+    }
+
+    /// <summary>No step that followed this one may end up with an earlier date.</summary>
+    private bool KeepsOrder(Visit corrected, DateOnly day)
+    {
+        // a refusal must not reveal that the case has passed a secret step
+        var ofLaterSteps = State
+            .Visits.RemoveRange(Definition.SecretStepsIn(State))
+            .Values.Where(visit => visit.Number > corrected.Number && !visit.Lapsed)
+            .Select(visit => visit.EventDate);
+        return !ofLaterSteps.Any(later => corrected.EventDate <= later && later < day);
+    }
+
+    private (OrganisationId? Proposer, string? ProposerBody, OrganisationId Decider, string DeciderBody)? BodiesOn(
+        DateOnly day
+    ) => Run.Competence.OfPaper(day) is { } row ? (row.Proposer, row.ProposerBody, row.Decider, row.DeciderBody) : null;
+}

@@ -1,0 +1,142 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Moves the days that a formula gives, when the data or the calendar under the formula changes.</summary>
+internal sealed class ComputedDates(Run run) : RunPart(run)
+{
+    /// <summary>
+    /// Returns the kept deadline of a step with its new date, if a finished part or a loop has entered data that moves it.
+    /// Null: the day stays, with its extensions.
+    /// </summary>
+    internal Deadline? MovedByStep(Deadline deadline, HumanStep step)
+    {
+        if (step.Deadline?.Due is not { } formula)
+            return null;
+        var isBetweenParts = State.Parts?.ContainsKey(step.Id) == true;
+        var hasLooped =
+            State.Visits.GetValueOrDefault(step.Id) is { } visit
+            && step.Outcome(visit.Outcome) is { ReturnsToItself: false };
+        if (!isBetweenParts && !hasLooped)
+            return null;
+
+        var current = isBetweenParts ? deadline : deadline with { Start = Today };
+        if (DayOf(formula, current) is not { } day || day == deadline.OriginalDue || day == deadline.Due)
+            return null;
+        return Run.Counting.RestartReminders(DeadlineCounting.WithFixedDate(current, day));
+    }
+
+    /// <param name="head">the first segment of the paths that have changed: an event's id, or "campaign"</param>
+    internal void FollowData(string head, string reason)
+    {
+        var running = State.Deadlines.Values.Where(timer =>
+            timer is { Reminder: null, RestingWith: null, Length: null }
+        );
+        foreach (var deadline in running)
+        {
+            if (FormulaOf(deadline) is not { } formula || !DayFormulas.Reads(Definition, formula, head))
+                continue;
+            if (formula.Of(Values()).Day is { } day && day != deadline.Due)
+                Emit(
+                    new DeadlineChanged(
+                        Moved(deadline, day) with
+                        {
+                            OriginalDue = deadline.OriginalDue,
+                        },
+                        "extended",
+                        reason
+                    )
+                );
+        }
+    }
+
+    /// <summary>Goes through the timers in the order of their start, because a formula may read an earlier one.</summary>
+    internal void FollowCalendar(string reason)
+    {
+        foreach (var timer in State.Deadlines.Values.Where(timer => timer.Length is null).OrderBy(timer => timer.Id))
+        {
+            if (State.IsClosed && !Run.Spans.OutlivesCase(timer))
+                continue;
+            if (timer.Reminder is null)
+                Recount(timer, reason);
+            else if (DayOfReminder(timer) is { } day)
+                Run.Reminders.Move(timer, NotIntoPast(timer, day));
+        }
+    }
+
+    private void Recount(Deadline deadline, string reason)
+    {
+        var formula = FormulaOf(deadline);
+        if (HasGrantedDay(deadline) || !DayFormulas.ReadsCalendar(Definition, formula))
+            return;
+        if (DayOf(formula!, deadline) is not { } counted)
+            return;
+        var day = deadline.IsWait ? NotIntoPast(deadline, counted) : counted;
+        if (day == deadline.Due)
+            return;
+        var recounted = Moved(deadline, day) with
+        {
+            Passed = deadline.Passed && day < Today,
+            RestingWith = deadline.RestingWith + Calendar.WorkingDaysBetween(deadline.Due, day),
+        };
+        Emit(new DeadlineChanged(Run.Counting.Schedule(recounted), "recounted", reason));
+    }
+
+    /// <summary>Somebody has allowed another day, or the formula's day had passed before the work came.</summary>
+    private static bool HasGrantedDay(Deadline deadline) =>
+        deadline.Extensions > 0 || deadline.Due != deadline.OriginalDue && deadline.Start > deadline.OriginalDue;
+
+    /// <summary>A timer that completes work automatically is brought forward to tomorrow at most.</summary>
+    private DateOnly NotIntoPast(Deadline timer, DateOnly day)
+    {
+        var earliest = timer.Due > Today ? Today.AddDays(1) : timer.Due;
+        return day < earliest ? earliest : day;
+    }
+
+    private DateOnly? DayOfReminder(Deadline timer)
+    {
+        if (Definition.Nodes.GetValueOrDefault(timer.Of) is not HumanStep step)
+            return null;
+        if (timer.Reminder != Deadline.ByItself)
+            return Run.Reminders.DayOfRow(timer, step);
+        var formulas = step.Outcomes.Select(outcome => outcome.ByItself).OfType<Term>().ToArray();
+        var followsCalendar = formulas.Any(formula => DayFormulas.ReadsCalendar(Definition, formula));
+        return followsCalendar ? formulas.Min(formula => DayOf(formula, timer)) : null;
+    }
+
+    private Deadline Moved(Deadline deadline, DateOnly day)
+    {
+        var moved = DeadlineCounting.WithFixedDate(deadline, day);
+        if (deadline.IsWait)
+            moved = moved with { Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}") };
+        return Run.Counting.RestartReminders(moved);
+    }
+
+    /// <summary>Computes the formula as of the day on which its timer began, so that "today plus five" does not drift.</summary>
+    private DateOnly? DayOf(Term formula, Deadline timer)
+    {
+        var values = new CaseValues(Run, null, null, State.EventDate, []) { Begun = (timer.Of, BegunOn(timer)) };
+        return StepContext.Try(() => formula.Of(values), out _)?.Day;
+    }
+
+    private DateOnly BegunOn(Deadline timer)
+    {
+        if (!timer.IsSpan)
+            return timer.Start;
+        var visit = Run.Spans.SpanOf(timer)?.StartsAt is { } step ? State.Visits.GetValueOrDefault(step) : null;
+        return (visit?.At ?? State.OpenedAt).Day;
+    }
+
+    private Term? FormulaOf(Deadline deadline)
+    {
+        if (deadline.IsSpan)
+            return Run.Spans.SpanOf(deadline)?.Due;
+        var node = Definition.Nodes.GetValueOrDefault(deadline.Of);
+        if (node is not HumanStep step)
+            return node?.WaitsUntil;
+        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        return step.Part(item?.Part)?.Due ?? step.Deadline?.Due;
+    }
+}

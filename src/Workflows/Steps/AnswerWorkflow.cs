@@ -1,0 +1,391 @@
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+/// <summary>The facts about a procedure that a step needs in order to define a small procedure inside it.</summary>
+/// <param name="Class">as it is configured; null: the usual one</param>
+public sealed record ProcedureHead(string Id, string VersionId, int Version, string Prefix, string? Class)
+{
+    /// <summary>Separates the id of a procedure from the id of the step that defines an inner procedure. No procedure id contains it.</summary>
+    public const char Within = '~';
+
+    public ProcedureHead Of(string step) =>
+        new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
+}
+
+/// <summary>The settings of the answer that a step asks for.</summary>
+/// <param name="Who">who answers: a list of posts and persons as JSON; null: the person asked, or the leader of the unit</param>
+/// <param name="Receipts">the ways in which an absent member can be reached, as options; null: one answer counts for all</param>
+public sealed record AskedAnswer(
+    Text Name,
+    JsonNode? Who,
+    JsonArray Fields,
+    JsonArray Answers,
+    JsonNode? Together,
+    string? Ladder,
+    Text? Instructions,
+    JsonArray? Receipts
+)
+{
+    /// <summary>The title of the answer's page; null: the name of the step.</summary>
+    public Text? Question { get; init; }
+}
+
+/// <summary>
+/// Builds the small procedure of an answer, in the usual format. Somebody answers, and may correct the answer until the last day. The case
+/// ends with that answer. With receipts, each absent member stays on a list until somebody has informed them.
+/// </summary>
+internal static class AnswerWorkflow
+{
+    public const string Answer = "answer",
+        Silent = "silent",
+        Informed = "told";
+
+    /// <summary>Values that the asking case supplies: the last day for an answer, and its case number.</summary>
+    public const string Until = "asked.until",
+        Number = "asked.number";
+
+    /// <summary>The milestone of an answer, and the terms of receipts.</summary>
+    public const string Answered = "answered",
+        Reached = "reached",
+        Expected = "expected";
+    private const string Absentees = "absentees",
+        WaitNode = "kept",
+        SwitchNode = "which",
+        AnyLeft = "any-left",
+        Correct = "correct";
+
+    /// <summary>The condition for members who did not hear the text. It uses the roll states that a meeting writes.</summary>
+    private const string IsAbsent =
+        """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
+
+    private const string DefaultAssignees = """
+        [ { "person": "subject.person", "own": true, "orElse": { "role": "cell-secretary", "of": "cell" }, "when": { "field": "subject.person", "op": "is-not-empty" } },
+          { "role": "cell-secretary", "of": "cell", "when": { "field": "subject.person", "op": "is-empty" } }, { "role": "committee-secretary", "of": "cell", "when": { "field": "subject.person", "op": "is-empty" } } ]
+        """;
+
+    private const string Roll = """
+        { "id": "roll", "type": "repeat", "vi": "Đồng chí chưa được nghe", "en": "Who has not heard it",
+          "help": { "vi": "Ghi cùng buổi họp thì danh sách vắng được lấy sang.", "en": "With a meeting the absent are taken over." },
+          "fields": [ { "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" },
+            { "id": "state", "type": "choice", "vi": "Vì sao", "en": "Why", "options": [ { "id": "present", "vi": "Có mặt", "en": "Present" }, { "id": "excused", "vi": "Vắng có lý do", "en": "Excused" }, { "id": "absent", "vi": "Vắng không lý do", "en": "Absent" },
+              { "id": "exempt", "vi": "Được miễn sinh hoạt", "en": "Exempt" }, { "id": "elsewhere", "vi": "Ở nơi khác", "en": "Elsewhere" }, { "id": "suspended", "vi": "Đình chỉ sinh hoạt", "en": "Suspended" } ], "example": { "value": "excused" } } ] }
+        """;
+
+    public static Definition Read(AskedAnswer settings, ProcedureHead head) =>
+        WorkflowDocument.Parse(Json(settings, head).ToJsonString()).ToDefinition();
+
+    private static JsonObject Json(AskedAnswer settings, ProcedureHead head) =>
+        new()
+        {
+            ["id"] = head.VersionId,
+            ["definitionId"] = head.Id,
+            ["name"] = settings.Name.Vi,
+            ["version"] = head.Version,
+            ["customProperties"] = new JsonObject { ["procedure"] = Procedure(settings, head) },
+            ["root"] = new JsonObject
+            {
+                ["id"] = "root",
+                ["type"] = "Elsa.Flowchart",
+                ["activities"] = Activities(settings),
+                ["connections"] = Lines(settings),
+            },
+        };
+
+    private static JsonObject Procedure(AskedAnswer settings, ProcedureHead head)
+    {
+        var procedure = new JsonObject
+        {
+            ["en"] = new JsonObject { ["name"] = settings.Name.En },
+            ["prefix"] = head.Prefix,
+            ["subject"] = "organisation",
+            ["start"] = new JsonObject { ["single"] = false },
+        };
+        if (head.Class is { } secrecy)
+            procedure["class"] = secrecy;
+        if (settings.Receipts is not null)
+            procedure["terms"] = Parse(
+                $$"""
+                { "{{Expected}}": { "sum": ["organisation.members", { "minus": { "count": "{{Answer}}.roll", "that": { "field": "state", "op": "is", "value": "exempt" } } }] },
+                  "left": { "first": [ { "when": { "field": "visits.{{Absentees}}", "op": "at-least", "value": 1 }, "is": { "count": "{{Absentees}}.members", "that": { "field": "how", "op": "is-empty" } } }, { "is": { "count": "{{Answer}}.roll", "that": {{IsAbsent}} } } ] },
+                  "{{Reached}}": { "first": [ { "when": { "field": "visits.{{Answer}}", "op": "at-least", "value": 1 }, "is": { "sum": ["terms.{{Expected}}", { "minus": "terms.left" }] } }, { "is": { "value": 0 } } ] } }
+                """
+            );
+        else
+            procedure["interrupts"] = new JsonArray(
+                new JsonObject
+                {
+                    ["id"] = Correct,
+                    ["command"] = "event",
+                    ["vi"] = "Sửa ý kiến",
+                    ["en"] = "Correct the answer",
+                    ["consequence"] = Parse(
+                        """{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The first answer stays in the history." }"""
+                    ),
+                    ["who"] = Who(settings),
+                    ["after"] = Answer,
+                    ["before"] = null,
+                    ["goTo"] = Answer,
+                }
+            );
+        return procedure;
+    }
+
+    private static JsonNode Who(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
+
+    private static JsonArray Activities(AskedAnswer settings)
+    {
+        var activities = new JsonArray(Node("start", "Elsa.Start", new("Bắt đầu", "Start"), 0), AnswerStep(settings));
+        if (settings.Receipts is not null)
+        {
+            activities.Add(
+                (JsonNode)Node(
+                    AnyLeft,
+                    "Elsa.FlowDecision",
+                    new("Còn người chưa được nghe?", "Is anybody left?"),
+                    2,
+                    (
+                        "condition",
+                        Parse(
+                            $$"""{ "typeName": "Boolean", "expression": { "type": "Condition", "value": { "field": "terms.left", "op": "at-least", "value": 1 } } }"""
+                        )
+                    )
+                )
+            );
+            activities.Add((JsonNode)AbsenteesStep(settings));
+            activities.Add(
+                (JsonNode)Node(
+                    Reached,
+                    "Elsa.Finish",
+                    new("Đã đến từng đảng viên", "Everybody is reached"),
+                    4,
+                    ("result", Reached)
+                )
+            );
+            return activities;
+        }
+        activities.Add(
+            (JsonNode)Node(
+                WaitNode,
+                "Procedures.Wait",
+                new("Chờ tổng hợp", "Until it is summed up"),
+                2,
+                ("until", Parse($$"""{ "addDays": ["campaign.{{Answered}}", { "value": 1 }] }"""))
+            )
+        );
+        activities.Add(
+            (JsonNode)Node(
+                SwitchNode,
+                "Elsa.FlowSwitch",
+                new("Trả lời thế nào?", "Which answer?"),
+                3,
+                (
+                    "cases",
+                    new JsonArray([
+                        .. Ids(settings)
+                            .Select(id =>
+                                Parse(
+                                    $$"""{ "label": "{{id}}", "condition": { "type": "Condition", "value": { "field": "{{Answer}}.outcome", "op": "is", "value": "{{id}}" } } }"""
+                                )
+                            ),
+                    ])
+                )
+            )
+        );
+        foreach (var answer in settings.Answers.OfType<JsonObject>())
+            activities.Add(
+                (JsonNode)Node(
+                    $"is-{Id(answer)}",
+                    "Elsa.Finish",
+                    new(Text(answer, "vi") ?? Id(answer), Text(answer, "en")),
+                    4,
+                    ("result", Id(answer))
+                )
+            );
+        activities.Add((JsonNode)Node(Silent, "Elsa.Finish", new("Im lặng", "Silent"), 4, ("result", Silent)));
+        return activities;
+    }
+
+    private static JsonObject AnswerStep(AskedAnswer settings)
+    {
+        var fields = (JsonArray)settings.Fields.DeepClone();
+        if (settings.Receipts is not null)
+        {
+            fields.Add(
+                Parse(
+                    """{ "id": "toldOn", "type": "date", "vi": "Ngày phổ biến", "en": "Told on", "required": true, "prefill": "today" }"""
+                )
+            );
+            fields.Add(Parse(Roll));
+        }
+        var step = Node(
+            Answer,
+            "Procedures.Task",
+            settings.Name,
+            1,
+            ("who", Who(settings)),
+            ("fields", fields),
+            (
+                "outcomes",
+                settings.Receipts is null
+                    ? settings.Answers.DeepClone()
+                    : Parse($$"""[{ "id": "{{Informed}}", "vi": "Đã phổ biến", "en": "Told" }]""")
+            ),
+            (
+                "deadline",
+                new JsonObject
+                {
+                    ["due"] = $"campaign.{Answered}",
+                    ["statutory"] = false,
+                    ["ladder"] = settings.Ladder,
+                }
+            )
+        );
+        if (settings.Receipts is not null)
+            step["eventDate"] = "toldOn";
+        if (settings.Question is { } question)
+            step["question"] = new JsonObject { ["vi"] = question.Vi, ["en"] = question.En };
+        if (settings.Together is not null)
+            step["together"] = settings.Together.DeepClone();
+        if (settings.Instructions is { } words)
+        {
+            step["instructions"] = words.Vi;
+            step["en"]!["instructions"] = words.En;
+        }
+        // whoever agrees with changes must say which changes
+        if (
+            settings.Receipts is null
+            && Ids(settings).Contains(Consultation.Changes)
+            && fields
+                .OfType<JsonObject>()
+                .FirstOrDefault(field =>
+                    Text(field, "type") == "longText" && field["readOnly"]?.GetValue<bool>() != true
+                )
+                is { } remark
+        )
+            step["checks"] = Parse(
+                $$"""[{ "id": "which-changes", "outcomes": ["{{Consultation.Changes}}"], "path": "{{Id(remark)}}", "that": { "field": "{{Id(remark)}}", "op": "is-not-empty" }, "vi": "Đồng chí ghi rõ điều cần sửa.", "en": "Say what should be changed." }]"""
+            );
+        return step;
+    }
+
+    /// <summary>The step that records, with one tap each, how absent members were reached. The others stay on the list.</summary>
+    private static JsonObject AbsenteesStep(AskedAnswer settings) =>
+        Node(
+            Absentees,
+            "Procedures.Task",
+            new("Phổ biến cho đồng chí vắng", "Tell who was absent"),
+            3,
+            ("who", Who(settings)),
+            (
+                "fields",
+                new JsonArray(
+                    new JsonObject
+                    {
+                        ["id"] = "members",
+                        ["type"] = "repeat",
+                        ["vi"] = "Đồng chí chưa được nghe",
+                        ["en"] = "Who has not heard it",
+                        ["required"] = true,
+                        ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{IsAbsent}} }"""),
+                        ["fields"] = new JsonArray(
+                            Parse(
+                                """{ "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" }"""
+                            ),
+                            new JsonObject
+                            {
+                                ["id"] = "how",
+                                ["type"] = "choice",
+                                ["vi"] = "Đã phổ biến",
+                                ["en"] = "Reached",
+                                ["options"] = settings.Receipts!.DeepClone(),
+                            }
+                        ),
+                    }
+                )
+            ),
+            (
+                "checks",
+                Parse(
+                    """[{ "id": "all-reached", "outcomes": ["done"], "path": "members[].how", "that": { "each": "members", "that": { "field": "how", "op": "is-not-empty" } }, "vi": "Đồng chí này chưa được nghe; chọn cách đã phổ biến, hoặc bấm “Còn người chưa đến”.", "en": "This member has not heard it; say how he was reached, or choose “Somebody is left”." }]"""
+                )
+            ),
+            (
+                "outcomes",
+                Parse(
+                    $$"""[{ "id": "done", "vi": "Đã đến từng đồng chí", "en": "Everybody is reached" }, { "id": "left", "vi": "Còn người chưa đến", "en": "Somebody is left", "returnsTo": ["{{Absentees}}"], "consequence": { "vi": "Ghi lại những đồng chí đã đến; việc ở lại đây.", "en": "Who was reached is noted; the work stays here." } }]"""
+                )
+            ),
+            (
+                "deadline",
+                new JsonObject
+                {
+                    ["due"] = $"campaign.{Answered}",
+                    ["statutory"] = false,
+                    ["ladder"] = settings.Ladder,
+                }
+            )
+        );
+
+    private static JsonArray Lines(AskedAnswer settings) =>
+        settings.Receipts is not null
+            ?
+            [
+                Line("start", "Done", Answer),
+                Line(Answer, Informed, AnyLeft),
+                Line(AnyLeft, "True", Absentees),
+                Line(AnyLeft, "False", Reached),
+                Line(Absentees, "done", Reached),
+            ]
+            :
+            [
+                Line("start", "Done", Answer),
+                .. Ids(settings).Select(id => (JsonNode)Line(Answer, id, WaitNode)),
+                Line(WaitNode, "due", SwitchNode),
+                .. Ids(settings).Select(id => (JsonNode)Line(SwitchNode, id, $"is-{id}")),
+                Line(SwitchNode, "Default", Silent),
+            ];
+
+    private static IEnumerable<string> Ids(AskedAnswer settings) => settings.Answers.OfType<JsonObject>().Select(Id);
+
+    private static string Id(JsonObject item) => Text(item, "id") ?? "";
+
+    private static string? Text(JsonObject item, string property) =>
+        item[property] is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
+
+    private static JsonNode Parse(string json) => JsonNode.Parse(json)!;
+
+    private static JsonObject Line(string from, string port, string to) =>
+        new()
+        {
+            ["source"] = new JsonObject { ["activity"] = from, ["port"] = port },
+            ["target"] = new JsonObject { ["activity"] = to, ["port"] = "In" },
+        };
+
+    private static JsonObject Node(
+        string id,
+        string type,
+        Text label,
+        int row,
+        params IEnumerable<(string Name, JsonNode? Value)> properties
+    )
+    {
+        var node = new JsonObject
+        {
+            ["id"] = id,
+            ["type"] = type,
+            ["en"] = new JsonObject { ["displayText"] = label.En },
+            ["metadata"] = new JsonObject
+            {
+                ["displayText"] = label.Vi,
+                ["designer"] = new JsonObject
+                {
+                    ["position"] = new JsonObject { ["x"] = 0, ["y"] = row * 170 },
+                },
+            },
+        };
+        foreach (var (name, value) in properties)
+            node[name] = value;
+        return node;
+    }
+}

@@ -1,0 +1,95 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Votes;
+using static Procedures.Steps.VoteSheetFields;
+
+namespace Procedures.Steps;
+
+/// <summary>Fills in the form of a vote from the form of its sitting.</summary>
+/// <param name="context">the context of the vote step, with the sitting's form as its typed data</param>
+/// <param name="number">the item's number on the agenda</param>
+/// <param name="isBefore">the item is restricted: it has no number, and comes before the one with this number</param>
+internal sealed class AgendaItemForm(StepContext context, int number, bool isBefore = false)
+{
+    private readonly SittingRoll roll = new(context.Typed);
+
+    /// <summary>The day, the people and how many are present.</summary>
+    public void FillHead(JsonObject form, Errors errors)
+    {
+        foreach (var field in SittingFields.OfAllItems)
+            form.Remove(field);
+        foreach (var field in (string[])[MeetingDate, Place, MinutesKeptAt, GradedFields.Tellers])
+            form[field] = Value.At(context.Typed, field).ToJson();
+
+        var inRoom = roll.PresentAt(number, isBefore);
+        foreach (var duty in (string[])[Chair, MinutesTaker, SecondPerson])
+            form[duty] = HolderOf(duty, inRoom, errors)?.Value;
+
+        var @base = context.Step.BaseOfOwnBallot(context);
+        form[Present] = @base.Counted.Count(member => inRoom.Contains(member.Member));
+
+        // On a shared sheet the case's subject would count, but here they have a ballot of their own.
+        if (
+            context.Step.ListsEverybody
+            && @base.Excluded.FirstOrDefault(member => member.Reason == ExclusionReasons.PersonConcerned)
+                is { } concerned
+        )
+            form[Excluded] = new JsonArray(
+                new JsonObject
+                {
+                    [MeetingFields.Member] = concerned.Member.Value,
+                    [MeetingFields.Reason] = concerned.Reason,
+                }
+            );
+    }
+
+    /// <summary>
+    /// Fills in the counts that nobody typed. It assumes that everybody present returned a valid ballot, and that nobody was against.
+    /// </summary>
+    public void FillCounts(JsonObject form, bool withoutObjection, Errors errors)
+    {
+        if (withoutObjection)
+        {
+            form[Form] = MemberCard;
+            form[For] = form[Present]!.DeepClone();
+        }
+        if (context.Step.UsualForm is { } usual)
+            form[Form] ??= usual;
+        if (form[Form]?.ToString() == WrittenOpinion)
+            errors.Add(
+                Form,
+                new(
+                    "Tại hội nghị chỉ giơ tay hoặc bỏ phiếu kín.",
+                    "A sitting votes by show of hands or by secret ballot."
+                )
+            );
+
+        form[Against] ??= 0;
+        form[NoOpinion] ??= 0;
+        form[Issued] ??= form[Present]!.DeepClone();
+        form[Collected] ??= form[Issued]!.DeepClone();
+        form[Valid] ??= form[Collected]!.DeepClone();
+    }
+
+    /// <summary>The person whom the sitting names for a duty, or the stand-in.</summary>
+    private PersonId? HolderOf(string duty, HashSet<PersonId> inRoom, Errors errors)
+    {
+        var field = context.Step.Field(duty)!;
+        foreach (var named in (string[])[duty, GradedFields.StandIn])
+        {
+            if (GradedFields.PersonIn(context.Typed, named) is not { } person || person == context.Concerned)
+                continue;
+            var mayAsGuest = !roll.Lists(person) && field.OptionsFrom is null;
+            if (inRoom.Contains(person) || mayAsGuest)
+                return person;
+        }
+        errors.Add(
+            duty,
+            new(
+                $"{field.Label.Vi} là người được xét hoặc không tham gia mục này. Đề nghị chọn một người thay đang có mặt.",
+                $"{field.Label.En}: this person is concerned, or takes no part in this item. Choose a stand-in who is present."
+            )
+        );
+        return null;
+    }
+}
