@@ -24,7 +24,7 @@ public abstract class PortalComponent : ComponentBase
 
     protected string Moment(DateTimeOffset at) => DisplayFormat.Timestamp(at);
 
-    protected string Number(int number) => DisplayFormat.Number(number);
+    protected string Number(decimal number) => Language.Number(number);
 
     /// <summary>A number without separators, for use in an address.</summary>
     protected static string? Digits(int? number) => number?.ToString(CultureInfo.InvariantCulture);

@@ -1,5 +1,3 @@
-using Procedures.Definitions;
-
 namespace Procedures;
 
 /// <summary>
@@ -9,16 +7,24 @@ namespace Procedures;
 public static class Percent
 {
     /// <summary>Formats as "0,57 %", or without decimals if there are none: "50 %". Throws if the whole is zero.</summary>
-    public static string Of(decimal part, decimal whole)
+    public static string Of(decimal part, decimal whole) => Of(part, whole, Language.Vietnamese);
+
+    /// <summary>The same in a language. English has "0.57%".</summary>
+    public static string Of(decimal part, decimal whole, Language language)
     {
         var cut = Cut(part, whole);
-        return cut.ToString(cut == decimal.Truncate(cut) ? "#,0" : "#,0.00", Vietnamese.Culture) + " %";
+        return Print(cut, cut == decimal.Truncate(cut) ? "#,0" : "#,0.00", language);
     }
 
     /// <summary>Formats with two decimals always, for columns: "50,00 %".</summary>
-    public static string InFull(decimal part, decimal whole) =>
-        Cut(part, whole).ToString("#,0.00", Vietnamese.Culture) + " %";
+    public static string InFull(decimal part, decimal whole) => InFull(part, whole, Language.Vietnamese);
+
+    public static string InFull(decimal part, decimal whole, Language language) =>
+        Print(Cut(part, whole), "#,0.00", language);
 
     /// <summary>Returns the percentage as a number: 0.57. Throws if the whole is zero.</summary>
     public static decimal Cut(decimal part, decimal whole) => decimal.Truncate(part * 10_000 / whole) / 100;
+
+    private static string Print(decimal percentage, string format, Language language) =>
+        percentage.ToString(format, language.NumberFormat()) + language.Say(" %", "%");
 }
