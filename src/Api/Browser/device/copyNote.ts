@@ -10,7 +10,7 @@ export function showCopyNote(): void {
   const fetchedAt = copiedAt(location.pathname);
   if (!isCopy || fetchedAt === undefined || location.pathname === DEVICE_PAGE) return;
   const time = formatTime(fetchedAt);
-  const text = translate(`Bản mang theo, tải lúc ${time}. `, `Offline copy of ${time}. `);
+  const text = translate(`Bản mang theo, tải lúc ${time}. `, `Offline copy, downloaded ${time}. `);
   const link = element('a', { href: DEVICE_PAGE }, translate('Việc mang theo', 'Offline work'));
   main.prepend(element('p', { className: 'note paused copy-note' }, text, link));
 }
@@ -35,7 +35,7 @@ export function updateDates(form: HTMLFormElement, isUntouched: boolean): void {
     if (isUntouched && box.value === formatDay(then)) box.value = formatDay(now);
     const advice = translate(
       `Kiểm tra lại ngày. Hôm nay là ${formatDay(now)}.`,
-      `Check the day. Today is ${formatDay(now)}.`,
+      `Check the date. Today is ${formatDay(now)}.`,
     );
     box.closest('.field')?.append(element('small', { className: 'line' }, element('strong', {}, advice)));
     expandParents(box);

@@ -24,7 +24,10 @@ async function signOut(form: HTMLFormElement, clicked: HTMLButtonElement): Promi
   const warning = [
     translate('Máy này còn việc CHƯA GỬI:', 'This device has UNSENT work:'),
     ...unsent,
-    translate('Đăng xuất sẽ xóa hẳn nội dung đó. Vẫn đăng xuất?', 'Signing out deletes it for good. Sign out anyway?'),
+    translate(
+      'Đăng xuất sẽ xóa hẳn nội dung đó. Vẫn đăng xuất?',
+      'Signing out will delete it permanently. Sign out anyway?',
+    ),
   ];
   if (unsent.size > 0 && !confirm(warning.join('\n'))) return;
   try {

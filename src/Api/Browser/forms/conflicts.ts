@@ -40,11 +40,11 @@ function panelOf(item: FormItem, openForm: DraftForm | null): HTMLElement {
   const actions = [...linksToDoneRows(item, openForm), ...files.map(downloadButton), discardButton(item)];
   if (openForm && !isCopy && item.state === 'failed' && item.draftAddress)
     actions.unshift(
-      button(translate('Dùng nội dung trên máy', 'Use what this device has'), () => useDeviceVersion(item, openForm)),
+      button(translate('Dùng nội dung trên máy', "Use this device's version"), () => useDeviceVersion(item, openForm)),
     );
   const explanation = translate(
     `Máy này còn nội dung lúc ${time}. Đề nghị so với bản của máy chủ ở phía dưới.`,
-    `This device has content of ${time}. Compare it with the server's version below.`,
+    `This device has a version from ${time}. Compare it with the server's version below.`,
   );
   return element(
     'section',

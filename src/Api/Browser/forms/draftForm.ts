@@ -131,7 +131,7 @@ export class DraftForm {
     this.isFilling = false;
     if (earlier.press) this.clicked = 'earlier';
     if (earlier.needsPrivate) privateEntries.delete(this.id);
-    const restored = translate('Đã lấy lại nội dung đồng chí gõ trước đó.', 'What you typed before is back.');
+    const restored = translate('Đã lấy lại nội dung đồng chí gõ trước đó.', 'Your draft has been restored.');
     if (!isCopy && !earlier.press && !earlier.needsPrivate) this.notice = { when: 'notice', content: [restored] };
     await update<FormItem>(earlier.id, (item) => ({ ...item, id: this.id }));
   }
@@ -143,7 +143,7 @@ export class DraftForm {
     // typing cancels a submission that is still waiting
     const resendAdvice = translate(
       'Nội dung đã sửa. Xong thì bấm gửi lại.',
-      'You have changed it. Press the button again to send it.',
+      'You have made changes. Submit the form again when you are ready.',
     );
     if (this.clicked) this.notice = { when: 'refused', content: [resendAdvice] };
     else if (this.notice?.content[0] !== resendAdvice) this.notice = undefined;
@@ -213,7 +213,7 @@ export class DraftForm {
     if (copiedAt(ownPage) !== undefined && !needsOpenPage()) return this.leave(ownPage);
     const offlineMessage = [
       noConnection(),
-      translate('Nút này cần có mạng. Nội dung vẫn còn.', 'This button needs a signal. Nothing is lost.'),
+      translate('Nút này cần có mạng. Nội dung vẫn còn.', 'You need to be online to do this. Nothing has been lost.'),
     ];
     this.notice = { when: obstacle, content: obstacle === 'away' ? offlineMessage : signInAgain(needsOpenPage()) };
     this.syncWithItem();
@@ -269,11 +269,11 @@ export class DraftForm {
 
   private conflictNote({ reason = '', otherDraft }: FormItem): Note {
     // a new page shows the server's version, beside whatever the device has stored
-    const compare = button(translate('Xem bản kia', 'Look at the other'), () =>
+    const compare = button(translate('Xem bản kia', 'View the other version'), () =>
       needsOpenPage() ? open(location.pathname) : this.leave(location.pathname),
     );
     if (otherDraft === undefined) return { when: 'refused', content: [reason, ' ', compare] };
-    const overwrite = button(translate('Lưu nội dung ở đây', 'Save what is here'), async () => {
+    const overwrite = button(translate('Lưu nội dung ở đây', 'Save this version'), async () => {
       await update<FormItem>(this.id, (item) => rebased(item, otherDraft));
       await send(work);
     });

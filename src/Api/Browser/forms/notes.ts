@@ -21,7 +21,7 @@ export const needsOpenPage = (): boolean =>
 const keepOpen = (): string =>
   translate(
     'Có nội dung không lưu trên máy này. Đừng đóng trang trước khi gửi được.',
-    'Some of this is not stored on the device. Keep the page open until it is sent.',
+    'Some of this is not stored on your device. Keep the page open until it has been sent.',
   );
 
 export const noConnection = (): string => translate('Chưa kết nối được. ', 'No connection. ');
@@ -29,8 +29,8 @@ export const noConnection = (): string => translate('Chưa kết nối được.
 /** @param inNewTab the page must stay open, because nothing else holds what was typed */
 export function signInAgain(inNewTab: boolean): Content {
   const advice = inNewTab
-    ? translate('Đăng nhập ở thẻ mới rồi quay lại đây.', 'Sign in on a new tab, and come back here.')
-    : translate('Nội dung đã gõ được giữ lại.', 'What you typed is kept.');
+    ? translate('Đăng nhập ở thẻ mới rồi quay lại đây.', 'Sign in again in a new tab, then return here.')
+    : translate('Nội dung đã gõ được giữ lại.', 'Your changes have been kept.');
   const link = inNewTab ? { href: '/sign-in', target: '_blank' } : { href: signInAddress() };
   return [
     `${translate('Đồng chí không còn đăng nhập ở máy này.', 'You are no longer signed in here.')} ${advice} `,
@@ -40,10 +40,10 @@ export function signInAgain(inNewTab: boolean): Content {
 
 function offlineAdvice(item: FormItem | undefined): string {
   if (needsOpenPage()) return keepOpen();
-  if (!item?.press) return translate('Đã giữ trên máy này.', 'It is kept on this device.');
+  if (!item?.press) return translate('Đã giữ trên máy này.', 'Saved on this device.');
   return translate(
     'Việc đang chờ gửi trên máy này; đóng trang cũng không mất. Khi có mạng, mở lại để gửi và xác nhận.',
-    'It waits on this device, also if you close the page. When you have a signal, open any page to send and confirm it.',
+    'It is saved on this device, even if you close the page. When you are back online, open any page to send and confirm it.',
   );
 }
 
@@ -53,15 +53,15 @@ export function noteOf(item: FormItem | undefined): Note | undefined {
   if (obstacle || (isCopy && item?.state === 'waiting' && item.status === undefined))
     return { when: 'away', content: [noConnection(), offlineAdvice(item)] };
   if (item?.press) {
-    const advice = needsOpenPage() ? keepOpen() : translate('Đã giữ trên máy này.', 'It is kept on this device.');
+    const advice = needsOpenPage() ? keepOpen() : translate('Đã giữ trên máy này.', 'Saved on this device.');
     return { when: 'sending', content: [translate('Đang gửi… ', 'Sending… '), advice] };
   }
   if (item?.reason) return { when: 'refused', content: [item.reason] };
   if (item?.state !== 'unfinished' || !(item.isDelayed || isCopy)) return undefined;
-  const check = element('a', { href: item.next }, translate('Kiểm tra và gửi', 'Check and send'));
+  const check = element('a', { href: item.next }, translate('Kiểm tra và gửi', 'Review and submit'));
   const text = translate(
     'Máy chủ đã lưu nháp. Việc này chưa gửi. ',
-    'The server has the draft. The step is not sent yet. ',
+    'The draft is saved on the server, but has not been submitted yet. ',
   );
   return { when: 'notice', content: item.next ? [text, check] : [text] };
 }

@@ -49,7 +49,7 @@ function checkBeforeSending(form: HTMLFormElement): void {
       if (canSubmit) return submitNatively(form, clicked);
       const offlineMessage = [
         noConnection(),
-        translate('Giữ trang này, có mạng thì bấm lại.', 'Keep this page open, and try again.'),
+        translate('Giữ trang này, có mạng thì bấm lại.', 'Keep this page open and try again.'),
       ];
       render(note, obstacle === 'away' ? offlineMessage : signInAgain(true));
       document.querySelector('main')?.append(note);

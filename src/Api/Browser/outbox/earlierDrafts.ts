@@ -31,7 +31,7 @@ export async function importEarlierDrafts(): Promise<void> {
       person,
       work: earlier.path.replace(/\/(check|preview)$/, ''),
       page: earlier.path,
-      title: translate('Bản nháp trên máy', 'A draft on this device'),
+      title: translate('Bản nháp trên máy', 'Draft on this device'),
       state: 'waiting',
       changedAt: earlier.at,
       isDelayed: true,

@@ -31,7 +31,7 @@ function signedOutNote(): HTMLElement[] {
   if (!allItems().some(isUnsent)) return [];
   const text = translate(
     'Máy này còn việc chưa gửi. Người đã nhập đăng nhập thì việc sẽ được gửi.',
-    'This device has unsent work. It is sent when its author signs in.',
+    'This device has unsent work. It will be sent when its author signs in.',
   );
   const signIn =
     location.pathname === '/sign-in' ? '' : element('a', { href: '/sign-in' }, translate('Đăng nhập', 'Sign in'));
@@ -63,7 +63,7 @@ function messageOf(item: Item): [heading: string, advice: string] {
   if (item.state === 'arrived')
     return [
       translate('Đã gửi xong:', 'Sent:'),
-      translate(`Máy chủ đã ghi nhận, ${time}.`, `The server recorded it at ${time}.`),
+      translate(`Máy chủ đã ghi nhận, ${time}.`, `Recorded on the server: ${time}.`),
     ];
   if (item.state === 'failed')
     return [
@@ -75,14 +75,14 @@ function messageOf(item: Item): [heading: string, advice: string] {
       translate('Chưa xong:', 'Not finished:'),
       translate(
         'Máy chủ đã lưu nháp. Đồng chí cần kiểm tra rồi bấm gửi.',
-        'The server has the draft. Check it, and send it.',
+        'The draft is saved on the server. Review and submit it.',
       ),
     ];
   const obstacle = obstacleOf(item.work);
   const advice =
     obstacle === 'signed-out'
       ? translate('Đăng nhập lại để gửi.', 'Sign in again to send it.')
-      : translate('Khi có mạng, mở trang này để gửi.', 'Open this page when you have a signal, and it is sent.');
+      : translate('Khi có mạng, mở trang này để gửi.', 'To send it, open this page when you are back online.');
   return [
     obstacle ? translate('Chưa gửi:', 'Not sent:') : translate('Đang gửi:', 'Sending:'),
     `${translate(`Giữ trên máy từ ${time}.`, `On this device since ${time}.`)} ${advice}`,
@@ -105,7 +105,7 @@ function actionsOf(item: Item): HTMLElement[] {
 
 function actionsOfForm(item: FormItem): HTMLElement[] {
   if (isUnsent(item)) return [link(translate('Mở', 'Open'), item.page)];
-  const label = awaitsCheck(item) ? translate('Kiểm tra và gửi', 'Check and send') : translate('Mở', 'Open');
+  const label = awaitsCheck(item) ? translate('Kiểm tra và gửi', 'Review and submit') : translate('Mở', 'Open');
   return [link(label, item.next ?? item.page), button(translate('Ẩn lời nhắc', 'Dismiss'), () => remove([item]))];
 }
 

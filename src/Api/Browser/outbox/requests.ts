@@ -34,14 +34,14 @@ export async function postPress(address: string, entries: Entry[], key: string):
   if (status === 409) {
     const reason = translate(
       'Chưa rõ đã ghi hay chưa. Đề nghị mở ra xem.',
-      'It may or may not be recorded. Open it to see.',
+      'This may not have been saved. Open it to check.',
     );
     return { result: 'refused', reason };
   }
   if (!ok) return { result: 'refused', reason: reasonOf(reply) };
   const result = headers.get('Form-Result') as PressAnswer['result'] | null;
   const next = headers.get('Location')?.replace(/^https?:\/\/[^/]+/, '');
-  const missed = translate('Có dòng người khác đã ghi trước.', 'Somebody else had already recorded some of the rows.');
+  const missed = translate('Có dòng người khác đã ghi trước.', 'Someone else has already recorded some of these rows.');
   return result ? { result, next, reason: next?.includes('missed=') ? missed : undefined } : 'away';
 }
 

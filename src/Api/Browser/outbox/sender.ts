@@ -12,11 +12,11 @@ const RETRY_MILLISECONDS = 4000;
 
 const LOST_FILE = translate(
   'Có tệp không gửi được. Đề nghị bỏ dấu ở tệp đó, hoặc chọn lại.',
-  'A file could not be sent. Untick it, or choose it again.',
+  'A file could not be uploaded. Untick it or select it again.',
 );
 const LOST_PRIVATE = translate(
   'Máy không lưu mục riêng tư, như số định danh. Đề nghị nhập lại mục đó.',
-  'Private fields, such as identity numbers, are not stored on a device. Enter them again.',
+  'Private fields, such as identity numbers, are not stored on this device. Enter them again.',
 );
 
 /** Tells the server to keep the values that it has for the private fields. */

@@ -144,7 +144,7 @@ internal static class AccessRegistration
             return;
         throw new ConfigurationFaultException(
             $"{TokenKeyName} phải dài ít nhất {AccessTokenKey.MinBytes} ký tự; để trống thì hệ thống tự tạo.",
-            $"{TokenKeyName} must have at least {AccessTokenKey.MinBytes} characters; without it the installation makes one."
+            $"{TokenKeyName} must be at least {AccessTokenKey.MinBytes} characters long. Leave it empty to generate a key automatically."
         );
     }
 

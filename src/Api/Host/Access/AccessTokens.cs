@@ -15,7 +15,7 @@ public sealed class AccessTokenKey
     {
         if (bytes.Length < MinBytes)
             throw new ArgumentException(
-                $"A key of {bytes.Length} octets is too short: {MinBytes} at least.",
+                $"The key has {bytes.Length} bytes, but needs at least {MinBytes}.",
                 nameof(bytes)
             );
         Signing = new SymmetricSecurityKey(bytes.ToArray());

@@ -37,19 +37,19 @@ internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options
     private static string FaultOf(Exception invalid) =>
         invalid switch
         {
-            SecurityTokenInvalidIssuerException => "it names another issuer",
+            SecurityTokenInvalidIssuerException => "it has the wrong issuer",
             SecurityTokenInvalidAudienceException => "it is meant for another client",
             SecurityTokenNoExpirationException => "it has no exp",
             SecurityTokenExpiredException => "it has expired",
             SecurityTokenNotYetValidException => "it is dated in the future",
-            SecurityTokenInvalidSignatureException => "no known key of the provider has signed it",
+            SecurityTokenInvalidSignatureException => "it is not signed with any of the provider's known keys",
             _ => "it is not a valid token",
         };
 
     private static string? FaultOfContent(JsonWebToken token, DateTime latestIssue)
     {
         if (!Types.Contains(token.Typ, StringComparer.OrdinalIgnoreCase))
-            return "it is of another type";
+            return "it has the wrong type";
         if (!HasLogoutEvent(token))
             return "it has no logout event";
         if (token.TryGetClaim(JwtRegisteredClaimNames.Nonce, out _))

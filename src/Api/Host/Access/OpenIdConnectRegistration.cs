@@ -100,6 +100,6 @@ internal static class OpenIdConnectRegistration
             ? value
             : throw new ConfigurationFaultException(
                 $"Thiếu OpenIdConnect:{name}: đã có OpenIdConnect:Authority thì phải có cả mục này.",
-                $"OpenIdConnect:{name} is missing: where OpenIdConnect:Authority is set, it must be too."
+                $"OpenIdConnect:{name} is missing. It is required when OpenIdConnect:Authority is set."
             );
 }

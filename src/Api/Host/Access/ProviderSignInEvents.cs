@@ -35,7 +35,7 @@ internal sealed class ProviderSignInEvents(
                 ? provider.AuthorizationResponseIssParameterSupported
                 : issuer != provider.Issuer
         )
-            context.Fail("The answer names another issuer.");
+            context.Fail("The response has the wrong issuer.");
     }
 
     /// <summary>
@@ -69,7 +69,7 @@ internal sealed class ProviderSignInEvents(
             return;
         }
         var cause = await ProviderRefusal.ReadAsync(response.Content, cancel);
-        context.Fail($"The token endpoint answered {(int)response.StatusCode}: {cause}");
+        context.Fail($"The token endpoint returned {(int)response.StatusCode}: {cause}");
     }
 
     public override async Task TokenValidated(TokenValidatedContext context)
@@ -78,7 +78,7 @@ internal sealed class ProviderSignInEvents(
         // the package would accept an unsigned token from the token endpoint
         if (!OpenIdConnectRegistration.Asymmetric.Contains(token.SignatureAlgorithm))
         {
-            context.Fail("The id_token is not signed by a key of the provider.");
+            context.Fail("The id_token is not signed with any of the provider's keys.");
             return;
         }
         // the package checks the nonce later, and skips that check if the code was redeemed here

@@ -18,12 +18,12 @@ internal sealed class SessionRefusalHandler : IAuthorizationMiddlewareResultHand
     public static readonly Refusal NewPasswordRequired = new(
         "password-to-choose",
         "Đồng chí đang dùng mật khẩu một lần. Đề nghị đặt mật khẩu của mình trước.",
-        "You came in with a one-time password. Choose your own first."
+        "You signed in with a one-time password. Choose your own password to continue."
     );
     private static readonly Refusal SecondFactorRequired = new(
         "second-factor-to-set-up",
         "Chức danh của đồng chí bắt buộc có xác thực hai bước. Đề nghị đăng nhập bằng trình duyệt để cài.",
-        "Your post requires a second factor. Sign in with a browser to set it up."
+        "Your post requires two-step verification. Sign in with a browser to set it up."
     );
 
     public async Task HandleAsync(

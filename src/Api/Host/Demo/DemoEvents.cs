@@ -72,6 +72,6 @@ internal sealed class DemoEvents(
             FollowUpReplyKinds.NewDay,
             FollowUpMessage
         );
-        actor.LogIfRefused((await followUps.FollowUpAsync(leader, request)).Refusal, "The urging");
+        actor.LogIfRefused((await followUps.FollowUpAsync(leader, request)).Refusal, "The follow-up");
     }
 }

@@ -57,7 +57,7 @@ internal sealed class DemoMeetings(
         var results = await runner.RunUnrelatedSkippingRefusedAsync([.. commands], cancel);
         actor.LogIfRefused(
             results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal,
-            $"A meeting of {day:MM/yyyy}"
+            $"A meeting in {day:MM/yyyy}"
         );
     }
 

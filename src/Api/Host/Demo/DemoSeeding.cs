@@ -53,7 +53,7 @@ internal static class DemoSeeding
             await services.GetRequiredService<DemoTargets>().SetAsync(cancel);
         if (needsPast)
         {
-            Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / Creating the cases of past months …");
+            Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / Creating past cases …");
             var progress = services.GetRequiredService<DemoProgress>();
             await past.SimulateAsync(
                 day => progress.Report(day, past.From, clock.FirstDay),

@@ -116,10 +116,10 @@ internal sealed class DemoTree
             agencies,
             3,
             "Đảng bộ Ủy ban Mặt trận tỉnh Mẫu",
-            "Provincial Front Party Organisation"
+            "Provincial Fatherland Front Party Organisation"
         );
-        Cell(front, 1, "Chi bộ Ban Phong trào", "Movements Cell", 24, 1);
-        Cell(front, 2, "Chi bộ Văn phòng Mặt trận", "Front Office Cell", 22, 0);
+        Cell(front, 1, "Chi bộ Ban Phong trào", "Mass Movements Board Cell", 24, 1);
+        Cell(front, 2, "Chi bộ Văn phòng Mặt trận", "Fatherland Front Office Cell", 22, 0);
 
         // its full committee decides; two of its cells are just below and at the size from which a cell elects a committee
         var small = AddDirect(

@@ -99,7 +99,7 @@ internal sealed class StartingPage : IHttpApplication<HttpContext>, IAsyncDispos
                 <main>
                   <h1 id="title">Đang chuẩn bị bản dùng thử</h1>
                   <p>Chương trình đang tạo một tỉnh mẫu cùng hồ sơ của những tháng trước. Trang này sẽ tự mở khi xong.</p>
-                  <p lang="en">The demo is creating a synthetic province and its past cases. It opens here when it is ready.</p>
+                  <p lang="en">The demo is creating a fictional province and its past cases. It will open here when ready.</p>
                   <p id="progress"><progress max="100" value="{percent}" aria-labelledby="title"></progress> {percent} %</p>
                 </main>
               </body>

@@ -16,7 +16,7 @@ internal static class InstanceEndpoints
     private static readonly Refusal ReadOnlyRefusal = new(
         "only-watched",
         "Hồ sơ không xóa và không hủy từ đây. Muốn dừng hồ sơ, đề nghị mở trang hồ sơ và chọn Rút hồ sơ, có ghi lý do.",
-        "Cases are neither deleted nor cancelled here. To stop one, open its page and withdraw it with a reason."
+        "Cases cannot be deleted or cancelled here. To stop a case, open it and choose Withdraw."
     );
 
     public static void MapInstances(this RouteGroupBuilder elsa)

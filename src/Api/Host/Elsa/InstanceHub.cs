@@ -101,7 +101,7 @@ internal sealed class InstanceWatch(
         }
         catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {
-            log.LogWarning("The database is away; watched cases are looked at again in a moment.");
+            log.LogWarning("The database is unavailable. Watched cases will be checked again shortly.");
         }
     }
 

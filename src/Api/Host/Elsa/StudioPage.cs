@@ -116,7 +116,7 @@ internal static class StudioPage
               <main>{element}</main>
               <div id="blazor-error-ui" role="alert">{T(
                 "Elsa Studio gặp lỗi; việc vừa làm có thể chưa được lưu.",
-                "Elsa Studio failed; what you just did may not be saved."
+                "Elsa Studio ran into an error. Your last change may not have been saved."
             )} <a href="" class="reload">{T("Tải lại trang", "Reload")}</a> <a class="dismiss" href="">{T(
                 "Đóng",
                 "Close"
@@ -124,12 +124,12 @@ internal static class StudioPage
               <dialog id="signed-out" aria-labelledby="signed-out-words">
                 <p id="signed-out-words">{T(
                 "Phiên đăng nhập đã hết. Phần đang sửa vẫn còn trên trang này và sẽ được gửi sau khi đăng nhập lại.",
-                "Your sign-in has ended. What you changed is still on this page and is sent once you have signed in again."
+                "Your session has expired. Your changes are still on this page and will be sent after you sign in."
             )}</p>
                 <p><a href="/sign-in?to=/designer" target="_blank">{T(
                 "Đăng nhập ở trang mới",
-                "Sign in on a new page"
-            )}</a> <button type="button">{T("Đã đăng nhập, tiếp tục", "I have, go on")}</button></p>
+                "Sign in (new tab)"
+            )}</a> <button type="button">{T("Đã đăng nhập, tiếp tục", "Continue")}</button></p>
               </dialog>
               <script src="_content/BlazorMonaco/jsInterop.js"></script>
               <script src="_content/BlazorMonaco/lib/monaco-editor/min/vs/loader.js"></script>
@@ -157,11 +157,11 @@ internal static class StudioPage
             <body><main><h1>Elsa Studio</h1>
               <p>{T(
                 "Elsa Studio chưa được cài cùng chương trình (npm ci trong src/Designer/studio, rồi khởi động lại). Trang Quy trình vẫn dùng được.",
-                "Elsa Studio was not installed with this program (npm ci in src/Designer/studio, then start again). The page Procedures works without it."
+                "Elsa Studio is not installed (run npm ci in src/Designer/studio, then restart). The Procedures page works without it."
             )}</p>
               <p><a class="button main" href="/designer">{T(
                 "Về trang Quy trình",
-                "To Procedures"
+                "Back to Procedures"
             )}</a></p></main></body>
             </html>
             """,

@@ -54,7 +54,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
         new(
             Refusals.BadRequest.Code,
             $"Không đọc được nội dung gửi lên, tại {path}. Đề nghị kiểm tra lại.",
-            $"What was sent could not be read at {path}. Check the type of that value."
+            $"The request could not be read at {path}. Check the type of that value."
         );
 }
 

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Http;
 /// A host works on a few requests at a time, and the others wait for a slot. A request that has waited too long
 /// is refused before it has done anything. So the queue stays short, and the host recovers as soon as the load falls.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "A timer may give a place back after the host has stopped.")]
+[SuppressMessage("Design", "CA1001", Justification = "A timer may release a slot after the host has stopped.")]
 internal sealed class Overload
 {
     private const string SlotsSetting = "Load:AtOnce";
@@ -83,7 +83,7 @@ internal sealed class Overload
             ? count
             : throw new ConfigurationFaultException(
                 $"{SlotsSetting}: đề nghị ghi một số từ 1 đến 1000, hoặc bỏ trống.",
-                $"{SlotsSetting}: write a number from 1 to 1000, or leave it out."
+                $"{SlotsSetting}: use a number from 1 to 1000, or leave it unset."
             );
     }
 

@@ -33,7 +33,7 @@ internal static class Proxies
             return new(address, address.GetAddressBytes().Length * 8);
         throw new ConfigurationFaultException(
             $"{Addresses}: “{text}” không phải địa chỉ; đề nghị ghi như 10.0.0.5, 10.0.1.0/24.",
-            $"{Addresses}: '{text}' is no address; write it as 10.0.0.5, 10.0.1.0/24."
+            $"{Addresses}: '{text}' is not a valid address. Use the format 10.0.0.5, 10.0.1.0/24."
         );
     }
 }

@@ -39,7 +39,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
         var count = Count();
         if (count == MaxPerMinute + 1)
             log.LogWarning(
-                "More than {Most} requests were refused in this minute. The rest is not logged.",
+                "More than {Most} requests were refused within a minute. The rest are not logged.",
                 MaxPerMinute
             );
         return count <= MaxPerMinute;

@@ -13,7 +13,7 @@ internal sealed class WholeTextJson : JsonConverter<JsonElement>
     public static readonly Refusal Refusal = new(
         Refusals.BadRequest.Code,
         "Nội dung có một ký tự bị cắt dở, thường là biểu tượng cảm xúc. Đề nghị xóa ký tự đó rồi gửi lại.",
-        "A text has half a character, usually a cut emoji. Delete it and send again."
+        "The text contains an incomplete character, probably part of an emoji. Delete it and try again."
     );
 
     public override JsonElement Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
@@ -44,4 +44,5 @@ internal sealed class WholeTextJson : JsonConverter<JsonElement>
     }
 }
 
-internal sealed class HalfCharacterException(Exception cause) : JsonException("A text has half a character.", cause);
+internal sealed class HalfCharacterException(Exception cause)
+    : JsonException("The text contains an incomplete character.", cause);

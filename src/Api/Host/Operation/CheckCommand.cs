@@ -43,8 +43,8 @@ internal sealed record CheckCommand(string Target)
         var errors = report.Problems.Count(problem => problem.Severity == Severity.Error);
         var warnings = report.Problems.Count - errors;
         output.WriteLine(
-            $"Checked {Counted(report.Procedures, "procedure")} and ran {Counted(report.Scenarios, "scenario")}: "
-                + $"{Counted(errors, "error")}, {Counted(warnings, "warning")}."
+            $"Checked {Plural.Of(report.Procedures, "procedure")} and ran {Plural.Of(report.Scenarios, "scenario")}: "
+                + $"{Plural.Of(errors, "error")}, {Plural.Of(warnings, "warning")}."
         );
         return errors > 0 || (IsStrict && warnings > 0) ? Failed : Passed;
     }
@@ -63,7 +63,7 @@ internal sealed record CheckCommand(string Target)
         return isDay && day.Year is >= 2000 and < 2100
             ? day
             : throw new ConfigurationFaultException(
-                $"Give {CommandList.Day} a day of this century, written as 2027-03-01."
+                $"{CommandList.Day} must be a date in this century, in the format 2027-03-01."
             );
     }
 
@@ -73,6 +73,4 @@ internal sealed record CheckCommand(string Target)
         var severity = problem.Severity == Severity.Error ? "error" : "warning";
         return $"{file}:{problem.Line}: {severity}: {problem.Message.ReplaceLineEndings(" ")}";
     }
-
-    private static string Counted(int count, string thing) => count == 1 ? $"1 {thing}" : $"{count} {thing}s";
 }

@@ -40,8 +40,8 @@ internal static class CommandList
     public const string Code = "--code";
 
     private const string About = """
-        Runs the written procedures of a Party committee. Without a command, it serves with its settings.
-        Any setting can follow a command, as --Section:Key=VALUE. "COMMAND --help" lists the options of a command.
+        Runs the written procedures of a Party committee. Without a command, it starts the server.
+        Any setting can follow a command, as --Section:Key=VALUE. "COMMAND --help" lists a command's options.
         """;
 
     public static Command Create()
@@ -60,39 +60,44 @@ internal static class CommandList
         [
             OnDatabase(
                 Demo,
-                "Serve a synthetic province. It needs no settings",
+                "Run the demo with a fictional province. No settings are needed",
                 PortOption(),
-                Switch(Empty, "Begin without past cases"),
+                Switch(Empty, "Start without past cases"),
                 Switch(Full, "Create the whole province, with 147,994 members"),
-                Value(Clock, "TIME", "Where the clock starts, such as 2026-01-05T08:00, or \"now\" for real time")
+                Value(Clock, "TIME", "The clock's start time, such as 2026-01-05T08:00, or \"now\" for real time")
             ),
-            new Command(Check, "Check procedures on disk, run their scenarios and rehearse them. It needs no database")
+            new Command(Check, "Check procedures on disk, run their scenarios and rehearse them. No database is needed")
             {
-                Switch(Strict, "Let warnings fail too"),
+                Switch(Strict, "Treat warnings as errors"),
                 Value(
                     Day,
                     "DAY",
-                    "The day of the rules and of the rehearsal, such as 2027-03-01. The default is today"
+                    "The date to use for rules and the rehearsal, such as 2027-03-01. The default is today"
                 ),
             }.WithArgument("PATH", "A procedure's file or folder, a scenario, or a folder of procedures"),
-            OnDatabase(Doctor, "Say what the installation needs. The exit code is 1 if something is urgent"),
-            OnDatabase(Backup, "Write a backup, while the host works").WithArgument("FILE", "The backup to write"),
-            OnDatabase(TestCopy, "Write a backup without restricted cases, keys and passwords, for a test machine")
-                .WithArgument("FILE", "The copy to write"),
+            OnDatabase(Doctor, "Check the health of the installation. The exit code is 1 if a problem is urgent"),
+            OnDatabase(Backup, "Create a backup. The host can keep running")
+                .WithArgument("FILE", "The backup file to create"),
+            OnDatabase(TestCopy, "Create a copy for testing, without restricted cases, keys or passwords")
+                .WithArgument("FILE", "The file to create"),
             OnDatabase(Restore, "Restore a backup into a new database, and verify it")
-                .WithArgument("FILE", "The backup to read"),
+                .WithArgument("FILE", "The backup file to restore"),
             OnDatabase(Verify, "Replay every case, and compare the result with what is stored")
                 .WithArgument("FILE", "A backup to verify instead of the database", ArgumentArity.ZeroOrOne),
-            OnDatabase(SetAside, "Move the database out of the way of a restore. Nothing is deleted"),
-            OnDatabase(Changes, "List what is new since an earlier version", Value(Format, "N", "Its data format"))
-                .WithArgument("FOLDER", "The folder of the earlier program"),
-            OnDatabase(Reindex, "Let the host rebuild the search index"),
-            OnDatabase(ReplaceKeys, "Replace the keys of tokens and cookies. Everybody must sign in again"),
-            OnDatabase(ChangeDatabaseKey, "Encrypt with Database:Key. Put an earlier key into Database:OldKey"),
+            OnDatabase(SetAside, "Move the database aside before a restore. Nothing is deleted"),
+            OnDatabase(
+                    Changes,
+                    "List what is new since an earlier version",
+                    Value(Format, "N", "The earlier version's data format")
+                )
+                .WithArgument("FOLDER", "The earlier version's program folder"),
+            OnDatabase(Reindex, "Ask the host to rebuild the search index"),
+            OnDatabase(ReplaceKeys, "Replace the token and cookie keys. Everyone must sign in again"),
+            OnDatabase(ChangeDatabaseKey, "Encrypt with Database:Key. Set Database:OldKey to the previous key, if any"),
             OnDatabase(
                 CreateAdministrator,
                 "Create the first administrator, and print a one-time password",
-                SelfCheckedValue(UserName, "NAME", "The name to sign in with"),
+                SelfCheckedValue(UserName, "NAME", "The username"),
                 SelfCheckedValue(Name, "FULL NAME", "The person's name")
             ),
             OnDatabase(
@@ -102,15 +107,15 @@ internal static class CommandList
             ),
             OnDatabase(
                 ApproveRequest,
-                "Approve a request when no second person is left",
-                SelfCheckedValue(Number, "N", "The number of the request"),
+                "Approve a request when no approver is available",
+                SelfCheckedValue(Number, "N", "The request number"),
                 SelfCheckedValue(Reason, "TEXT", "The reason, for the audit log")
             ),
             OnDatabase(
                 ConfirmAccount,
-                "Confirm an account when no further person is left",
+                "Confirm an account when no one else can",
                 SelfCheckedValue(UserName, "NAME", "The account"),
-                SelfCheckedValue(Code, "CODE", "The code that its owner sees")
+                SelfCheckedValue(Code, "CODE", "The code shown to the account's owner")
             ),
         ];
 
@@ -119,8 +124,14 @@ internal static class CommandList
         var command = new Command(name, description);
         foreach (var option in options)
             command.Add(option);
-        command.Add(Value(Data, "FOLDER", "The folder of the SQLite database. The default is ./data"));
-        command.Add(Value(Postgres, "CONNECTION", "Use PostgreSQL, as Host=…;Database=…;Username=…;Password=…"));
+        command.Add(Value(Data, "FOLDER", "The SQLite database folder. The default is ./data"));
+        command.Add(
+            Value(
+                Postgres,
+                "CONNECTION",
+                "Use PostgreSQL, with the connection string Host=…;Database=…;Username=…;Password=…"
+            )
+        );
         return command;
     }
 
@@ -137,7 +148,8 @@ internal static class CommandList
         return command;
     }
 
-    private static Option<string> PortOption() => Value(Port, "PORT", "The port on localhost. A demo takes 5080");
+    private static Option<string> PortOption() =>
+        Value(Port, "PORT", "The port on localhost. The demo uses 5080 by default");
 
     private static Option<bool> Switch(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.Zero };

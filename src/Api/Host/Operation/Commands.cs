@@ -46,10 +46,7 @@ internal static class Commands
             case CommandList.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
                 await output.WriteLineAsync(
-                    StartFaults.Bilingual(
-                        "Đã khôi phục; đang kiểm tra từng hồ sơ …",
-                        "Restored; every case is being verified …"
-                    )
+                    StartFaults.Bilingual("Đã khôi phục; đang kiểm tra từng hồ sơ …", "Restored; verifying all cases …")
                 );
                 await services.PrepareStorageAsync();
                 if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
@@ -100,7 +97,7 @@ internal static class Commands
             await output.WriteLineAsync(
                 StartFaults.Bilingual(
                     $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
-                    $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"
+                    $"A test copy without restricted cases was saved to {line.File}. {key.En}"
                 )
             );
             await output.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
@@ -115,7 +112,7 @@ internal static class Commands
             await output.WriteLineAsync(
                 StartFaults.Bilingual(
                     "Khi khôi phục cần cả Database:Key hiện nay.",
-                    "Restoring it also needs the present Database:Key."
+                    "You will also need the current Database:Key to restore it."
                 )
             );
         return 0;
@@ -140,7 +137,8 @@ internal static class Commands
         await output.WriteLineAsync(
             StartFaults.Bilingual(
                 "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
-                "The database is encrypted with Database:Key. Without the key every case is lost: keep it on another machine, too. Earlier backups still need the key of their day."
+                "The database is encrypted with Database:Key. If you lose the key, you lose every case, "
+                    + "so keep a copy on another machine. Earlier backups still need the key they were made with."
             )
         );
         return 0;
@@ -154,7 +152,7 @@ internal static class Commands
         await output.WriteLineAsync(
             StartFaults.Bilingual(
                 "Máy chủ sẽ tự lập lại chỉ mục tìm kiếm.",
-                "The host builds the search index again by itself."
+                "The host will rebuild the search index automatically."
             )
         );
         return 0;
@@ -170,7 +168,7 @@ internal static class Commands
         await output.WriteLineAsync(
             StartFaults.Bilingual(
                 "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
-                "The keys are replaced; everybody signs in again. Restart every host. If the settings have an Access:TokenKey, change that too."
+                "The keys have been replaced, and everyone must sign in again. Restart every host. If Access:TokenKey is set, change that too."
             )
         );
         return 0;
@@ -188,7 +186,7 @@ internal static class Commands
             await errors.WriteLineAsync(
                 StartFaults.Bilingual(
                     $"Bản sao lưu đã xong, nhưng không ghi được giờ sao lưu vào cơ sở dữ liệu. Đề nghị xem đĩa có đầy không. {fault.Message}",
-                    $"The backup is complete, but its time cannot be noted in the database. Check whether the disk is full. {fault.Message}"
+                    $"The backup is complete, but its time could not be recorded in the database. Check whether the disk is full. {fault.Message}"
                 )
             );
         }

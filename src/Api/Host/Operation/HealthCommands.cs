@@ -29,7 +29,7 @@ internal static class HealthCommands
     {
         foreach (var (key, nearest) in KnownSettings.UnknownIn(app.Configuration))
             app.Logger.LogWarning(
-                "The setting {Key} is unknown and has no effect. The nearest is {Nearest}.",
+                "The setting {Key} is unknown and has no effect. Did you mean {Nearest}?",
                 key,
                 nearest
             );
@@ -53,7 +53,7 @@ internal static class HealthCommands
             await errors.WriteLineAsync(
                 StartFaults.Bilingual(
                     "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại. Nếu dữ liệu ở máy này, thêm --data THƯ-MỤC.",
-                    "This machine cannot reach the live database, so this verification is not noted. If the data is on this machine, add --data FOLDER."
+                    "This machine cannot reach the live database, so this verification was not recorded. If the data is on this machine, add --data FOLDER."
                 )
             );
         }

@@ -14,7 +14,7 @@ internal sealed class HealthGauges
         meter.CreateObservableGauge(
             "procedures.check",
             () => doctor.CheckAsync().GetAwaiter().GetResult().Select(MeasurementOf),
-            description: "Each check of the installation: 0 is fine, 1 is for this week, 2 is urgent."
+            description: "The result of each health check: 0 is OK, 1 needs attention this week, 2 is urgent."
         );
         meter.CreateObservableGauge(
             "procedures.backup.age",

@@ -19,7 +19,7 @@ internal static class ListeningAddresses
             if (!TryRead(address, out var endPoint))
                 throw new ConfigurationFaultException(
                     $"{setting}: “{address}” không phải địa chỉ để nghe; đề nghị ghi như {Example}, cổng từ 1 đến 65535.",
-                    $"{setting}: '{address}' is no address to listen at; write it as {Example}, with a port from 1 to 65535."
+                    $"{setting}: '{address}' is not a valid listening address. Use the format {Example}, with a port from 1 to 65535."
                 );
             if (endPoint is { Port: > 0 })
                 CheckCanBind(setting, address, endPoint);
@@ -29,7 +29,7 @@ internal static class ListeningAddresses
     public static string PortInUseMessage(string message) =>
         StartFaults.Bilingual(
             $"Cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác trong urls (như {Example}). {message}",
-            $"The port is taken by another program; choose another one in urls (as {Example}). {message}"
+            $"Another program is using the port. Set a different one in urls (such as {Example}). {message}"
         );
 
     private static IEnumerable<(string Setting, string Address)> Of(IConfiguration configuration)
@@ -91,15 +91,15 @@ internal static class ListeningAddresses
             {
                 SocketError.AddressAlreadyInUse => (
                     "cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác",
-                    "another program has this port; choose another one"
+                    "another program is using this port; choose a different one"
                 ),
                 SocketError.AccessDenied => (
                     "người dùng này không được mở cổng dưới 1024; đề nghị chọn cổng khác",
-                    "this user may not open a port below 1024; choose another one"
+                    "this user cannot open ports below 1024; choose a higher one"
                 ),
                 SocketError.AddressNotAvailable => (
                     "máy này không có địa chỉ đó; đề nghị ghi localhost hoặc địa chỉ của máy",
-                    "this machine has no such address; write localhost or one of its own"
+                    "this machine has no such address; use localhost or one of its own addresses"
                 ),
                 _ => (exception.Message, exception.Message),
             };

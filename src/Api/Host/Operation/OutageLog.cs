@@ -64,7 +64,7 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
             .CreateLogger<OutageLog>()
             .LogError(
                 Event,
-                "The database does not answer: {Fault} ({Count} such entries were left out before this one)",
+                "The database is not responding: {Fault} (similar entries suppressed: {Count})",
                 outage.Message,
                 suppressedBefore
             );

@@ -47,7 +47,7 @@ internal static partial class StartFaults
         }
         throw new ConfigurationFaultException(
             "Database:Postgres: đề nghị ghi như Host=localhost;Database=procedures;Username=procedures;Password=….",
-            "Database:Postgres: write it as Host=localhost;Database=procedures;Username=procedures;Password=…."
+            "Database:Postgres: use the format Host=localhost;Database=procedures;Username=procedures;Password=…."
         );
     }
 
@@ -64,11 +64,11 @@ internal static partial class StartFaults
             InvalidDataException
                 when fault.Message.StartsWith("Failed to load configuration", StringComparison.Ordinal) => Bilingual(
                 $"Không đọc được tệp cấu hình: {fault.InnerException?.Message}",
-                $"The file of settings cannot be read: {fault.InnerException?.Message} {fault.Message}"
+                $"The settings file cannot be read: {fault.InnerException?.Message} {fault.Message}"
             ),
             _ when DatabaseFaults.IsOutcomeUnknown(fault) => Bilingual(
                 "Database:Postgres: cơ sở dữ liệu chưa xác nhận lần ghi vừa rồi, nên chưa rõ đã ghi hay chưa. Đề nghị chạy “procedures doctor”.",
-                "Database:Postgres: the database has not confirmed a commit, so it may or may not be saved. Run “procedures doctor”."
+                "Database:Postgres: the database did not confirm a commit, so it may not have been saved. Run “procedures doctor”."
             ),
             NpgsqlException or SocketException when PostgresMessage(fault) is { } sentence => sentence,
             SqliteException sqlite => SqliteMessage(sqlite),
@@ -96,7 +96,7 @@ internal static partial class StartFaults
         };
         return Bilingual(
             $"{key} không nhận giá trị “{value}”; đề nghị ghi: {example}.",
-            $"{key} does not take '{value}'; write: {example}."
+            $"{key} does not accept '{value}'; use: {example}."
         );
     }
 
@@ -109,7 +109,7 @@ internal static partial class StartFaults
                 SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification
             } error => Bilingual(
                 $"Database:Postgres: máy chủ từ chối đăng nhập ({error.MessageText}). Đề nghị sửa Username=…;Password=….",
-                $"Database:Postgres: the server refuses the sign-in ({error.MessageText}). Correct Username=…;Password=…."
+                $"Database:Postgres: authentication failed ({error.MessageText}). Check Username=…;Password=…."
             ),
             PostgresException
             {
@@ -120,11 +120,11 @@ internal static partial class StartFaults
             ),
             PostgresException other => Bilingual(
                 $"Database:Postgres: máy chủ trả lời {other.SqlState}: {other.MessageText}.",
-                $"Database:Postgres: the server answers {other.SqlState}: {other.MessageText}."
+                $"Database:Postgres: the server returned {other.SqlState}: {other.MessageText}."
             ),
             NpgsqlException => Bilingual(
                 $"Database:Postgres: cơ sở dữ liệu không trả lời ({fault.Message}). Đề nghị kiểm tra Host=…;Port=… và máy chủ PostgreSQL.",
-                $"Database:Postgres: the database does not answer ({fault.Message}). Check Host=…;Port=… and whether PostgreSQL runs."
+                $"Database:Postgres: the database is not responding ({fault.Message}). Check Host=…;Port=… and that PostgreSQL is running."
             ),
             _ => null,
         };
@@ -134,16 +134,16 @@ internal static partial class StartFaults
         {
             8 or 14 => Bilingual(
                 "Database:Sqlite: không mở được tệp để ghi. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được.",
-                "Database:Sqlite: the file cannot be opened for writing. Name a file in a folder that this user may write to."
+                "Database:Sqlite: the file cannot be opened for writing. Choose a folder that this user can write to."
             ),
             11 or 26 => Bilingual(
                 "Database:Sqlite: tệp này không phải cơ sở dữ liệu, hoặc đã hỏng. Đề nghị ghi đúng tên tệp, hoặc khôi phục từ bản sao lưu.",
-                "Database:Sqlite: this file is no database, or it is damaged. Name the right file, or restore a backup."
+                "Database:Sqlite: this file is damaged or is not a database. Check the path, or restore a backup."
             ),
             13 => Bilingual("Database:Sqlite: ổ đĩa đã đầy.", "Database:Sqlite: the disk is full."),
             5 or 6 => Bilingual(
                 "Database:Sqlite: một chương trình khác đang giữ tệp này.",
-                "Database:Sqlite: another program holds this file."
+                "Database:Sqlite: another program has locked this file."
             ),
             _ => Bilingual($"Database:Sqlite: {fault.Message}", $"Database:Sqlite: {fault.Message}"),
         };

@@ -26,7 +26,7 @@ internal sealed class StopDeadline : IDisposable
     {
         Thread.Sleep(Grace);
         Console.Error.WriteLine(
-            "Máy chủ dừng mà không chờ thêm. Việc dở dang sẽ được làm lại. / The host stops without waiting longer. Unfinished work is done again."
+            "Máy chủ dừng mà không chờ thêm. Việc dở dang sẽ được làm lại. / The host is stopping without waiting any longer. Unfinished work will be retried."
         );
         Environment.Exit(0);
     }

@@ -29,7 +29,7 @@ internal static class Telemetry
         if (key is { Length: > 0 and < ShortestKey })
             throw new ConfigurationFaultException(
                 $"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.",
-                $"{Key}: write a key of at least {ShortestKey} characters."
+                $"{Key}: the key must be at least {ShortestKey} characters long."
             );
         if (string.IsNullOrEmpty(key) && !hasCollector)
             return;
@@ -91,7 +91,7 @@ internal static class Telemetry
                 .CreateObservableGauge(
                     "procedures.mails.waiting",
                     () => outbox.CountWaitingAsync().GetAwaiter().GetResult(),
-                    description: "Mails that wait to be sent."
+                    description: "Emails waiting to be sent."
                 );
     }
 }

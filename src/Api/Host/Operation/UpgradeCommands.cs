@@ -40,7 +40,7 @@ internal static class UpgradeCommands
             ? folder
             : throw new ConfigurationFaultException(
                 $"Không có thư mục {folder}. Đề nghị ghi thư mục của chương trình trước, như /opt/procedures.previous.",
-                $"There is no folder {folder}. Name the folder of the earlier program, such as /opt/procedures.previous."
+                $"The folder {folder} does not exist. Specify the earlier version's folder, such as /opt/procedures.previous."
             );
     }
 }

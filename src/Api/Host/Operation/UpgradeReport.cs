@@ -21,29 +21,30 @@ internal static class UpgradeReport
             17,
             new(
                 "Báo văn thư: dự thảo đang chờ người ký duyệt phải trình lại.",
-                "Tell the clerks: drafts that wait for a signer's approval must be submitted again."
+                "Tell the clerks: drafts awaiting a signer's approval must be submitted again."
             )
         ),
         (
             18,
             new(
                 "Báo bí thư, chủ nhiệm ủy ban kiểm tra: mật khẩu cấp từ nay chỉ mở nội dung hạn chế sau khi một người nữa xác nhận (docs/operators/sign-in.md).",
-                "Tell the approvers: a new password opens restricted content only after a further person has confirmed it (docs/operators/sign-in.md)."
+                "Tell the approvers: "
+                    + "a new password gives access to restricted content only after another person has confirmed it (docs/operators/sign-in.md)."
             )
         ),
     ];
 
     private static readonly Text ReviewRules = new(
         "Đề nghị người quản trị mở trang Quy định: trang này nêu những mục mà cả cơ quan và bản mới cùng sửa.",
-        "Ask the administrator to open the page Rules: it lists what both the office and this release have changed."
+        "Ask the administrator to review the Rules page. It lists the items changed by both the office and this release."
     );
     private static readonly Text OwnFolder = new(
         "Cấu hình Workflows chỉ đến thư mục riêng, nên các thay đổi trên chưa có hiệu lực. Đề nghị cập nhật thư mục đó.",
-        "The setting Workflows names a folder of your own, so the changes above do not apply. Bring that folder up to date."
+        "The Workflows setting points to your own folder, so the changes above do not apply. Update that folder."
     );
     private static readonly Text RunDoctor = new(
         "Chạy “sudo procedures doctor” và làm theo hướng dẫn.",
-        "Run “sudo procedures doctor”, and do what it says."
+        "Run “sudo procedures doctor” and follow its advice."
     );
 
     /// <param name="earlierFormat">null if it is not known; every task is then listed</param>

@@ -51,7 +51,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
                 await ResumeIfFailedAsync(scheduler, trigger.Key, cancel);
             if (trigger.NextFireTimeUtc > now + trigger.RepeatInterval + Tolerance)
             {
-                log.LogWarning("The clock was set back. The trigger {Trigger} is re-armed.", trigger.Key.Name);
+                log.LogWarning("The clock was set back. The trigger {Trigger} has been rescheduled.", trigger.Key.Name);
                 await scheduler.RescheduleJob(trigger.Key, trigger.GetTriggerBuilder().StartAt(now).Build(), cancel);
             }
         }
@@ -61,7 +61,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
     {
         if (await scheduler.GetTriggerState(trigger, cancel) != TriggerState.Error)
             return;
-        log.LogWarning("The trigger {Trigger} had failed, and is re-armed.", trigger.Name);
+        log.LogWarning("The trigger {Trigger} failed and has been rescheduled.", trigger.Name);
         await scheduler.ResetTriggerFromErrorState(trigger, cancel);
     }
 

@@ -16,7 +16,7 @@ export function wordsOf(mark, names) {
   if (sign === "!") return say("ghi chú", "note");
   if (sign === "/") return say("hết", "end");
   if (sign === ">") return name("> " + word);
-  if (sign === "#") return { if: say("khi có: ", "if: "), unless: say("khi không có: ", "unless: "), each: say("mỗi dòng của: ", "each of: ") }[word] + name(path);
+  if (sign === "#") return { if: say("khi có: ", "if: "), unless: say("khi không có: ", "unless: "), each: say("mỗi dòng của: ", "for each: ") }[word] + name(path);
   return word === "else" ? say("nếu không", "else") : name(word);
 }
 
@@ -79,7 +79,7 @@ function write(area) {
     paper.hidden = !shown;
     area.hidden = shown;
     if (shown) paper.replaceChildren(nodes);
-    turn.textContent = shown ? say("Sửa dạng mã", "Edit the code") : say("Sửa trên văn bản", "Edit on the paper");
+    turn.textContent = shown ? say("Sửa dạng mã", "Edit as code") : say("Sửa trên văn bản", "Edit visually");
   }
   const take = () => {
     area.value = asText(paper);

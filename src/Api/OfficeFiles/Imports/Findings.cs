@@ -65,55 +65,55 @@ public sealed class Findings
             OldFont,
             Letters == FontEncoding.Vni ? "font-vni" : "font-tcvn3",
             $"Tệp gõ bằng phông chữ {font}; đã chuyển sang Unicode. Ví dụ: {OldFont.First}.",
-            $"Typed in an old font ({font}); converted. For example: {OldFont.First}."
+            $"The file uses an old font ({font}) and was converted to Unicode. For example: {OldFont.First}."
         );
         Note(
             Capitals,
             "capitals",
             $"Tên viết hoa đã chuyển thành “{Capitals.First}”.",
-            $"Names in capitals were changed to “{Capitals.First}”."
+            $"Names in capitals were converted, for example to “{Capitals.First}”."
         );
         Note(
             PartialBirth,
             "partial-date",
             $"{PartialBirth.Times} người chỉ có năm sinh; giữ nguyên như vậy.",
-            $"{PartialBirth.Times} people have only a year of birth; kept so."
+            $"{Plural.Of(PartialBirth.Times, "person has", "people have")} only a year of birth. This was left unchanged."
         );
         Note(
             PartialJoin,
             "partial-join-date",
             $"{PartialJoin.Times} người chỉ có năm vào Đảng; giữ nguyên như vậy.",
-            $"{PartialJoin.Times} people have only a year of joining; kept so."
+            $"{Plural.Of(PartialJoin.Times, "person has", "people have")} only a year of admission. This was left unchanged."
         );
         Note(
             PersonalZeros,
             "zeros-restored",
             $"Đã thêm lại số 0 ở đầu cho {PersonalZeros.Times} số định danh.",
-            $"Leading zeros restored in {PersonalZeros.Times} personal numbers."
+            $"Leading zeros were restored in {Plural.Of(PersonalZeros.Times, "identity number")}."
         );
         Note(
             CardZeros,
             "card-zeros-restored",
             $"Đã thêm lại số 0 ở đầu cho {CardZeros.Times} số thẻ đảng viên.",
-            $"Leading zeros restored in {CardZeros.Times} card numbers."
+            $"Leading zeros were restored in {Plural.Of(CardZeros.Times, "card number")}."
         );
         Note(
             CutNumbers,
             "number-cut",
             $"Excel đã rút gọn {CutNumbers.Times} số; những số này không dùng được. Định dạng cột là Văn bản rồi chép lại.",
-            $"Excel has cut {CutNumbers.Times} numbers; they cannot be used. Format the column as Text and copy them again."
+            $"Excel truncated {Plural.Of(CutNumbers.Times, "number")}, which cannot be used. Format the column as Text and copy the data again."
         );
         Note(
             OldCards,
             "old-card",
             $"{OldCards.Times} người có số chứng minh nhân dân cũ (9 số); không dùng được.",
-            $"{OldCards.Times} people have the number of an old card (9 figures); it cannot be used."
+            $"{Plural.Of(OldCards.Times, "person has", "people have")} an old 9-digit identity card number, which cannot be used."
         );
         Note(
             FormulaErrors,
             "formula-error",
             $"{FormulaErrors.Times} ô công thức bị lỗi được coi là trống: {FormulaErrors.First}.",
-            $"{FormulaErrors.Times} failed formulas count as empty: {FormulaErrors.First}."
+            $"{Plural.Of(FormulaErrors.Times, "formula error was", "formula errors were")} treated as blank: {FormulaErrors.First}."
         );
         Note(
             Duplicates,
@@ -121,19 +121,19 @@ public sealed class Findings
             Duplicates.Times == 1
                 ? $"{Duplicates.First}; chỉ tính một lần."
                 : $"{Duplicates.First}, và {Duplicates.Times - 1} dòng khác cũng lặp lại; chỉ tính một lần.",
-            $"The same row twice ({Duplicates.Times}); counted once."
+            $"{Plural.Of(Duplicates.Times, "duplicate row was", "duplicate rows were")} ignored."
         );
         Note(
             NumberWrong,
             "number-and-birth",
             $"Số định danh không khớp năm sinh hoặc giới tính ở {NumberWrong.Times} dòng: {mismatches}.",
-            $"The personal number does not match year of birth or sex in {NumberWrong.Times} rows: {mismatches}."
+            $"The identity number does not match the year of birth or sex in {Plural.Of(NumberWrong.Times, "row")}: {mismatches}."
         );
         Note(
             Provisional,
             "provisional-codes",
             $"Tệp không có mã tổ chức đảng; đã đặt mã tạm cho {Provisional.Times} tổ chức.",
-            $"The file has no codes; {Provisional.Times} organisations got provisional ones."
+            $"The file has no codes. Provisional codes were assigned to {Plural.Of(Provisional.Times, "organisation")}."
         );
         return notes.ToImmutable();
     }

@@ -10,7 +10,7 @@ public sealed class LabelledTable
     public static readonly Refusal TooMuchText = new(
         "unusable-table",
         "Danh sách có quá nhiều chữ nên không lưu nháp được. Đề nghị rút gọn các ô dài, hoặc bớt dòng.",
-        "The list has too much text for a draft. Shorten its long cells, or remove rows."
+        "The list has too much text to save as a draft. Shorten the long entries or remove some rows."
     );
 
     private readonly FontEncoding letters;
@@ -107,18 +107,18 @@ public sealed class LabelledTable
         if (best is null || best.Key < Math.Min(2, labels.Count))
             throw Unreadable(
                 $"Không thấy dòng tiêu đề có các cột: {string.Join("; ", labels)}.",
-                $"No header row has the columns: {string.Join("; ", labels)}."
+                $"No header row was found with these columns: {string.Join("; ", labels)}."
             );
         if (best.DistinctBy(header => header.Sheet).Count() > 1)
             throw Unreadable(
                 "Nhiều trang tính có danh sách này. Đề nghị chỉ để một trang.",
-                "Several sheets have this list. Keep only one."
+                "This list appears on several sheets. Keep only one."
             );
         var duplicate = Array.FindIndex(best.First().Table.columns, found => found.Length > 1);
         if (duplicate >= 0)
             throw Unreadable(
                 $"Tệp có hai cột “{labels[duplicate]}”. Đề nghị chỉ để một cột.",
-                $"The file has two columns “{labels[duplicate]}”. Keep only one."
+                $"The file has two “{labels[duplicate]}” columns. Keep only one."
             );
         return best.First();
     }
@@ -145,17 +145,20 @@ public sealed class LabelledTable
                 rows.Add(row.Copy());
             followsHeader = false;
             if (rows.Count > mostRows)
-                throw Unreadable($"Tệp có hơn {mostRows} dòng.", $"The file has more than {mostRows} rows.");
+                throw Unreadable(
+                    $"Tệp có hơn {mostRows} dòng.",
+                    $"The file has more than {Plural.Of(mostRows, "row")}."
+                );
         }
         if (TitleRows.IsSecret([.. titles, book.PageHeader(sheet)]))
             throw new UnreadableException(ReadRefusals.Secret);
         if (rows.Count == 0)
-            throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no row below its header.");
+            throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no rows below the header.");
         // between commas, 72,5 without quotes would be read as 72
         if (book is DelimitedFile && rows.Find(row => row.Width > header.Width) is { } wide)
             throw Unreadable(
                 $"Dòng {wide.Number} của tệp có nhiều ô hơn dòng tiêu đề. Đề nghị xem lại dấu phẩy, hoặc lưu thành .xlsx.",
-                $"Row {wide.Number} of the file has more cells than the header. Check its commas, or save it as .xlsx."
+                $"Row {wide.Number} has more columns than the header. Check the commas, or save the file as .xlsx."
             );
         FillMerged(book.Merges(sheet));
         // a merged cell may begin in a hidden row, so these rows are removed last
@@ -164,7 +167,7 @@ public sealed class LabelledTable
         if (rows.Count == 0)
             throw Unreadable(
                 "Mọi dòng của tệp đang ẩn. Đề nghị bỏ lọc, hoặc cho hiện các dòng cần lấy.",
-                "All rows of the file are hidden. Remove the filter, or unhide the rows that you need."
+                "All rows in the file are hidden. Remove the filter, or unhide the rows you need."
             );
     }
 

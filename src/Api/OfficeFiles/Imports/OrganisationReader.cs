@@ -73,7 +73,7 @@ internal sealed class OrganisationReader(
                                 "parent",
                                 new Text(
                                     $"Không tìm thấy cấp trên “{draft.Parent}”.",
-                                    $"The organisation above, “{draft.Parent}”, was not found."
+                                    $"The parent organisation “{draft.Parent}” was not found."
                                 )
                             )
                         ),

@@ -23,7 +23,7 @@ internal static class OrganisationRowReader
                 return null;
             var value = read(text);
             if (value is null)
-                AddFault("not-understood", id, $"Không hiểu “{text}”.", $"“{text}” is not understood.");
+                AddFault("not-understood", id, $"Không hiểu “{text}”.", $"“{text}” was not recognised.");
             return value;
         }
 
@@ -41,7 +41,7 @@ internal static class OrganisationRowReader
                 "no-such-code",
                 "code",
                 $"“{invalidCode}” không phải là mã tổ chức đảng.",
-                $"“{invalidCode}” is no code of an organisation."
+                $"“{invalidCode}” is not a valid organisation code."
             );
         DateOnly? founded = null;
         if (Text(Field.Founded) is { } day)
@@ -52,7 +52,7 @@ internal static class OrganisationRowReader
                 : null
             )?.First;
             if (founded is null)
-                AddFault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is no date.");
+                AddFault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is not a valid date.");
         }
         var flags = Parse(Field.Flags, "flags", OrganisationWords.Flags);
         return new OrganisationLine(new LinePlace(plan.Name, row.Number), code ?? "", false, name, Text(Field.Parent))

@@ -41,7 +41,8 @@ internal sealed class PersonRowReader(
                 "lost-letters",
                 "name",
                 $"Tên “{name}” đã mất dấu khi lưu tệp. Đề nghị mở bản gốc trong Excel, lưu dạng .xlsx hoặc “CSV UTF-8” rồi tải lại.",
-                $"The name “{name}” lost letters when the file was saved. Open the original in Excel, save it as .xlsx or “CSV UTF-8”, and upload it again."
+                $"The name “{name}” lost its accents when the file was saved. "
+                    + "Open the original in Excel, save it as .xlsx or “CSV UTF-8”, and upload it again."
             );
         var (birth, sex) = ReadBirth();
         var (cells, words) = FindCells(name);
@@ -128,7 +129,7 @@ internal sealed class PersonRowReader(
                 "no-such-day",
                 "birthDate",
                 $"Ngày sinh {days[0]} chưa đến.",
-                $"The date of birth {days[0]} is still to come."
+                $"The date of birth {days[0]} is in the future."
             );
             return (null, sex);
         }
@@ -161,9 +162,14 @@ internal sealed class PersonRowReader(
         {
             var typed = string.Join(" ", new[] { code, words }.OfType<string>());
             if (typed.Length == 0)
-                AddFault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The cell is not told.");
+                AddFault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The Party cell is missing.");
             else
-                AddFault("unknown-cell", "cell", $"Không tìm thấy chi bộ “{typed}”.", $"No cell “{typed}” was found.");
+                AddFault(
+                    "unknown-cell",
+                    "cell",
+                    $"Không tìm thấy chi bộ “{typed}”.",
+                    $"The cell “{typed}” was not found."
+                );
         }
         if (found.Length < 2)
             return (found, words ?? code);
@@ -191,7 +197,7 @@ internal sealed class PersonRowReader(
                     "unknown-state",
                     "state",
                     $"Không hiểu trạng thái “{text}”.",
-                    $"The state “{text}” is not understood."
+                    $"The status “{text}” was not recognised."
                 );
         }
         state ??= group.State ?? (official is not null && !gone ? MemberStates.Official : null);
@@ -217,7 +223,7 @@ internal sealed class PersonRowReader(
             "unknown-state",
             "state",
             "Không ghi ngày chính thức, cũng không ghi là dự bị.",
-            "Neither an official date nor probation is told."
+            "There is no full membership date, and the member is not marked as probationary."
         );
         return (null, marks, false);
     }
@@ -234,7 +240,7 @@ internal sealed class PersonRowReader(
                 "unknown-post",
                 "post",
                 $"Không hiểu chức vụ “{words}”.",
-                $"The post “{words}” is not understood."
+                $"The post “{words}” was not recognised."
             );
         var post = meanings.FirstOrDefault(meaning => meaning.Post is not null)?.Post;
         // while the cell is unclear, only a post at the province is certain
@@ -262,7 +268,7 @@ internal sealed class PersonRowReader(
         else if (state == NumberState.OldCard)
             findings.OldCards.Add(text);
         else if (state == NumberState.Wrong)
-            AddFault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has a wrong number of figures.");
+            AddFault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has the wrong number of digits.");
         if (field == Field.PersonalId && value is not null && birth is { } born)
         {
             findings.NumberChecked++;
@@ -288,7 +294,12 @@ internal sealed class PersonRowReader(
             )
         )
             return Text(Field.Email);
-        AddFault("wrong-address", "email", $"“{text}” không phải là địa chỉ thư.", $"“{text}” is no mail address.");
+        AddFault(
+            "wrong-address",
+            "email",
+            $"“{text}” không phải là địa chỉ thư.",
+            $"“{text}” is not a valid email address."
+        );
         return null;
     }
 
@@ -324,7 +335,7 @@ internal sealed class PersonRowReader(
             return exchanged.Sort((a, b) => a.First.CompareTo(b.First));
         else if (DateParser.Of(text, context.Today) is { } days)
             return days.Sort((a, b) => a.First.CompareTo(b.First));
-        AddFault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is no date.");
+        AddFault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is not a valid date.");
         return [];
     }
 

@@ -42,19 +42,19 @@ public static class Questions
             var swapped = DateParser.SwapDayAndMonth(day)!;
             var (vi, en) =
                 field <= Field.Female ? ("sinh", "born on")
-                : field == Field.JoinDate ? ("vào Đảng", "joined on")
-                : field == Field.OfficialDate ? ("chính thức", "official on")
-                : ("có quyết định kết nạp", "decided on");
+                : field == Field.JoinDate ? ("vào Đảng", "admitted on")
+                : field == Field.OfficialDate ? ("chính thức", "made a full member on")
+                : ("có quyết định kết nạp", "approved for admission on");
             questions.Add(
                 new ReadQuestion(
                     DayMonth,
                     new Text(
                         $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {swapped}?",
-                        $"Excel may have exchanged day and month in {cells} cells: was {name} {en} {day} or {swapped}?"
+                        $"Excel may have swapped the day and month in {Plural.Of(cells, "date")}. Was {name} {en} {day} or {swapped}?"
                     ),
                     [
-                        new(Exchange, new Text("Đảo lại", "Exchange them back")),
-                        new(Keep, new Text("Giữ nguyên", "Keep them")),
+                        new(Exchange, new Text("Đảo lại", "Swap them back")),
+                        new(Keep, new Text("Giữ nguyên", "Leave unchanged")),
                     ]
                 )
             );
@@ -65,9 +65,9 @@ public static class Questions
                     HiddenRows,
                     new Text(
                         $"Tệp có {findings.Hidden.Times} dòng đang ẩn. Lấy cả những dòng này?",
-                        $"{findings.Hidden.Times} rows are hidden. Take them too?"
+                        $"The file has {Plural.Of(findings.Hidden.Times, "hidden row")}. Include hidden rows?"
                     ),
-                    [new(Take, new Text("Lấy cả", "Take them")), new(Skip, new Text("Bỏ qua", "Leave them out"))]
+                    [new(Take, new Text("Lấy cả", "Include")), new(Skip, new Text("Bỏ qua", "Skip"))]
                 )
             );
         if (plans.Any(plan => plan.TwoDigitColumns.Count > 0))
@@ -76,7 +76,7 @@ public static class Questions
                     AgeOrYear,
                     new Text(
                         "Cột “Năm sinh” chỉ có hai chữ số: tuổi hay năm sinh?",
-                        "The column of birth years has only two figures: ages or years?"
+                        "The year of birth column has two-digit values. Are they ages or years?"
                     ),
                     [new(Year, new Text("Năm sinh", "Years of birth")), new(Age, new Text("Tuổi", "Ages"))]
                 )
@@ -89,7 +89,7 @@ public static class Questions
                     CellAmbiguous + key,
                     new Text(
                         $"Có {cells.Length} chi bộ tên “{cell}”. {people} người thuộc chi bộ nào?",
-                        $"{cells.Length} cells are called “{cell}”. Which is meant for {people} people?"
+                        $"{cells.Length} cells are called “{cell}”. Which one should be used for {Plural.Of(people, "person", "people")}?"
                     ),
                     [
                         new(Each, new Text("Chọn cho từng người", "Choose for each person")),
@@ -106,12 +106,10 @@ public static class Questions
                     OfficialUnknown,
                     new Text(
                         $"Tệp không ghi ai đã chính thức. Coi người vào Đảng trên 12 tháng là chính thức, {findings.Probationers} người còn lại là dự bị?",
-                        $"Nobody is marked official. Count those as official who joined over 12 months ago, and the other {findings.Probationers} as probationers?"
+                        "No one is marked as a full member. Treat those who joined over 12 months ago as full members, "
+                            + $"and the other {Plural.Of(findings.Probationers, "person", "people")} as probationary?"
                     ),
-                    [
-                        new(ByTime, new Text("Đồng ý", "Yes")),
-                        new(Leave, new Text("Không, để trống", "No, leave it open")),
-                    ]
+                    [new(ByTime, new Text("Đồng ý", "Yes")), new(Leave, new Text("Không, để trống", "No, leave blank"))]
                 )
             );
         questions.AddRange(findings.Titles.MostFrequent);

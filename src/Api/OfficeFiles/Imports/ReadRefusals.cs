@@ -8,17 +8,17 @@ internal static class ReadRefusals
     public static readonly Refusal OldExcel = new(
         "old-excel",
         "Không đọc được tệp Excel đời cũ này. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
-        "This file of an old Excel cannot be read. Open it in Excel and save it as .xlsx."
+        "This file is in an old Excel format that cannot be read. Open it in Excel and save it as .xlsx."
     );
     public static readonly Refusal OtherOffice = new(
         "other-office",
         "Đây không phải tệp .xlsx. Mở bằng Excel, chọn Lưu thành → Excel Workbook (.xlsx).",
-        "This is no .xlsx file. Open it in Excel and save it as .xlsx."
+        "This is not an .xlsx file. Open it in Excel and save it as .xlsx."
     );
     public static readonly Refusal Locked = new(
         "locked",
         "Tệp có mật khẩu. Bỏ mật khẩu rồi tải lại.",
-        "The file has a password. Remove the password and upload it again."
+        "The file is password-protected. Remove the password and upload it again."
     );
     public static readonly Refusal TooLarge = new(
         "too-large",
@@ -28,13 +28,10 @@ internal static class ReadRefusals
     public static readonly Refusal TooLargeUnpacked = new(
         "too-large",
         "Tệp quá lớn (trên 1 GB khi giải nén).",
-        "The file is too large (over 1 GB unpacked)."
+        "The file is too large (over 1 GB uncompressed)."
     );
     public static readonly Refusal TagTooLarge = Oversized("một thẻ XML lớn hơn 2 MB", "an XML tag of more than 2 MB");
-    public static readonly Refusal TooDeep = Oversized(
-        "hơn 64 tầng lồng trong nhau",
-        "more than 64 levels within each other"
-    );
+    public static readonly Refusal TooDeep = Oversized("hơn 64 tầng lồng trong nhau", "more than 64 levels of nesting");
     public static readonly Refusal TooManyNames = Oversized(
         "hơn 1.000.000 ký tự tên thẻ XML",
         "more than 1,000,000 characters of XML names"
@@ -47,13 +44,13 @@ internal static class ReadRefusals
     public static readonly Refusal TooMuchText = Oversized("hơn 256 MB chữ", "more than 256 MB of text");
     public static readonly Refusal TextTooLong = Oversized(
         "một ô dài hơn 32.767 ký tự",
-        "a cell of more than 32,767 characters",
+        "a cell with more than 32,767 characters",
         "damaged"
     );
     public static readonly Refusal TooManyRows = new(
         "too-many-rows",
         "Tệp quá lớn (trên 300.000 dòng). Đề nghị chia thành nhiều tệp.",
-        "The file is too large (over 300,000 rows). Divide it into several files."
+        "The file is too large (over 300,000 rows). Split it into several files."
     );
     public static readonly Refusal NoTable = new(
         "no-table",
@@ -68,7 +65,7 @@ internal static class ReadRefusals
     public static readonly Refusal Secret = new(
         "secret",
         "Tệp có dấu chỉ mức độ mật; hệ thống này không nhận.",
-        "The file bears a mark of secrecy; this system takes no secret papers."
+        "The file is marked as classified. This system does not accept classified documents."
     );
     public static readonly Refusal NoMemberHeader = new(
         "no-header",
@@ -102,7 +99,8 @@ internal static class ReadRefusals
         new(
             "column-sorted",
             $"Số định danh và năm sinh không khớp ở {wrong}/{all} dòng: có lẽ một cột đã bị sắp xếp riêng. Đề nghị xem lại tệp.",
-            $"Personal numbers and years of birth do not match in {wrong} of {all} rows: one column seems to have been sorted by itself. Please check the file."
+            $"Identity numbers and years of birth do not match in {Numbers.Of(wrong).En} of {Plural.Of(all, "row")}. "
+                + "One column may have been sorted separately. Check the file."
         );
 }
 

@@ -26,11 +26,11 @@ public sealed class TitleQuestions
             IdOf(title),
             new Text(
                 $"Trên chi bộ có nhiều cấp đảng ủy. “{title.Words}” là của đảng ủy nào?",
-                $"There are several committees above the cell. Which one does “{title.Words}” mean?"
+                $"There are several committees above the cell. Which one does “{title.Words}” refer to?"
             ),
             [
                 new("nearest", new Text("Đảng ủy ngay trên chi bộ", "The one directly above the cell")),
-                new(Commune, new Text("Đảng ủy xã, phường", "The commune's")),
+                new(Commune, new Text("Đảng ủy xã, phường", "The commune committee")),
             ]
         );
 
@@ -47,10 +47,10 @@ public sealed class TitleQuestions
             IdOf(title),
             new Text(
                 $"Chưa hiểu chức vụ “{title.Words}”. Người giữ chức vụ này là ủy viên của tập thể nào?",
-                $"The title “{title.Words}” is unknown. In which body does its holder have a seat?"
+                $"The title “{title.Words}” was not recognised. Which body is its holder a member of?"
             ),
             [
-                new("none", new Text("Không phải ủy viên", "In none")),
+                new("none", new Text("Không phải ủy viên", "None")),
                 .. offered.Select(body => new ReadChoice(body, bodies.Find(body)!.Name)),
             ]
         );

@@ -36,7 +36,7 @@ internal static class DrawingBudget
     private static void Require(bool fits)
     {
         if (!fits)
-            throw new InvalidDataException("The file draws too much.");
+            throw new InvalidDataException("The file has too many drawing operations.");
     }
 
     private sealed record MeasuredPage(int Marks);

@@ -37,7 +37,7 @@ internal static class PdfObjects
         {
             null or NullToken => [],
             ArrayToken array => array.Data,
-            _ => throw new InvalidDataException($"/{key} is no array."),
+            _ => throw new InvalidDataException($"/{key} is not an array."),
         };
 
     public static double[] NumbersAt(this PdfDocument pdf, IToken? dictionary, string key) =>

@@ -58,7 +58,7 @@ internal static class UploadedPdf
             {
                 unpacked += read;
                 if (unpacked > MostUnpackedBytes)
-                    throw new InvalidDataException("The file unpacks into too many bytes.");
+                    throw new InvalidDataException("The file is too large when uncompressed.");
             }
         }
 
@@ -85,6 +85,6 @@ internal static class UploadedPdf
             DictionaryToken streamDictionary,
             IFilterProvider filterProvider,
             int filterIndex
-        ) => throw new InvalidDataException("The file is packed in a way that is not read.");
+        ) => throw new InvalidDataException("The file uses an unsupported compression method.");
     }
 }

@@ -15,7 +15,7 @@ public sealed class BackupKey(IConfiguration configuration)
         : key.Length >= LeastLength ? key
         : throw new ConfigurationFaultException(
             $"{Setting}: khóa cần ít nhất {LeastLength} ký tự; một khóa tốt: openssl rand -base64 32.",
-            $"{Setting}: a key has {LeastLength} characters at least; a good one: openssl rand -base64 32."
+            $"{Setting}: the key must be at least {LeastLength} characters long. To generate one, run: openssl rand -base64 32."
         );
 
     public bool IsSet => Value is not null;

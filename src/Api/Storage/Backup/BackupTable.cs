@@ -52,7 +52,7 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
             _ when stored == typeof(DateOnly) => Column.Day,
             _ when stored == typeof(byte[]) => Column.Bytes,
             _ => throw new InvalidOperationException(
-                $"No backup knows how {column.DeclaringType.ShortName()}.{column.Name} is stored."
+                $"Backups do not support the type of {column.DeclaringType.ShortName()}.{column.Name}."
             ),
         };
     }

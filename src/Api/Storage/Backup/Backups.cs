@@ -49,12 +49,13 @@ public sealed class Backups
         if (File.Exists(file))
             throw new ConfigurationFaultException(
                 $"Đã có tệp {file}; đề nghị ghi tên khác.",
-                $"There is a file {file} already; write another name."
+                $"The file {file} already exists. Choose a different name."
             );
         if (!key.IsSet && !forTests && await HasRestrictedAsync(cancel))
             throw new ConfigurationFaultException(
                 "Có hồ sơ hạn chế nên bản sao lưu phải được mã hóa. Đề nghị ghi Backup:Key vào cấu hình (một khóa tốt: openssl rand -base64 32) và cất khóa ở nơi khác.",
-                "There are restricted cases, so a backup has to be encrypted. Write Backup:Key into the settings (a good key: openssl rand -base64 32) and keep the key elsewhere, too."
+                "There are restricted cases, so the backup must be encrypted. "
+                    + "Set Backup:Key (generate one with openssl rand -base64 32) and keep a copy of the key elsewhere."
             );
         var part = file + ".part";
         try
@@ -153,7 +154,7 @@ public sealed class Backups
         if (key.Value is not { } secret)
             return new(
                 "Tệp này không mã hóa: ai có tệp đọc được mọi hồ sơ. Đề nghị ghi Backup:Key vào cấu hình.",
-                "It is not encrypted: whoever has it reads every case. Write Backup:Key into the settings."
+                "It is not encrypted: anyone who has the file can read every case. Set Backup:Key to encrypt backups."
             );
         var others = Directory
             .EnumerateFiles(Path.GetDirectoryName(file)!, "*" + Path.GetExtension(file))
@@ -161,12 +162,12 @@ public sealed class Backups
         var vi =
             "Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.";
         var en =
-            "It is encrypted with Backup:Key. Without the key nobody can restore it: keep the key on another machine than this, too.";
+            "It is encrypted with Backup:Key. It cannot be restored without the key, so keep a copy of the key on another machine.";
         return others == 0
             ? new(vi, en)
             : new(
                 $"{vi}\n{others} tệp khác trong thư mục này cần khóa trước đây: đề nghị giữ cả khóa đó.",
-                $"{en}\n{others} other files in this folder need an earlier key: keep that one, too."
+                $"{en}\n{Plural.Of(others, "other file")} in this folder {Plural.Word(others, "needs", "need")} an earlier key. Keep that key too."
             );
     }
 
@@ -186,12 +187,12 @@ public sealed class Backups
     public async Task RestoreAsync(string file, CancellationToken cancel = default)
     {
         if (!File.Exists(file))
-            throw new ConfigurationFaultException($"Không có tệp {file}.", $"There is no file {file}.");
+            throw new ConfigurationFaultException($"Không có tệp {file}.", $"The file {file} does not exist.");
         await store.ClaimAsync(cancel);
         if (await IsUsedAsync(cancel))
             throw new ConfigurationFaultException(
                 "Nơi khôi phục đã có dữ liệu. Đề nghị dừng máy chủ rồi chuyển tệp cũ đi nơi khác (SQLite), hoặc tạo cơ sở dữ liệu mới (PostgreSQL).",
-                "There is a database already. Stop the host and move its file away (SQLite), or create a new database (PostgreSQL)."
+                "A database already exists. Stop the host and move the database file (SQLite), or create a new database (PostgreSQL)."
             );
         // the backup stays as it is: an earlier format is brought up to date in a copy
         var copy = store is SqliteStore sqliteStore ? sqliteStore.File + ".part" : Path.GetTempFileName();
@@ -210,7 +211,7 @@ public sealed class Backups
                 if (!await IsBackupAsync(backup, cancel))
                     throw new ConfigurationFaultException(
                         $"{file} không phải bản sao lưu của chương trình này.",
-                        $"{file} is no backup of this program."
+                        $"{file} is not a Procedures backup."
                     );
                 await backup.MigrateAsync(cancel);
                 await RequireDatabaseKeyAsync(backup, file, cancel);
@@ -248,7 +249,7 @@ public sealed class Backups
         {
             throw new ConfigurationFaultException(
                 $"{file} cần Database:Key của ngày sao lưu; đề nghị ghi khóa đó vào cấu hình. Chưa ghi gì vào cơ sở dữ liệu.",
-                $"{file} needs the Database:Key of the day on which it was made; write that key into the settings. Nothing was written.",
+                $"{file} needs the Database:Key it was made with. Add that key to the settings. Nothing was written.",
                 locked
             );
         }
@@ -259,7 +260,7 @@ public sealed class Backups
         if (key.Value is not { } secret)
             throw new ConfigurationFaultException(
                 $"{file} đã được mã hóa. Đề nghị ghi Backup:Key của ngày sao lưu vào cấu hình.",
-                $"{file} is encrypted. Write the Backup:Key of the day on which it was made into the settings."
+                $"{file} is encrypted. Set Backup:Key to the key it was made with."
             );
         await using var from = File.OpenRead(file);
         await using var to = File.Open(copy, OwnerOnly(FileMode.Create));
@@ -271,7 +272,7 @@ public sealed class Backups
         {
             throw new ConfigurationFaultException(
                 $"Không đọc được {file} bằng Backup:Key trong cấu hình: khóa của ngày sao lưu là khóa khác, hoặc tệp không còn nguyên vẹn.",
-                $"{file} cannot be read with the Backup:Key of the settings: the key of the day on which it was made is another one, or the file is not whole.",
+                $"{file} cannot be read with the current Backup:Key. It was made with a different key, or the file is damaged.",
                 unreadable
             );
         }
@@ -280,7 +281,7 @@ public sealed class Backups
     public static ConfigurationFaultException MissingDatabase() =>
         new(
             "Chưa có cơ sở dữ liệu ở nơi đã ghi. Đề nghị kiểm tra Database:Sqlite (--data) hoặc Database:Postgres (--postgres).",
-            "There is no database of this program there. Check Database:Sqlite (--data) or Database:Postgres (--postgres)."
+            "No Procedures database was found. Check Database:Sqlite (--data) or Database:Postgres (--postgres)."
         );
 
     private async Task SaveAsync(string file, CancellationToken cancel)
@@ -288,7 +289,7 @@ public sealed class Backups
         if (!await store.IsCurrentAsync(cancel))
             throw new ConfigurationFaultException(
                 "Cơ sở dữ liệu còn ở phiên bản trước; đề nghị sao lưu bằng chương trình của phiên bản đó, trước khi nâng cấp.",
-                "The database is still of the version before; back it up with that version's program, before the upgrade."
+                "The database is from an earlier version. Use that version to back it up before you upgrade."
             );
         string[] indexes;
         await using (var backup = new SqliteStore(file))

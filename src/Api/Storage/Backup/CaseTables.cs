@@ -85,7 +85,7 @@ internal sealed class CaseTables
         tally.Meetings += meetings.Count;
         Compare(items, replayed.items, "work item", id, tally);
         Compare(assignees, replayed.assignees, "assignee", id, tally);
-        Compare(knowers, replayed.knowers, "row of the circle", id, tally);
+        Compare(knowers, replayed.knowers, "access list row", id, tally);
         Compare(deadlines, replayed.deadlines, "deadline", id, tally);
         // Emails from earlier releases name no entry.
         Compare(
@@ -121,9 +121,9 @@ internal sealed class CaseTables
             if (!stored.TryGetValue(key, out var storedRow))
                 tally.Add(id, $"{rowKind} {key} is missing");
             else if (!EqualityComparer<TRow>.Default.Equals(storedRow, row))
-                tally.Add(id, $"{rowKind} {key} is not what the entries give");
+                tally.Add(id, $"{rowKind} {key} does not match the entries");
         foreach (var key in stored.Keys)
             if (!replayed.ContainsKey(key))
-                tally.Add(id, $"{rowKind} {key} is in no entry");
+                tally.Add(id, $"{rowKind} {key} is not in any entry");
     }
 }

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Backup;
 /// <summary>Compares the search index with the cases and the register. What still waits for the indexer may differ.</summary>
 internal sealed class IndexVerification(IDatabase database)
 {
-    public const string Advice = "the command \"reindex\" mends it";
+    public const string Advice = "run \"reindex\" to fix it";
 
     private const int BlockSize = 5_000;
 
@@ -57,7 +57,7 @@ internal sealed class IndexVerification(IDatabase database)
                     !await IsQueuedAsync(new(Case: null, id))
                     && await ReadPeopleAsync(id.Value - 1, 1, cancel) is [{ Agrees: false }, ..]
                 )
-                    faults.Add($"the search index is wrong about person {id}; {Advice}");
+                    faults.Add($"the search index is incorrect for person {id}; {Advice}");
             }
         }
         // PostgreSQL keeps its index by itself, while SQLite's depends on our triggers
@@ -65,7 +65,7 @@ internal sealed class IndexVerification(IDatabase database)
             database is SqliteStore
             && await database.SingleAsync(CountMissingInSqlite.With(), row => row.Long(0), cancel) != 0
         )
-            faults.Add($"the search index has lost rows; {Advice}");
+            faults.Add($"the search index is missing rows; {Advice}");
         return faults;
     }
 

@@ -32,11 +32,11 @@ internal static class SubCaseVerification
         await database.ReadAsync(cancel, new Query(ReadRows.With(cases[0].Id, cases[^1].Id), row =>
             {
                 if (withoutRow.Remove(row.Case(row.LastColumn), out var @case) && !Agrees(row, @case))
-                    faults.Add((@case.Id, "does not stand in its campaign as its entries say"));
+                    faults.Add((@case.Id, "its campaign status does not match its entries"));
             }));
         foreach (var @case in withoutRow.Values)
             if (!await IsReplacedAsync(database, @case, cancel))
-                faults.Add((@case.Id, "is in no campaign's scope"));
+                faults.Add((@case.Id, "is not in the scope of any campaign"));
         return faults;
     }
 
@@ -72,7 +72,7 @@ internal static class SubCaseVerification
         await database.ListAsync(
             SubCaseStatements.ReadMismatches.With(),
             row =>
-                $"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say",
+                $"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than the total of its rows",
             cancel
         );
 }

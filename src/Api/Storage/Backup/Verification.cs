@@ -113,7 +113,7 @@ public sealed class Verification(
                 break;
             last = ids[^1];
         }
-        progress.Begin("Đang kiểm tra số tổng, nhật ký và dấu niêm phong", "Verifying sums, logs and anchors");
+        progress.Begin("Đang kiểm tra số tổng, nhật ký và dấu niêm phong", "Verifying totals, logs and anchors");
         return count;
     }
 
@@ -134,7 +134,7 @@ public sealed class Verification(
         count.Anchors = sealedEntries.Anchors;
         foreach (var broken in sealedEntries.Broken)
             count.Add(
-                $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry or paper written until then was changed, added or taken away"
+                $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry or paper up to that date was changed, added or removed"
             );
         return count;
     }
@@ -204,11 +204,11 @@ public sealed class Verification(
     private static void VerifySeals(CaseAsStored stored, VerifyTally count)
     {
         foreach (var paper in stored.AlteredPapers)
-            count.Add(stored.Id, $"the stored paper {paper} does not fit its seal");
+            count.Add(stored.Id, $"the stored paper {paper} does not match its seal");
         if (stored.BrokenAt is { } at)
             count.Add(stored.Id, $"the chain breaks at entry {at}");
         if (!stored.EndOfChain.AsSpan().SequenceEqual(stored.Head))
-            count.Add(stored.Id, "the chain does not end where the case says");
+            count.Add(stored.Id, "the end of the chain does not match the case");
     }
 
     /// <summary>Compares the rows with a replay of the entries, and returns the replayed state.</summary>
@@ -236,14 +236,14 @@ public sealed class Verification(
                 await VerifyRegisterAsync(id, entry, count, cancel);
         }
         if (!HasState(stored, state!))
-            count.Add(id, "the state is not what the entries give");
+            count.Add(id, "the state does not match the entries");
         if (!HasOpening(stored, state!))
-            count.Add(id, "what it was opened for is not what its first entry says");
+            count.Add(id, "its subject or period does not match its first entry");
         if (state!.Version != stored.Version || CaseStatusNames.NameOf(state.Status) != stored.Status)
-            count.Add(id, "version or status is not that of the state");
+            count.Add(id, "the version or status does not match the state");
         stored.Tables.Compare(replayed, id, count);
         if (!count.HasFaults && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
-            count.Add(id, $"the search index has other words; {IndexVerification.Advice}");
+            count.Add(id, $"the search index does not match the case; {IndexVerification.Advice}");
         return state;
     }
 
@@ -280,7 +280,7 @@ public sealed class Verification(
         if (found < effects)
             count.Add(
                 id,
-                $"entry {entry.Number} changed the register {effects} times, the register has {found} rows of it"
+                $"entry {entry.Number} made {Plural.Of(effects, "register change")}, but the register has {found}"
             );
     }
 
@@ -306,7 +306,7 @@ public sealed class Verification(
             if (found != ofSubject.Count())
                 count.Add(
                     id,
-                    $"entry {entry.Number} noted {ofSubject.Count()} things, the register has {found} of them"
+                    $"entry {entry.Number} created {Plural.Of(ofSubject.Count(), "record")}, but the register has {found}"
                 );
         }
     }

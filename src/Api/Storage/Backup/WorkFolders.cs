@@ -40,7 +40,8 @@ internal static class WorkFolders
         var tried = string.Join(", ", folders);
         throw new ConfigurationFaultException(
             $"Không đủ chỗ cho bản chép tạm, chưa mã hóa, của cơ sở dữ liệu ở {tried}. Đề nghị chỉ một thư mục còn chỗ: sudo TMPDIR=THƯ-MỤC procedures backup …",
-            $"There is no room for a temporary, unencrypted copy of the database in {tried}. Name a folder that has room: sudo TMPDIR=FOLDER procedures backup …"
+            $"There is not enough space in {tried} for a temporary, unencrypted copy of the database. "
+                + "Specify a folder with more space: sudo TMPDIR=FOLDER procedures backup …"
         );
     }
 

@@ -12,7 +12,7 @@ public sealed class UploadAllowances : IDisposable
     public static readonly Refusal Spent = new(
         "too-many-files",
         $"Đồng chí đã gửi nhiều tệp liền nhau: mỗi người gửi được {Megabytes} MB, sau đó thêm {MegabytesAMinute} MB mỗi phút. Đề nghị đợi ít phút rồi gửi tiếp.",
-        $"You have sent many files in a row: everybody may send {Megabytes} MB, and then {MegabytesAMinute} MB more each minute. Wait a few minutes and go on."
+        $"You have reached the upload limit of {Megabytes} MB, plus {MegabytesAMinute} MB per minute. Wait a few minutes and try again."
     );
 
     private readonly PartitionedRateLimiter<PersonId> people = PartitionedRateLimiter.Create<PersonId, PersonId>(

@@ -96,7 +96,7 @@ public sealed class DataCipher
         var content = stored.AsSpan(Mark.Length);
         if (!BinaryPrimitives.TryReadUInt16BigEndian(content, out var keyNumber) || keyNumber >= Keys.All.Length)
             throw new InvalidDataException(
-                "A value has an unknown key. Restart this host if Database:Key was changed."
+                "A value is encrypted with an unknown key. Restart this host if Database:Key was changed."
             );
         return AesBox.Open(Keys.All[keyNumber], content[sizeof(ushort)..])
             ?? throw new InvalidDataException("An encrypted value is damaged.");

@@ -45,7 +45,7 @@ internal static class HostLock
         {
             throw new ConfigurationFaultException(
                 $"Database:Sqlite: một máy chủ khác đang chạy trên {fullPath}. Đề nghị dừng máy chủ đó trước, hoặc dùng PostgreSQL nếu cần nhiều máy chủ.",
-                $"Database:Sqlite: another host works on {fullPath}. Stop it first; several hosts need PostgreSQL.",
+                $"Database:Sqlite: another host is using {fullPath}. Stop it first, or use PostgreSQL to run several hosts.",
                 locked
             );
         }
@@ -53,7 +53,7 @@ internal static class HostLock
         {
             throw new ConfigurationFaultException(
                 $"Database:Sqlite: không ghi được vào thư mục của {fullPath}. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được. {failure.Message}",
-                $"Database:Sqlite: the folder of {fullPath} cannot be written to. Name a file in a folder that this user may write to. {failure.Message}",
+                $"Database:Sqlite: the folder containing {fullPath} is not writable. Choose a folder that this user can write to. {failure.Message}",
                 failure
             );
         }

@@ -113,4 +113,5 @@ public interface ITransaction
 }
 
 /// <summary>A row with this key was written by somebody else meanwhile.</summary>
-public sealed class LostRaceException(Exception? cause = null) : Exception("Somebody else wrote first.", cause);
+public sealed class LostRaceException(Exception? cause = null)
+    : Exception("Another transaction changed the data first.", cause);

@@ -51,7 +51,7 @@ internal static class Packed
             return packed;
         return (
             Codecs.ElementAtOrDefault(packed[0] - 1)
-            ?? throw new InvalidDataException($"Nobody here can read what was packed in way {packed[0]}.")
+            ?? throw new InvalidDataException($"Unknown compression format {packed[0]}.")
         ).Open(packed.AsSpan(1));
     }
 
@@ -67,7 +67,7 @@ internal static class Packed
     private static byte[] Resource(string name)
     {
         using var stream = typeof(Packed).Assembly.GetManifestResourceStream(name)
-            ?? throw new InvalidOperationException($"The program comes without {name}.");
+            ?? throw new InvalidOperationException($"The resource {name} is missing from the program.");
         var bytes = new byte[stream.Length];
         stream.ReadExactly(bytes);
         return bytes;

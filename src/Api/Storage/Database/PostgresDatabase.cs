@@ -41,7 +41,8 @@ internal static class PostgresDatabase
             $"createdb --owner {connection.UserName} --encoding {Encoding} --locale C.UTF-8 --template template0 {connection.Database}_utf8";
         throw new ConfigurationFaultException(
             $"Database:Postgres: cơ sở dữ liệu dùng bảng mã {found}, cần {Encoding}. Đề nghị tạo cơ sở dữ liệu khác rồi ghi tên vào Database=…: {createdb}",
-            $"Database:Postgres: the database has the encoding {found}, and {Encoding} is needed. Create another and name it in Database=…: {createdb}"
+            $"Database:Postgres: the database uses {found} encoding, but {Encoding} is required. "
+                + $"Create a new database and specify it in Database=…: {createdb}"
         );
     }
 }

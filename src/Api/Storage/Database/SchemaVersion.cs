@@ -21,7 +21,8 @@ internal static class SchemaVersion
         if (string.CompareOrdinal(applied, latest) > 0)
             throw new ConfigurationFaultException(
                 $"Cơ sở dữ liệu này của một phiên bản mới hơn ({applied}); chương trình này chỉ biết đến {latest}. Đề nghị cài phiên bản mới hơn, hoặc khôi phục bản sao lưu trước khi nâng cấp.",
-                $"This database is of a newer version ({applied}); this program knows up to {latest}. Install the newer version, or restore a backup from before the upgrade."
+                $"This database is from a newer version ({applied}); this program supports up to {latest}. "
+                    + "Install the newer version, or restore a backup from before the upgrade."
             );
         return applied == latest;
     }

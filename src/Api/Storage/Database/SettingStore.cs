@@ -53,7 +53,7 @@ public sealed class SettingStore(IDatabase database)
     /// <summary>The key of the hashes in open_subjects. Without it, the table does not reveal whom a case is about.</summary>
     public byte[] SubjectKey =>
         subjectKey
-        ?? throw new InvalidOperationException("The settings are read when the host has prepared its storage.");
+        ?? throw new InvalidOperationException("The settings cannot be read until the host has prepared its storage.");
 
     internal async Task LoadAsync(CancellationToken cancel) =>
         subjectKey = await GetOrAddKeyAsync(SubjectKeySetting, cancel);

@@ -12,7 +12,7 @@ public static class StorageMetrics
     private static readonly Histogram<double> Steps = ProductMeter.CreateHistogram(
         "procedures.step.duration",
         "s",
-        "Steps of cases: from reading the case until its commit is on the disk.",
+        "Step duration, from reading the case to committing it to disk.",
         advice: new InstrumentAdvice<double>
         {
             HistogramBucketBoundaries = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 15],
@@ -20,11 +20,11 @@ public static class StorageMetrics
     );
     private static readonly Counter<long> Deadlines = ProductMeter.CreateCounter<long>(
         "procedures.deadlines",
-        description: "Deadlines and reminders that were acted on."
+        description: "Deadlines and reminders processed."
     );
     private static readonly Counter<long> Mails = ProductMeter.CreateCounter<long>(
         "procedures.mails",
-        description: "What became of mails: sent, postponed, failed."
+        description: "Emails by result: sent, postponed, failed."
     );
 
     public static void Step(long started) => Steps.Record(Stopwatch.GetElapsedTime(started).TotalSeconds);

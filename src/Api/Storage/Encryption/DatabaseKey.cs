@@ -14,7 +14,7 @@ public sealed class DatabaseKey
         if (Value is { Length: < LeastLength })
             throw new ConfigurationFaultException(
                 $"Database:Key: khóa cần ít nhất {LeastLength} ký tự; một khóa tốt: openssl rand -base64 32.",
-                $"Database:Key: a key has {LeastLength} characters at least; a good one: openssl rand -base64 32."
+                $"Database:Key: the key must be at least {LeastLength} characters long. To generate one, run: openssl rand -base64 32."
             );
     }
 
@@ -28,13 +28,14 @@ public sealed class DatabaseKey
     internal static ConfigurationFaultException Missing() =>
         new(
             "Thiếu Database:Key: cơ sở dữ liệu này đã mã hóa. Đề nghị ghi khóa của nó vào cấu hình.",
-            "Database:Key is missing: this database is encrypted. Write its key into the settings."
+            "Database:Key is missing: this database is encrypted. Add its key to the settings."
         );
 
     internal static ConfigurationFaultException Wrong() =>
         new(
             "Database:Key không phải khóa của cơ sở dữ liệu này. Đề nghị ghi đúng khóa; muốn đổi khóa thì ghi khóa cũ vào Database:OldKey rồi chạy change-database-key.",
-            "Database:Key is not the key of this database. Write the right one; to change it, write the old one into Database:OldKey and run change-database-key."
+            "Database:Key is not the key for this database. Set the correct key. "
+                + "To change keys, set Database:OldKey to the old one and run change-database-key."
         );
 
     internal static ConfigurationFaultException NotIntroduced() =>
@@ -46,6 +47,6 @@ public sealed class DatabaseKey
     internal static ConfigurationFaultException NoNewKey() =>
         new(
             "Đề nghị ghi khóa mới vào Database:Key trước; một khóa tốt: openssl rand -base64 32.",
-            "Write the new key into Database:Key first; a good one: openssl rand -base64 32."
+            "Set Database:Key to the new key first. To generate one, run: openssl rand -base64 32."
         );
 }

@@ -132,7 +132,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             MemberRowsFact rows => (await HistoryAsync(rows.Person)).ToImmutableArray(),
             StateBeforeFact before => CaseEntry.Fold(await EntriesAsync(before.Event)),
             NoticeReadersFact readers => await ReadersAsync(readers.Since),
-            _ => throw new InvalidOperationException($"Nobody loads {key.GetType().Name}."),
+            _ => throw new InvalidOperationException($"There is no loader for {key.GetType().Name}."),
         };
 
     private async Task<NumberStanding> NumberStatusAsync(PaperNumberFact paper)

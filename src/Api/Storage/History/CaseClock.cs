@@ -31,7 +31,7 @@ public sealed class CaseClock(TimeProvider time, Instant? start)
         if (!IsMovable)
             throw new InvalidOperationException("This clock shows the real time.");
         if (to < Now)
-            throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
+            throw new ArgumentOutOfRangeException(nameof(to), "The clock can only move forward.");
         Interlocked.Exchange(ref offset, to.Milliseconds - Real.Milliseconds);
         await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
     }
@@ -77,7 +77,7 @@ public sealed class CaseClock(TimeProvider time, Instant? start)
             ? Instant.From(time)
             : throw new ConfigurationFaultException(
                 $"Clock:Start: “{text}” không phải thời điểm; đề nghị ghi như 2026-01-05T08:00, hoặc now.",
-                $"Clock:Start: '{text}' is no time; write it as 2026-01-05T08:00, or now."
+                $"Clock:Start: '{text}' is not a valid time. Use the format 2026-01-05T08:00, or 'now'."
             );
     }
 }

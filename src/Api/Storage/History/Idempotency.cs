@@ -10,7 +10,7 @@ public sealed record Idempotency(PersonId User, string Route, string Key, string
     public static readonly Refusal KeyReused = new(
         "idempotency-key-reused",
         "Khóa chống gửi trùng này đã dùng cho một nội dung khác. Đề nghị gửi lại với khóa mới.",
-        "This Idempotency-Key was used for another content. Send it again with a new key."
+        "This Idempotency-Key has already been used for a different request. Try again with a new key."
     );
 
     private const int HashBytes = 16;

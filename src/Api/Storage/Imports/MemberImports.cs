@@ -17,10 +17,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
     private const int BlockSize = 250;
     private static readonly LineRemarks ChangedSincePreview = new(
         [],
-        new(
-            "Sổ đã thay đổi về đồng chí này sau khi xem trước.",
-            "The register has changed about this person since the preview."
-        )
+        new("Sổ đã thay đổi về đồng chí này sau khi xem trước.", "This person's record has changed since the preview.")
     );
     private static readonly LineRemarks CellGone = new(
         [],

@@ -45,7 +45,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
             return 0;
         Span<byte> hash = stackalloc byte[HMACSHA256.HashSizeInBytes];
         HMACSHA256.HashData(
-            key ?? throw new InvalidOperationException("The key of the numbers has not been read."),
+            key ?? throw new InvalidOperationException("The key for identity and card numbers has not been loaded."),
             Encoding.UTF8.GetBytes($"{kind}{string.Concat(number.Where(char.IsLetterOrDigit))}"),
             hash
         );

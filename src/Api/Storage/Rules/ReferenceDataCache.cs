@@ -15,7 +15,8 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
 
     /// <summary>As of the last step or refresh on this host.</summary>
     public ReferenceData Current =>
-        current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
+        current
+        ?? throw new InvalidOperationException("The register cannot be read until the host has prepared its storage.");
 
     /// <summary>Reads the version row, and reloads the data if the version has changed. A page has already done this when it read the account.</summary>
     public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) =>

@@ -87,7 +87,7 @@ internal static class EffectRows
                         [moved],
                         new Text(
                             "Chuyển sinh hoạt: hồ sơ theo đảng viên về chi bộ mới.",
-                            "Transfer: the case follows the member to his new cell."
+                            "Transfer: the case moves with the member to their new cell."
                         )
                     )
                 )

@@ -213,20 +213,20 @@ internal sealed class OpeningPlanner(
         return new(
             AlreadyOpen.Code,
             $"Kỳ {period.Name.Vi} của {@case.Subject.Name} đã có hồ sơ {number}.",
-            $"{@case.Subject.Name} has the case {number} for {period.Name.En} already."
+            $"{@case.Subject.Name} already has case {number} for {period.Name.En}."
         );
     }
 
     public static readonly Refusal AlreadyOpen = new(
         "already-open",
         "Người này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.",
-        "This person already has an open case of this procedure. Go on with that one."
+        "This person already has an open case for this procedure. Continue with that case."
     );
 
     public static readonly Refusal AlreadyOpenForOrganisation = new(
         AlreadyOpen.Code,
         "Tổ chức này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.",
-        "This organisation already has an open case of this procedure. Go on with that one."
+        "This organisation already has an open case for this procedure. Continue with that case."
     );
 
     private static readonly Refusal NotInUse = new(
@@ -238,12 +238,12 @@ internal sealed class OpeningPlanner(
     private static readonly Refusal NamesakeHasOpenCase = new(
         AlreadyOpen.Code,
         "Người cùng họ tên, ngày sinh đang có hồ sơ theo quy trình này. Đây có phải là cùng một người không?",
-        "Somebody of the same name and birthday has an open case of this procedure. Is it the same person?"
+        "Someone with the same name and date of birth has an open case for this procedure. Is this the same person?"
     );
 
     private static readonly Refusal NamesakeInOtherCell = new(
         "known-person",
         "Ở chi bộ khác có người cùng họ tên, ngày sinh. Đây có phải là cùng một người không?",
-        "Somebody of the same name and birthday is in another cell. Is it the same person?"
+        "Someone with the same name and date of birth is in another cell. Is this the same person?"
     );
 }

@@ -90,7 +90,11 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Named
             var half = cases.Length / 2;
             if (half > 0)
                 return [.. await TextsOfAsync(cases[..half], cancel), .. await TextsOfAsync(cases[half..], cancel)];
-            log.LogError(fault, "Case {Case} cannot be read, so searches do not find it.", cases.FirstOrDefault());
+            log.LogError(
+                fault,
+                "Case {Case} cannot be read, so it will not appear in search results.",
+                cases.FirstOrDefault()
+            );
             return [];
         }
     }

@@ -318,7 +318,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
                     [],
                     new(
                         $"Đã giao chức danh, tài khoản cho {entries.Count} đồng chí.",
-                        $"Posts and accounts were given to {entries.Count} people."
+                        $"Posts and accounts were assigned to {Plural.Of(entries.Count, "person", "people")}."
                     )
                 ),
             ];

@@ -20,7 +20,7 @@ public sealed record Draft(JsonElement Data, int Version, Instant At)
 }
 
 /// <summary>A draft is larger than <see cref="Draft.MostBytes"/>, and nothing was stored.</summary>
-public sealed class DraftTooLargeException() : Exception("The draft is larger than its limit.");
+public sealed class DraftTooLargeException() : Exception("The draft exceeds the size limit.");
 
 public sealed class DraftStore(IDatabase database, TimeProvider time)
 {

@@ -26,7 +26,9 @@ public readonly record struct WorkItemKey(CaseId Case, int Item) : IParsable<Wor
     public static bool TryParse(string? text, out WorkItemKey key) => TryParse(text, null, out key);
 
     public static WorkItemKey Parse(string s, IFormatProvider? provider) =>
-        TryParse(s, provider, out var key) ? key : throw new FormatException("A work item is written {case}-{number}.");
+        TryParse(s, provider, out var key)
+            ? key
+            : throw new FormatException("A work item ID has the format {case}-{number}.");
 
     /// <summary>Writes the key in JSON as the same text as in an address.</summary>
     internal sealed class InJson : JsonConverter<WorkItemKey>
@@ -38,7 +40,7 @@ public readonly record struct WorkItemKey(CaseId Case, int Item) : IParsable<Wor
         ) =>
             reader.TokenType == JsonTokenType.String && TryParse(reader.GetString(), out var key)
                 ? key
-                : throw new JsonException("A work item is written {case}-{number}.");
+                : throw new JsonException("A work item ID has the format {case}-{number}.");
 
         public override void Write(Utf8JsonWriter writer, WorkItemKey value, JsonSerializerOptions options) =>
             writer.WriteStringValue(value.ToString());

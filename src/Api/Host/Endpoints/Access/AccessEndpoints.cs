@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// <summary>Signing in through the API, and reading the caller's identity.</summary>
 internal static class AccessEndpoints
 {
-    /// <param name="Code">for an account with a second factor: the code of its app, or a recovery code</param>
+    /// <param name="Code">with two-step verification: the authenticator code or a recovery code</param>
     /// <example>{ "userName": "bithu.thon1", "password": "demo" }</example>
     public sealed record SignInRequest([Required] string? UserName, [Required] string? Password, string? Code = null);
 
@@ -23,19 +23,19 @@ internal static class AccessEndpoints
     {
         routes
             .MapPost("/api/sign-in", SignIn)
-            .Describe("SignIn", "Exchange a user name and a password for a bearer token")
+            .Describe("SignIn", "Exchange a username and password for a bearer token")
             .AllowAnonymous()
             .WithTags("Signing in");
         routes
             .MapGet("/api/me", Me)
-            .Describe("GetMe", "Who is signed in, with their posts and the day of the case clock")
+            .Describe("GetMe", "Get the signed-in user, their posts and the case clock's date")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Signing in");
     }
 
     /// <summary>
-    /// An account with a second factor also sends <c>code</c>; without it the answer is 401 <c>code-needed</c>. An
-    /// account that lacks a required second factor gets 403 <c>second-factor-to-set-up</c> on its next calls.
+    /// With two-step verification, also send <c>code</c>, or the response is 401 <c>code-needed</c>. An account
+    /// that still has to set it up gets 403 <c>second-factor-to-set-up</c> on later calls.
     /// </summary>
     private static async Task<Results<Ok<SignInAnswer>, ProblemHttpResult>> SignIn(
         SignInRequest request,

@@ -42,11 +42,11 @@ internal static class BackChannelEndpoints
         catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {
             log.LogError(outage, "A logout from the identity provider failed.");
-            return Failure("temporarily_unavailable", "The database does not answer.");
+            return Failure("temporarily_unavailable", "The database is not responding.");
         }
     }
 
-    /// <summary>Empty if the request is no form with a token.</summary>
+    /// <summary>Empty if the request is not a form with a token.</summary>
     private static async Task<string> TokenOfAsync(HttpRequest request)
     {
         try

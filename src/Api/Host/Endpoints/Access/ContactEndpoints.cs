@@ -9,7 +9,7 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// <summary>Email addresses and phone numbers, for their owners, organisation officers and administrators.</summary>
 internal static class ContactEndpoints
 {
-    /// <summary>A missing field keeps its value, and an empty text removes it.</summary>
+    /// <summary>An omitted field keeps its value, and an empty string clears it.</summary>
     public sealed record ContactRequest(string? Email, string? Phone);
 
     public sealed record ContactRowRequest([Required] int? Person, string? Email, string? Phone);
@@ -19,9 +19,11 @@ internal static class ContactEndpoints
     public static void MapContacts(this IEndpointRouteBuilder routes)
     {
         var users = routes.MapGroup("/api/users").RequireAuthorization(Policies.SignedIn).WithTags("Users");
-        users.MapGet("{person:int}/contact", Get).Describe("GetContact", "A person's email address and phone number");
+        users
+            .MapGet("{person:int}/contact", Get)
+            .Describe("GetContact", "Get a person's email address and phone number");
         users.MapPut("{person:int}/contact", Set).Describe("SetContact", "Change an email address or a phone number");
-        users.MapPost("contacts", SetMany).Describe("SetContacts", "Change the addresses and numbers of many people");
+        users.MapPost("contacts", SetMany).Describe("SetContacts", "Change contact details in bulk");
     }
 
     /// <summary>
@@ -34,7 +36,7 @@ internal static class ContactEndpoints
     ) => caller.OkOrNotFound(await contacts.OfAsync(caller.Viewer, new(person), caller.Language));
 
     /// <summary>
-    /// A missing field keeps its value, and an empty string removes it. The owner, the member's organisation
+    /// An omitted field keeps its value, and an empty string clears it. The owner, the member's organisation
     /// officers and administrators may do this. Anybody else gets 404. A request that concerns all its approvers is
     /// refused with <c>concerns-all-approvers</c>.
     /// </summary>
@@ -52,7 +54,7 @@ internal static class ContactEndpoints
         return await Get(person, caller, contacts);
     }
 
-    /// <summary>It saves all rows or none.</summary>
+    /// <summary>Either all rows are saved, or none are.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> SetMany(
         ContactsRequest request,
         Caller caller,

@@ -13,7 +13,7 @@ internal static class DemoEndpoints
     public static void MapDemo(this IEndpointRouteBuilder routes) =>
         routes
             .MapGet("/api/demo/accounts", AccountsOf)
-            .Describe("ListDemoAccounts", "The accounts of a demo")
+            .Describe("ListDemoAccounts", "List the demo accounts")
             .AllowAnonymous()
             .WithTags("Demo");
 

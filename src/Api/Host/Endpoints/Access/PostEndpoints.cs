@@ -10,8 +10,8 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// <summary>Posts with their holders and accounts over HTTP, for administrators; many accounts at once.</summary>
 internal static class PostEndpoints
 {
-    /// <summary>A person for a post of an organisation.</summary>
-    /// <param name="Email">the person's new address; if missing, the present one stays</param>
+    /// <summary>A person to assign to a post in an organisation.</summary>
+    /// <param name="Email">the person's new email address; omit it to keep the current one</param>
     public sealed record RowRequest(
         [Required] int? Person,
         [Required] string? Role,
@@ -20,8 +20,8 @@ internal static class PostEndpoints
     );
 
     /// <param name="Way">slip, mail, provider or paper</param>
-    /// <param name="Rows">the people; if missing, everybody in <paramref name="All"/> who needs an account</param>
-    /// <param name="From">the first day of the new posts, if they began before today</param>
+    /// <param name="Rows">the people; if omitted, everybody in <paramref name="All"/> who needs an account</param>
+    /// <param name="From">the start date of the new posts, if they began before today</param>
     public sealed record HandOutRequest(
         [Required] string? Way,
         IReadOnlyList<RowRequest>? Rows,
@@ -29,8 +29,8 @@ internal static class PostEndpoints
         DateOnly? From = null
     );
 
-    /// <param name="Password">shown this once</param>
-    /// <param name="Fault">always null: mails leave in the background, and the outbox says what became of each</param>
+    /// <param name="Password">shown only once</param>
+    /// <param name="Fault">always null: emails are sent in the background, and the outbox shows their status</param>
     public sealed record HandedOutView(
         int Person,
         string Name,
@@ -41,7 +41,7 @@ internal static class PostEndpoints
         string? Fault
     );
 
-    /// <param name="LastDay">the last day on which the passwords are valid</param>
+    /// <param name="LastDay">the last date on which the passwords are valid</param>
     /// <param name="Kept">the people who had already chosen a password; their accounts were not changed</param>
     public sealed record HandOutAnswer(
         IReadOnlyList<HandedOutView> Items,
@@ -59,11 +59,11 @@ internal static class PostEndpoints
                     await queries.ListAsync(caller.Viewer, new PostQuery(organisation, state, cursor), caller.Language)
                 )
             )
-            .Describe("ListPosts", "Posts with their holders")
-            .WithDescription("`state=unconfirmed` lists who waits to be confirmed.");
+            .Describe("ListPosts", "List posts and their holders")
+            .WithDescription("`state=unconfirmed` lists the people awaiting confirmation.");
         posts
             .MapPost("accounts", HandOut)
-            .Describe("HandOutAccounts", "Give posts and accounts to many people")
+            .Describe("HandOutAccounts", "Assign posts and create accounts in bulk")
             .Idempotent();
     }
 

@@ -15,8 +15,8 @@ internal static class SessionEndpoints
             .MapGroup("/api/account/sessions")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Own account");
-        sessions.MapGet("", List).Describe("ListOwnSessions", "One's own sessions and last sign-in");
-        sessions.MapPost("{id}/end", End).Describe("EndOwnSession", "End one of one's own sessions");
+        sessions.MapGet("", List).Describe("ListOwnSessions", "Get your sessions and last sign-in");
+        sessions.MapPost("{id}/end", End).Describe("EndOwnSession", "End one of your sessions");
     }
 
     /// <summary>To sign out, end the session that is <c>current</c>.</summary>

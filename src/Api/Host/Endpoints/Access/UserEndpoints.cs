@@ -27,7 +27,7 @@ internal static class UserEndpoints
 
     public sealed record PasswordRequest(string? Old, [Required] string? New);
 
-    /// <summary>The person after the change, any warnings, and a password that is shown only this once.</summary>
+    /// <summary>The person after the change, any warnings, and a password that is shown only once.</summary>
     public sealed record ActAnswer(
         UserView User,
         IReadOnlyList<string> Warnings,
@@ -64,13 +64,13 @@ internal static class UserEndpoints
                     )
                 )
             )
-            .Describe("ListAuditLog", "The audit log, the newest first; sign-ins only with act=sign-ins")
+            .Describe("ListAuditLog", "Get the audit log, newest first (use act=sign-ins for sign-ins)")
             .WithDescription(
                 "`act=sign-ins` lists `signed-in`, `sign-in-failed`, `second-factor-failed` (the right password "
                     + "with a wrong code), `sign-in-locked` (the failure that began a lock-out), `second-factor-set`, "
                     + "`second-factor-removed` and `recovery-code-used`."
             );
-        users.MapGet("{person:int}", Get).Describe("GetUser", "A person's account, posts and absences");
+        users.MapGet("{person:int}", Get).Describe("GetUser", "Get a person's account, posts and absences");
         MapAccountCommands(users);
         MapPostsAndAbsences(users);
         MapOwnAccount(routes);
@@ -111,7 +111,7 @@ internal static class UserEndpoints
                 (int person, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new GiveOneTimePassword(new(person)), caller, commands, queries)
             )
-            .Describe("GiveOneTimePassword", "Give a one-time password")
+            .Describe("GiveOneTimePassword", "Issue a one-time password")
             .Idempotent();
         users
             .MapPost(
@@ -141,7 +141,7 @@ internal static class UserEndpoints
                         queries
                     )
             )
-            .Describe("GivePost", "Give a post")
+            .Describe("GivePost", "Assign a post")
             .Idempotent();
         users
             .MapPost(
@@ -149,7 +149,7 @@ internal static class UserEndpoints
                 (int person, int post, EndRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(new EndPost(new(person), post, request.To ?? default), caller, commands, queries)
             )
-            .Describe("EndPost", "End a post")
+            .Describe("EndPost", "End an appointment to a post")
             .Idempotent();
         users
             .MapPost(
@@ -157,7 +157,7 @@ internal static class UserEndpoints
                 (int person, AbsenceRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                     RunAsync(Absence(new(person), request), caller, commands, queries)
             )
-            .Describe("NoteAbsence", "Note somebody's absence")
+            .Describe("NoteAbsence", "Record a person's absence")
             .Idempotent();
         users
             .MapPost(
@@ -171,7 +171,7 @@ internal static class UserEndpoints
                     UserQueries queries
                 ) => RunAsync(new EndAbsence(new(person), from, request.To ?? default), caller, commands, queries)
             )
-            .Describe("EndAbsence", "End somebody's absence")
+            .Describe("EndAbsence", "End a person's absence")
             .Idempotent();
     }
 
@@ -182,12 +182,12 @@ internal static class UserEndpoints
             .MapGet("", async (Caller caller, UserQueries queries) =>
                 await Get(caller.Viewer.Person.Value, caller, queries)
             )
-            .Describe("GetOwnAccount", "One's own account, posts and absences");
+            .Describe("GetOwnAccount", "Get your account, posts and absences");
         account
             .MapPost("absences", (AbsenceRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
                 RunAsync(Absence(caller.Viewer.Person, request), caller, commands, queries)
             )
-            .Describe("NoteOwnAbsence", "Note one's own absence")
+            .Describe("NoteOwnAbsence", "Record your absence")
             .Idempotent();
         account
             .MapPost(
@@ -200,16 +200,16 @@ internal static class UserEndpoints
                         queries
                     )
             )
-            .Describe("EndOwnAbsence", "End one's own absence")
+            .Describe("EndOwnAbsence", "End your absence")
             .Idempotent();
         account
             .MapPost("sign-out-everywhere", (Caller caller, UserCommands commands, TokenSessions tokens) =>
                 RunAndReissueTokenAsync(new SignOutEverywhere(caller.Viewer.Person), caller, commands, tokens)
             )
-            .Describe("SignOutEverywhere", "End all of one's own sessions");
+            .Describe("SignOutEverywhere", "End all your sessions");
         routes
             .MapPost("/api/account/password", ChangePasswordAsync)
-            .Describe("ChangePassword", "Change one's own password")
+            .Describe("ChangePassword", "Change your password")
             .RequireAuthorization(Policies.Account)
             .WithTags("Own account");
     }
@@ -264,7 +264,7 @@ internal static class UserEndpoints
         return await RunAndReissueTokenAsync(act, caller, commands, tokens);
     }
 
-    /// <summary>Runs an act that ends all sessions, and returns a new token to the caller.</summary>
+    /// <summary>Runs an action that ends all sessions, and returns a new token to the caller.</summary>
     private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> RunAndReissueTokenAsync(
         UserAct act,
         Caller caller,

@@ -19,44 +19,40 @@ internal static class CampaignEndpoints
     public static void MapCampaigns(this IEndpointRouteBuilder routes)
     {
         var campaigns = routes.MapGroup("/api/campaigns").RequireAuthorization(Policies.SignedIn).WithTags("Campaigns");
-        campaigns.MapPost("", Open).Describe("OpenCampaign", "Open the case of a campaign").Idempotent();
-        campaigns.MapGet("", List).Describe("ListCampaigns", "Campaigns, the latest first");
-        campaigns.MapGet("{id}", Board).Describe("GetBoard", "The board of a campaign");
-        campaigns.MapGet("{id}/cases", SubCases).Describe("ListSubCases", "The cases behind a number of the board");
-        campaigns.MapGet("{id}/excel", Excel).Describe("ExportBoard", "The board as a workbook");
+        campaigns.MapPost("", Open).Describe("OpenCampaign", "Open a campaign case").Idempotent();
+        campaigns.MapGet("", List).Describe("ListCampaigns", "List campaigns, newest first");
+        campaigns.MapGet("{id}", Board).Describe("GetBoard", "Get a campaign's progress board");
+        campaigns
+            .MapGet("{id}/cases", SubCases)
+            .Describe("ListSubCases", "List the cases behind a number on the board");
+        campaigns.MapGet("{id}/excel", Excel).Describe("ExportBoard", "Export the board to Excel");
         campaigns
             .MapPost(
                 "{id}/stop",
                 (string id, string? step, Caller caller, CampaignCommands commands, CampaignQueries queries) =>
                     SetStopped(id, step, true, caller, commands, queries)
             )
-            .Describe("StopCampaign", "Stop opening the cases of a campaign");
+            .Describe("StopCampaign", "Stop opening a campaign's cases");
         campaigns
             .MapPost(
                 "{id}/resume",
                 (string id, string? step, Caller caller, CampaignCommands commands, CampaignQueries queries) =>
                     SetStopped(id, step, false, caller, commands, queries)
             )
-            .Describe("ResumeCampaign", "Go on opening the cases of a campaign");
-        campaigns
-            .MapPost("{id}/milestones", MoveMilestone)
-            .Describe("MoveMilestone", "Move a milestone to another day");
-        campaigns
-            .MapGet("{id}/reminders", Reminders)
-            .Describe("PreviewReminders", "The reminders that units would get");
-        campaigns
-            .MapPost("{id}/reminders", Remind)
-            .Describe("SendReminders", "Remind units of what they have not reached");
+            .Describe("ResumeCampaign", "Resume opening a campaign's cases");
+        campaigns.MapPost("{id}/milestones", MoveMilestone).Describe("MoveMilestone", "Reschedule a milestone");
+        campaigns.MapGet("{id}/reminders", Reminders).Describe("PreviewReminders", "Preview reminders to units");
+        campaigns.MapPost("{id}/reminders", Remind).Describe("SendReminders", "Remind units of outstanding milestones");
     }
 
-    /// <param name="Milestone">its id</param>
+    /// <param name="Milestone">the milestone ID</param>
     public sealed record MilestoneMoveRequest(
         [Required] string? Milestone,
         [Required] DateOnly? To,
         [Required] string? Reason
     );
 
-    /// <param name="Units">organisations, each of which gets one mail</param>
+    /// <param name="Units">the organisations to remind; each gets one email</param>
     public sealed record RemindRequest(int[]? Units, string? Note);
 
     public sealed record RemindAnswer(int Sent);
@@ -103,8 +99,8 @@ internal static class CampaignEndpoints
     }
 
     /// <summary>
-    /// It works like opening any case. While a campaign of the same procedure runs there, the answer is 409
-    /// <c>launched-twice</c>.
+    /// Works like opening any other case. Returns 409 <c>launched-twice</c> if a campaign for the same procedure is
+    /// already running there.
     /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,

@@ -20,8 +20,8 @@ internal static class CaseActEndpoints
 
     public sealed record WithdrawRequest([Required] string? Reason, DateOnly? On, JsonElement? Data);
 
-    /// <param name="To">the colleague's id or user name</param>
-    /// <param name="WorkItem">the id of the work item, or its number in the case</param>
+    /// <param name="To">the colleague's ID or username</param>
+    /// <param name="WorkItem">the work item's ID, or its number within the case</param>
     public sealed record ReassignRequest(JsonElement WorkItem, JsonElement To, [Required] string? Reason);
 
     public sealed record CommentRequest([Required] string? Text);
@@ -46,25 +46,22 @@ internal static class CaseActEndpoints
         cases.MapPost("{id}/resume", Resume).Describe("ResumeCase", "Resume a suspended case").Idempotent();
         cases
             .MapPost("{id}/reopen", Reopen)
-            .Describe("ReopenCase", "Reopen the case of a period for a late entry")
+            .Describe("ReopenCase", "Reopen a period's case for a late entry")
             .Idempotent();
-        cases.MapPost("{id}/comment", Comment).Describe("CommentOnCase", "Add a remark to the history").Idempotent();
+        cases.MapPost("{id}/comment", Comment).Describe("CommentOnCase", "Add a comment to the history").Idempotent();
         cases.MapPost("{id}/move", Move).Describe("MoveCase", "Move a case to another organisation").Idempotent();
         cases.MapPost("{id}/extend-deadline", Extend).Describe("ExtendDeadline", "Extend a deadline").Idempotent();
         cases
             .MapPost("{id}/interrupt", Interrupt)
-            .Describe("InterruptCase", "Record an event that may come at any time")
+            .Describe("InterruptCase", "Record an event that can occur at any time")
             .Idempotent();
         cases
             .MapPost("{id}/repair", Repair)
-            .Describe("RepairCase", "Get a case going again after a fault")
+            .Describe("RepairCase", "Recover a case after an error")
             .Idempotent()
             .RequireAuthorization(Policies.Administrator);
-        cases
-            .MapPost("{id}/reassign", Reassign)
-            .Describe("ReassignWork", "Give open work to somebody else")
-            .Idempotent();
-        cases.MapPut("{id}/dossier/{code}", Tick).Describe("TickDossierLine", "Tick a line of the dossier");
+        cases.MapPost("{id}/reassign", Reassign).Describe("ReassignWork", "Reassign an open work item").Idempotent();
+        cases.MapPut("{id}/dossier/{code}", Tick).Describe("TickDossierLine", "Tick a dossier item");
     }
 
     private static Task<Answer> Withdraw([AsParameters] CaseTarget target, WithdrawRequest body) =>
@@ -90,7 +87,7 @@ internal static class CaseActEndpoints
 
     private static async Task<Answer> Comment([AsParameters] CaseTarget target, CommentRequest body) =>
         string.IsNullOrWhiteSpace(body.Text)
-            ? target.Caller.Refuse(Refusal.At("text", "invalid", new("Đề nghị nhập ý kiến.", "Enter the remark.")))
+            ? target.Caller.Refuse(Refusal.At("text", "invalid", new("Đề nghị nhập ý kiến.", "Enter a comment.")))
             : await target.DoAsync(
                 actor => new AddComment(body.Text.Trim()) { By = actor },
                 permissions => permissions.Comment
@@ -135,7 +132,7 @@ internal static class CaseActEndpoints
     {
         if (ItemOf(body.WorkItem, target.Id) is not { } item)
         {
-            var sentence = new Text("Đề nghị chọn việc cần giao lại.", "Choose the work to reassign.");
+            var sentence = new Text("Đề nghị chọn việc cần giao lại.", "Select the task to reassign.");
             return target.Caller.Refuse(Refusal.At("workItem", "invalid", sentence));
         }
         return await people.FindAsync(body.To) is { } to

@@ -21,16 +21,16 @@ internal static class CaseEndpoints
     {
         var cases = routes.MapGroup("/api/cases").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
         cases.MapPost("", Open).Describe("OpenCase", "Open a case").Idempotent();
-        cases.MapGet("", List).Describe("ListCases", "Cases, the newest first");
-        cases.MapGet("{id}", Get).Describe("GetCase", "A case with its open work");
-        cases.MapGet("{id}/events", Events).Describe("ListCaseEvents", "The entries of a case with their events");
-        cases.MapGet("{id}/history", HistoryOf).Describe("GetCaseHistory", "The history of a case in sentences");
-        cases.MapGet("{id}/content", ContentOf).Describe("GetCaseContent", "What was typed into a case");
+        cases.MapGet("", List).Describe("ListCases", "List cases, newest first");
+        cases.MapGet("{id}", Get).Describe("GetCase", "Get a case and its open work items");
+        cases.MapGet("{id}/events", Events).Describe("ListCaseEvents", "List a case's entries and their events");
+        cases.MapGet("{id}/history", HistoryOf).Describe("GetCaseHistory", "Get a case's history as text");
+        cases.MapGet("{id}/content", ContentOf).Describe("GetCaseContent", "Get the data entered in a case");
         cases
             .MapGet("{id}/flowchart", FlowchartOf)
-            .Describe("GetCaseFlowchart", "The diagram with the path that a case has taken");
+            .Describe("GetCaseFlowchart", "Get the diagram and the path a case has taken");
         cases.MapActs();
-        cases.MapPost("{id}/verify", Verify).Describe("VerifyCase", "Check the hash chain of a case");
+        cases.MapPost("{id}/verify", Verify).Describe("VerifyCase", "Verify a case's hash chain");
         cases.MapCircle();
         var corrections = cases.MapGroup("").WithTags("Corrections");
         corrections.MapUndoing();
@@ -39,14 +39,14 @@ internal static class CaseEndpoints
         cases.MapGroup("").WithTags("Papers").MapScans();
         routes
             .MapGet("/api/deadlines", Deadlines)
-            .Describe("ListDeadlines", "Open deadlines, the earliest first")
+            .Describe("ListDeadlines", "List open deadlines, earliest first")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Cases");
     }
 
     /// <summary>
-    /// The answer lists the first steps in <c>openWorkItems</c>. Where the procedure's group is switched off, the
-    /// answer is 409 <c>not-in-use</c>.
+    /// The response lists the first steps in <c>openWorkItems</c>. Returns 409 <c>not-in-use</c> if the procedure's
+    /// group is turned off.
     /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
@@ -92,7 +92,7 @@ internal static class CaseEndpoints
     }
 
     /// <param name="state">
-    /// <c>running</c>, <c>suspended</c>, <c>finished</c>, <c>withdrawn</c>, or the reason of a closing in bulk
+    /// <c>running</c>, <c>suspended</c>, <c>finished</c>, <c>withdrawn</c>, or the reason for a bulk closure
     /// </param>
     private static async Task<Ok<Page<CaseRowView>>> List(
         Caller caller,
@@ -113,7 +113,7 @@ internal static class CaseEndpoints
         );
 
     /// <param name="state"><c>open</c> or <c>late</c></param>
-    /// <param name="itself"><c>true</c> leaves out the organisations below</param>
+    /// <param name="itself"><c>true</c> excludes subordinate organisations</param>
     private static async Task<Ok<Page<DeadlineRowView>>> Deadlines(
         Caller caller,
         CaseQueries queries,
@@ -131,7 +131,7 @@ internal static class CaseEndpoints
         );
 
     /// <summary>
-    /// <c>may</c> says what the caller may do with the case, such as <c>correct</c>, <c>reopenFrom</c> and
+    /// <c>may</c> lists what the caller may do with the case, such as <c>correct</c>, <c>reopenFrom</c> and
     /// <c>discard</c>.
     /// </summary>
     private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Get(
@@ -144,7 +144,7 @@ internal static class CaseEndpoints
             : caller.Refuse(Refusal.NoSuchCase);
 
     /// <summary>
-    /// The sentence of a reminder or notice has <c>deliveries</c>. Their <c>state</c> is <c>waiting</c>,
+    /// The entry for a reminder or notice has <c>deliveries</c>. Their <c>state</c> is <c>waiting</c>,
     /// <c>sent</c>, <c>failed</c>, <c>not-sent</c> or <c>unknown</c>.
     /// </summary>
     private static async Task<Results<Ok<Page<CaseEntryView>>, ProblemHttpResult>> Events(

@@ -15,10 +15,10 @@ internal static class CircleEndpoints
     {
         cases
             .MapGet("{id}/circle", Get)
-            .Describe("GetCircle", "Who may know a need-to-know case, and who has looked at it");
+            .Describe("GetCircle", "List who has access to a restricted case and who has viewed it");
         cases
             .MapPost("{id}/circle", RequestChange)
-            .Describe("ChangeCircle", "Change who may know a need-to-know case")
+            .Describe("ChangeCircle", "Change who has access to a restricted case")
             .Idempotent();
     }
 

@@ -13,10 +13,10 @@ namespace Procedures.Api.Host.Endpoints.Cases;
 /// <summary>Correcting finished steps and issued papers.</summary>
 internal static class CorrectionEndpoints
 {
-    /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
+    /// <param name="Data">the fields to correct, with their new values; null clears a field</param>
     public sealed record StepCorrectionRequest(JsonElement Data, [Required] string? Reason)
     {
-        /// <summary>Reopens the case from the step with these values, or proposes that.</summary>
+        /// <summary>Reopens the case from the step with these values, or proposes doing so.</summary>
         public bool Reopens { get; init; }
 
         public StepCorrection At(string step) => new(step, Data, Reason) { Reopens = Reopens };
@@ -24,31 +24,31 @@ internal static class CorrectionEndpoints
 
     public sealed record CorrectionAnswerRequest([Required] bool Agrees, string? Reason);
 
-    /// <param name="State">corrected, reopened, or proposed when an officer above has to agree</param>
+    /// <param name="State">corrected, reopened, or proposed if a higher-level officer must approve</param>
     public sealed record StepCorrectionAnswer(string State);
 
     public static void MapCorrections(this RouteGroupBuilder cases)
     {
         cases
             .MapGet("corrections", ListForCaller)
-            .Describe("ListCorrectionsToAnswer", "The proposed corrections that wait for the caller");
+            .Describe("ListCorrectionsToAnswer", "List corrections awaiting your approval");
         cases
             .MapGet("{id}/corrections", ListForCase)
-            .Describe("ListCaseCorrections", "The proposed corrections that wait in a case");
+            .Describe("ListCaseCorrections", "List a case's pending corrections");
         cases
             .MapPost("{id}/correct/{step}/preview", Preview)
-            .Describe("PreviewCorrection", "What correcting a finished step would change");
+            .Describe("PreviewCorrection", "Preview a correction to a completed step");
         cases
             .MapPost("{id}/correct/{step}", Correct)
-            .Describe("CorrectStep", "Correct a finished step, or propose that")
+            .Describe("CorrectStep", "Make or propose a correction to a completed step")
             .Idempotent();
         cases
             .MapPost("{id}/correct/{step}/answer", Answer)
-            .Describe("AnswerCorrection", "Agree to a proposed correction, or decline it")
+            .Describe("AnswerCorrection", "Approve or decline a proposed correction")
             .Idempotent();
         cases
             .MapPost("{id}/papers/{paper}/correct", CorrectPaper)
-            .Describe("CorrectIssuedPaper", "Issue a paper that corrects an issued one")
+            .Describe("CorrectIssuedPaper", "Issue a correction to an issued paper")
             .Idempotent();
     }
 
@@ -79,12 +79,10 @@ internal static class CorrectionEndpoints
     ) => caller.OkOrRefuse(await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.At(step), caller.Language));
 
     /// <summary>
-    /// The answer is <c>corrected</c>, or <c>proposed</c> if the officer above must agree. A change that decides
-    /// something is refused with <c>correction-decides</c>; with <c>reopens</c>, the step is done again and starts
-    /// with these values.
-    ///
-    /// A value that a numbered paper states is refused with <c>correction-changes-paper</c>, until a correcting
-    /// paper has given the right value.
+    /// Returns <c>corrected</c>, or <c>proposed</c> if a higher-level officer must approve. A change that affects a
+    /// decision is refused with <c>correction-decides</c>; set <c>reopens</c> to redo the step, starting with these
+    /// values. A change to a value printed in a numbered paper is refused with <c>correction-changes-paper</c> until a
+    /// correction to that paper has been issued.
     /// </summary>
     private static async Task<Results<Ok<StepCorrectionAnswer>, ProblemHttpResult>> Correct(
         string id,
@@ -101,8 +99,8 @@ internal static class CorrectionEndpoints
     }
 
     /// <summary>
-    /// Agreeing also corrects the caller's own numbered papers that state the value, and asks the issuers of the
-    /// others.
+    /// Approving also corrects your own numbered papers that contain the value, and asks other issuers to correct
+    /// theirs.
     /// </summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Answer(
         string id,

@@ -14,15 +14,17 @@ using Reply = Results<NoContent, ProblemHttpResult>;
 /// <summary>Questions to colleagues. Whoever sees a case may ask about it. Only the asker and the colleague read a question.</summary>
 internal static class QuestionEndpoints
 {
-    /// <param name="To">the colleague's number or sign-in name</param>
+    /// <param name="To">the colleague's ID or username</param>
     public sealed record AskColleagueRequest(JsonElement To, [Required] string? Text);
 
     public sealed record AnswerQuestionRequest([Required] string? Text);
 
     public static void MapQuestions(this RouteGroupBuilder cases)
     {
-        cases.MapGet("questions", Inbox).Describe("ListOwnQuestions", "The questions in the caller's inbox");
-        cases.MapGet("{id}/talk", Get).Describe("GetTalk", "The caller's questions in a case, and whom to ask");
+        cases.MapGet("questions", Inbox).Describe("ListOwnQuestions", "List the questions in your inbox");
+        cases
+            .MapGet("{id}/talk", Get)
+            .Describe("GetTalk", "List your questions on a case and the colleagues you can ask");
         cases.MapPost("{id}/talk", Ask).Describe("AskColleague", "Ask a colleague about a case").Idempotent();
         cases
             .MapPost("{id}/talk/{question}/answer", Answer)
@@ -38,13 +40,13 @@ internal static class QuestionEndpoints
         TypedResults.Ok(new Page<InboxQuestionView>(await talks.InboxAsync(caller.Viewer, caller.Language), null));
 
     /// <summary>
-    /// Reading it takes the returned answers out of the caller's inbox.
+    /// This request removes the returned answers from your inbox.
     ///
     /// | <c>state</c> of a question | |
     /// |---|---|
     /// | <c>waiting</c>, <c>answered</c>, <c>withdrawn</c> | the ordinary states |
-    /// | <c>case-closed</c> | the case closed first; the question is in no inbox, and can still be answered |
-    /// | <c>colleague-gone</c>, <c>asker-gone</c> | that person has no active account, or no longer sees the case |
+    /// | <c>case-closed</c> | the case closed first; the question is not in any inbox, but can still be answered |
+    /// | <c>colleague-gone</c>, <c>asker-gone</c> | that person has no active account, or can no longer see the case |
     /// </summary>
     private static async Task<Results<Ok<TalkView>, ProblemHttpResult>> Get(
         string id,
@@ -60,9 +62,9 @@ internal static class QuestionEndpoints
     }
 
     /// <summary>
-    /// Anybody who is not among the <c>colleagues</c> of the GET is refused with <c>cannot-be-asked</c>. The same
-    /// words to the same person ask nothing new while the question waits, or if it was asked within the last hour
-    /// and has its answer.
+    /// Asking anyone not listed in <c>colleagues</c> by the GET request is refused with <c>cannot-be-asked</c>. A
+    /// duplicate question to the same person is ignored if the original is still open, or was asked within the last
+    /// hour and has been answered.
     /// </summary>
     private static async Task<Reply> Ask(
         string id,

@@ -19,19 +19,19 @@ internal static class UndoEndpoints
             .MapGet("{id}/discard", (string id, Caller caller, UndoCommands commands) =>
                 Preview(id, null, caller, commands)
             )
-            .Describe("PreviewDiscard", "What discarding a case would void");
+            .Describe("PreviewDiscard", "Preview discarding a case");
         cases
             .MapPost("{id}/discard", (string id, UndoRequest body, Caller caller, UndoCommands commands) =>
                 Undo(id, null, body, caller, commands)
             )
-            .Describe("DiscardCase", "Give a case up, so that it counts nowhere")
+            .Describe("DiscardCase", "Discard a case and exclude it from all figures")
             .Idempotent();
         cases
             .MapGet("{id}/reopen-from/{step}", Preview)
-            .Describe("PreviewReopenFrom", "What reopening a case from a step would void");
+            .Describe("PreviewReopenFrom", "Preview reopening a case from a step");
         cases
             .MapPost("{id}/reopen-from/{step}", Undo)
-            .Describe("ReopenFromStep", "Void a step and all after it")
+            .Describe("ReopenFromStep", "Void a step and all later steps")
             .Idempotent();
     }
 

@@ -11,7 +11,7 @@ namespace Procedures.Api.Host.Endpoints.Closings;
 /// <summary>Closing stale cases in bulk, and undoing that. A GET says what the POST would do.</summary>
 internal static class ClosingEndpoints
 {
-    /// <param name="Case">only this case with its sub-cases; null: all</param>
+    /// <param name="Case">only this case and its sub-cases; null for all cases</param>
     public sealed record UndoClosingRequest(string? Case);
 
     public static void MapClosings(this IEndpointRouteBuilder routes)
@@ -20,22 +20,19 @@ internal static class ClosingEndpoints
             .MapGroup("/api/closings")
             .RequireAuthorization(Policies.Closing)
             .WithTags("Closing in bulk");
-        closings.MapGet("preview", Preview).Describe("PreviewClosing", "The stale cases that a closing would take");
-        closings.MapPost("", Close).Describe("CloseCases", "Close many cases with one reason").Idempotent();
-        closings.MapGet("", List).Describe("ListClosings", "The latest closings");
-        closings.MapGet("{id:guid}", Get).Describe("GetClosing", "A closing with its cases");
-        closings
-            .MapGet("{id:guid}/undo", PreviewUndo)
-            .Describe("PreviewUndoClosing", "The cases that an undo would bring back");
-        closings
-            .MapPost("{id:guid}/undo", Undo)
-            .Describe("UndoClosing", "Bring the cases of a closing back")
-            .Idempotent();
+        closings.MapGet("preview", Preview).Describe("PreviewClosing", "Preview closing inactive cases");
+        closings.MapPost("", Close).Describe("CloseCases", "Close cases in bulk").Idempotent();
+        closings.MapGet("", List).Describe("ListClosings", "List recent bulk closures");
+        closings.MapGet("{id:guid}", Get).Describe("GetClosing", "Get a bulk closure and its cases");
+        closings.MapGet("{id:guid}/undo", PreviewUndo).Describe("PreviewUndoClosing", "Preview undoing a bulk closure");
+        closings.MapPost("{id:guid}/undo", Undo).Describe("UndoClosing", "Undo a bulk closure").Idempotent();
     }
 
-    /// <summary>The answer has the <c>cases</c> that would be closed, and those that are <c>left</c>.</summary>
+    /// <summary>
+    /// The response lists the <c>cases</c> that would be closed and those that would be <c>left</c> open.
+    /// </summary>
     /// <param name="reason"><c>done-on-paper</c>, <c>lapsed</c> or <c>opened-by-mistake</c></param>
-    /// <param name="idleDays">the days without any act; the default is 30, and 0 takes every open case</param>
+    /// <param name="idleDays">days without activity; the default is 30, and 0 includes every open case</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> Preview(
         string? reason,
         string? procedure,
@@ -50,12 +47,11 @@ internal static class ClosingEndpoints
     }
 
     /// <summary>
-    /// Send each case with its <c>id</c> and its <c>mark</c> from the preview. A case whose mark has changed is
-    /// <c>left</c> as <c>changed-meanwhile</c>. A closed case has the state <c>withdrawn</c>, and the reason as its
-    /// <c>outcome</c>.
-    ///
-    /// A request that closes no case is refused with the code of its first case. A request that is repeated with
-    /// its <c>Idempotency-Key</c> gets the same <c>id</c> and <c>count</c>, with an empty <c>left</c>.
+    /// Send each case's <c>id</c> and <c>mark</c> from the preview. A case whose mark has changed is listed in
+    /// <c>left</c> as <c>changed-meanwhile</c>. A closed case has the state <c>withdrawn</c>, with the reason as its
+    /// <c>outcome</c>. If no cases can be closed, the request fails with the first case's error code. Repeating a
+    /// request with the same <c>Idempotency-Key</c> returns the same <c>id</c> and <c>count</c>, with <c>left</c>
+    /// empty.
     /// </summary>
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Close(
         ClosingRequest body,
@@ -63,7 +59,7 @@ internal static class ClosingEndpoints
         ClosingCommands closings
     ) => caller.OkOrRefuse(await closings.CloseAsync(caller.Viewer, body, caller.Language, caller.Idempotency()));
 
-    /// <summary>The latest 20 within the caller's reach.</summary>
+    /// <summary>Returns the 20 most recent that you can access.</summary>
     private static async Task<Ok<Page<ClosingView>>> List(Caller caller, ClosingQueries closings) =>
         TypedResults.Ok(new Page<ClosingView>(await closings.LatestAsync(caller.Viewer, caller.Language), null));
 
@@ -74,7 +70,7 @@ internal static class ClosingEndpoints
         ClosingQueries closings
     ) => caller.OkOrNotFound(await closings.OneAsync(caller.Viewer, id, cursor, caller.Language));
 
-    /// <param name="case">only this case with its sub-cases</param>
+    /// <param name="case">only this case and its sub-cases</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> PreviewUndo(
         Guid id,
         string? @case,
@@ -83,8 +79,8 @@ internal static class ClosingEndpoints
     ) => caller.OkOrRefuse(await undo.PreviewAsync(caller.Viewer, id, CaseOf(@case), caller.Language));
 
     /// <summary>
-    /// <c>may.undoClosing</c> of a case has the id of its closing. A request that brings back no case is refused
-    /// with the code of its first case.
+    /// A case's <c>may.undoClosing</c> contains the ID of its bulk closure. If no cases can be restored, the request
+    /// fails with the first case's error code.
     /// </summary>
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Undo(
         Guid id,

@@ -14,7 +14,7 @@ internal static class BundleEndpoints
 {
     public sealed record BundleExportRequest([Required] JsonElement? Definition);
 
-    /// <param name="Definition">the drawing with which the bundle will be published</param>
+    /// <param name="Definition">the workflow with which the bundle will be published</param>
     public sealed record BundlePreviewRequest(
         string? DefinitionId,
         [Required] JsonElement? Bundle,
@@ -38,8 +38,8 @@ internal static class BundleEndpoints
     public static void MapBundles(this RouteGroupBuilder designer)
     {
         var bundles = designer.MapGroup("bundles").WithTags("Publishing").WithMetadata(LargeWorkflow.Limit);
-        bundles.MapPost("export", Export).Describe("ExportBundle", "The overrides and scenarios that a drawing needs");
-        bundles.MapPost("preview", Preview).Describe("PreviewBundle", "What a bundle would add or replace");
+        bundles.MapPost("export", Export).Describe("ExportBundle", "Get the overrides and scenarios a workflow needs");
+        bundles.MapPost("preview", Preview).Describe("PreviewBundle", "Preview importing a bundle");
         bundles.MapPost("import", Import).Describe("ImportBundle", "Import a procedure file as a draft");
     }
 
@@ -72,12 +72,10 @@ internal static class BundleEndpoints
     }
 
     /// <summary>
-    /// Send the content of the file as <c>definition</c>. Then publish the draft with the <c>definitionId</c> and
-    /// the <c>revision</c> of the answer.
-    ///
-    /// A file that was exported here has its rules, templates and scenarios in <c>procedureBundle</c>. To import
-    /// them too, send that as <c>bundle</c>, and choose its items from the preview. They are entered at once,
-    /// unless <c>withPublication</c> is set.
+    /// Send the file's content as <c>definition</c>. Then publish the draft with the <c>definitionId</c> and
+    /// <c>revision</c> from the response. A file exported from Procedures has its rules, templates and scenarios in
+    /// <c>procedureBundle</c>. To import them too, send that as <c>bundle</c> and choose items from the preview. They
+    /// take effect immediately unless <c>withPublication</c> is set.
     /// </summary>
     private static async Task<Results<Ok<BundleImported>, ProblemHttpResult>> Import(
         BundleImportRequest request,

@@ -21,7 +21,7 @@ internal static class CheckEndpoints
     public static void MapChecks(this IEndpointRouteBuilder routes) =>
         routes
             .MapPost("/api/designer/checks", Run)
-            .Describe("CheckDrawing", "Find what is wrong with a drawing")
+            .Describe("CheckDrawing", "Check a workflow for problems")
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer")
             .WithMetadata(LargeWorkflow.Limit);

@@ -12,10 +12,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <param name="Reason">why no new case should start with the procedure</param>
+/// <param name="Reason">why the procedure should no longer be used for new cases</param>
 internal sealed record StopRequest(string? Reason = null);
 
-/// <summary>What the web designer asks for beside Elsa's API; for administrators.</summary>
+/// <summary>The routes that the designer needs in addition to Elsa's API. For administrators only.</summary>
 internal static class DesignerEndpoints
 {
     public static void MapDesigner(this IEndpointRouteBuilder routes)
@@ -26,11 +26,11 @@ internal static class DesignerEndpoints
             .WithTags("Designer");
         designer
             .MapGet("vocabulary", GetVocabulary)
-            .Describe("GetVocabulary", "Everything that a drawing may choose from")
+            .Describe("GetVocabulary", "List the options available to a workflow")
             .Produces<JsonElement>();
         designer
             .MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)))
-            .Describe("ListPatterns", "Patterns to begin a procedure from");
+            .Describe("ListPatterns", "List the patterns for new procedures");
         designer
             .MapPost(
                 "procedures/{id}/stop",
@@ -45,7 +45,7 @@ internal static class DesignerEndpoints
             .MapPost("procedures/{id}/use-again", async (string id, Caller caller, RetirementCommands retiring) =>
                 caller.NoContentOrRefuse(await retiring.ReinstateAsync(id, ActingUser.Of(caller.Viewer)))
             )
-            .Describe("UseProcedureAgain", "Take a procedure back into use")
+            .Describe("UseProcedureAgain", "Put a procedure back into use")
             .WithTags("Publishing");
         designer.MapEditing();
         designer.MapPublishing();

@@ -25,9 +25,9 @@ internal static class EditingEndpoints
 
     public sealed record HolderView(string Name, string Post, string How);
 
-    /// <param name="At">where the post is looked for; null: the unit has no such place</param>
+    /// <param name="At">where the post is looked up; null if the unit has no such place</param>
     /// <param name="Units">how many units would run the procedure</param>
-    /// <param name="Without">in how many of them nobody holds the post itself</param>
+    /// <param name="Without">how many of those units have a vacancy in the post itself</param>
     public sealed record PostsView(
         PlaceView Unit,
         PlaceView? At,
@@ -36,7 +36,7 @@ internal static class EditingEndpoints
         int Without
     );
 
-    /// <summary>A deadline from the drawing with trial input: its start day, and values of the case by their paths.</summary>
+    /// <summary>A workflow deadline with sample input: its start date, and case values by path.</summary>
     public sealed record DeadlineRequest(
         string? Rule,
         JsonElement? Due,
@@ -55,7 +55,7 @@ internal static class EditingEndpoints
     public sealed record ReminderView(DateOnly On, TextView To);
 
     /// <param name="Due">null while a value is missing</param>
-    /// <param name="Asks">the paths of the case on which the due day depends</param>
+    /// <param name="Asks">the paths of the case values that the due date depends on</param>
     public sealed record DeadlinePreview(
         DateOnly? Due,
         TextView Explanation,
@@ -69,22 +69,24 @@ internal static class EditingEndpoints
 
     public static void MapEditing(this RouteGroupBuilder designer)
     {
-        designer.MapGet("units", Units).Describe("ListDesignerUnits", "Organisations to try a drawing with");
-        designer.MapGet("posts", Posts).Describe("ListDesignerPosts", "Who holds the posts that a drawing names");
-        designer.MapPost("deadline", Preview).Describe("TryDeadline", "Count a deadline on real dates");
+        designer.MapGet("units", Units).Describe("ListDesignerUnits", "List organisations to simulate a workflow in");
+        designer
+            .MapGet("posts", Posts)
+            .Describe("ListDesignerPosts", "List the holders of the posts used in a workflow");
+        designer.MapPost("deadline", Preview).Describe("TryDeadline", "Calculate a deadline from real dates");
         var procedure = designer.MapGroup("procedures/{id}");
         procedure
             .MapPut("lock", async (string id, LockRequest? request, Caller caller, EditingLocks locks) =>
                 TypedResults.Ok(await locks.TakeAsync(caller.Viewer, id, request?.TakeOver == true))
             )
-            .Describe("LockProcedure", "Take or renew the lock for editing");
+            .Describe("LockProcedure", "Acquire or renew the editing lock");
         procedure
             .MapDelete("lock", async (string id, Caller caller, EditingLocks locks) =>
             {
                 await locks.ReleaseAsync(caller.Viewer, id);
                 return TypedResults.NoContent();
             })
-            .Describe("UnlockProcedure", "Give the lock for editing back");
+            .Describe("UnlockProcedure", "Release the editing lock");
     }
 
     /// <summary>Searches units by the words of their names, ignoring diacritics. Without words, returns all units in tree order.</summary>
@@ -192,7 +194,7 @@ internal static class EditingEndpoints
                     .Any(holder => holder.How is Holder.AsHolder or Holder.AsSubstitute);
     }
 
-    /// <summary>When a deadline would fall, and whom it would remind when.</summary>
+    /// <summary>Calculates a deadline's due date and reminder schedule.</summary>
     private static Results<Ok<DeadlinePreview>, ProblemHttpResult> Preview(
         DeadlineRequest request,
         ReferenceDataCache referenceData,

@@ -17,7 +17,7 @@ internal static class PaperFieldEndpoints
     public sealed record DraftPaperField(string Path, TextView Label, TextView Group);
 
     /// <param name="Step">the step that issues the paper</param>
-    /// <param name="Index">without a step: its place in the procedure's <c>papers</c></param>
+    /// <param name="Index">if there is no step: the paper's index in the procedure's <c>papers</c></param>
     public sealed record DraftPreviewRequest([Required] JsonElement? Definition, string? Step = null, int Index = 0);
 
     public static void MapPaperFields(this IEndpointRouteBuilder routes)
@@ -29,10 +29,10 @@ internal static class PaperFieldEndpoints
             .WithMetadata(LargeWorkflow.Limit);
         designer
             .MapPost("paper-fields", FieldsOf)
-            .Describe("ListDraftPaperFields", "The fields that the paper of a step may print");
+            .Describe("ListDraftPaperFields", "List the fields available to a step's paper");
         designer
             .MapPost("paper-preview", Preview)
-            .Describe("PreviewDraftPaper", "A paper of a drawing, printed for a simulated case");
+            .Describe("PreviewDraftPaper", "Preview a paper for a simulated case");
     }
 
     private static async Task<Results<Ok<DraftPaperView>, ProblemHttpResult>> Preview(

@@ -24,18 +24,18 @@ internal static class ProcedureEndpoints
             .MapGet("", (Caller caller, ProcedureQueries queries) =>
                 TypedResults.Ok(new Page<ProcedureRowView>(queries.List(caller.Viewer, caller.Language), null))
             )
-            .Describe("ListProcedures", "The procedures in force");
-        procedures.MapGet("{id}", Get).Describe("GetProcedure", "A procedure, and whether the caller may start it");
+            .Describe("ListProcedures", "List the procedures in force");
+        procedures.MapGet("{id}", Get).Describe("GetProcedure", "Get a procedure and whether you can start it");
         procedures
             .MapGet("{id}/flowchart", GetFlowchart)
-            .Describe("GetProcedureFlowchart", "A procedure as it is drawn");
+            .Describe("GetProcedureFlowchart", "Get a procedure's diagram");
         procedures
             .MapGet("{id}/word", Description)
-            .Describe("DownloadProcedure", "The description of a procedure as a Word file");
+            .Describe("DownloadProcedure", "Download a procedure's description as a Word file");
         procedures
             .MapGet("{id}/pdf", Description)
             .WithMetadata(PaperFormat.Pdf)
-            .Describe("DownloadProcedureAsPdf", "The description of a procedure as a PDF file");
+            .Describe("DownloadProcedureAsPdf", "Download a procedure's description as a PDF");
 
         var pages = routes
             .MapGroup("/procedures/{id}")

@@ -16,10 +16,10 @@ internal static class PublishingEndpoints
 {
     public sealed record PreviewRequest(JsonElement? Definition, Dictionary<string, string>? Mapping);
 
-    /// <param name="Revision">the revision of the draft; another one is refused with 409 <c>stale-draft</c></param>
-    /// <param name="Reason">why this version is published</param>
+    /// <param name="Revision">the draft's current revision; any other is refused with 409 <c>stale-draft</c></param>
+    /// <param name="Reason">the reason for publishing this version</param>
     /// <param name="Move">the groups of running cases that move to the new version; the others stay on theirs</param>
-    /// <param name="Mapping">for cases that move: the new step for each step that is gone</param>
+    /// <param name="Mapping">for cases that move: the replacement for each removed step</param>
     public sealed record PublishRequest(
         [Required] int? Revision,
         [Required] string? Reason,
@@ -27,10 +27,10 @@ internal static class PublishingEndpoints
         Dictionary<string, string>? Mapping
     );
 
-    /// <param name="Files">the names of the scenarios, as the preview gives them</param>
+    /// <param name="Files">the scenario names from the preview</param>
     public sealed record ScenarioUpdateRequest([Required] int? Revision, string[]? Files);
 
-    /// <param name="Place">from 0; the answer says how many there are</param>
+    /// <param name="Place">the zero-based index of the part; the response gives the number of parts</param>
     /// <param name="Move">a group of running cases to rehearse in place of a new case</param>
     public sealed record RehearsalRequest(
         int? Place = null,
@@ -45,27 +45,25 @@ internal static class PublishingEndpoints
         var procedure = designer.MapGroup("procedures/{id}").WithTags("Publishing");
         procedure
             .MapPost("publication-preview", Preview)
-            .Describe("PreviewPublication", "What publishing would change")
+            .Describe("PreviewPublication", "Preview publishing the draft")
             .WithMetadata(LargeWorkflow.Limit);
         procedure
             .MapPost("scenario-updates", UpdateScenarios)
-            .Describe("UpdateScenarios", "Fit failing scenarios to the draft");
-        procedure.MapPost("rehearsal", Rehearse).Describe("RehearseDraft", "Run the draft through its outcomes");
+            .Describe("UpdateScenarios", "Update failing scenarios to match the draft");
+        procedure.MapPost("rehearsal", Rehearse).Describe("RehearseDraft", "Rehearse the draft's outcomes");
         procedure.MapPost("publications", Publish).Confirmed().Describe("PublishProcedure", "Publish the draft");
         procedure
             .MapGet("publications/latest", Latest)
-            .Describe("GetLatestPublication", "The latest publication and its moved cases");
+            .Describe("GetLatestPublication", "Get the latest publication and the cases it moved");
         procedure
             .MapPost("publications/undo", Undo)
             .Confirmed()
             .Describe("UndoPublication", "Undo the latest publication");
-        procedure.MapGet("versions", Versions).Describe("ListVersions", "The versions of a procedure");
-        procedure
-            .MapGet("versions/{versionId}/changes", Changes)
-            .Describe("CompareVersions", "How a version differs from another");
+        procedure.MapGet("versions", Versions).Describe("ListVersions", "List a procedure's versions");
+        procedure.MapGet("versions/{versionId}/changes", Changes).Describe("CompareVersions", "Compare two versions");
         procedure
             .MapPost("versions/{versionId}/restore", Restore)
-            .Describe("RestoreVersion", "Make an earlier version the draft");
+            .Describe("RestoreVersion", "Restore an earlier version as the draft");
     }
 
     private static async Task<Results<Ok<PreviewView>, ProblemHttpResult>> Preview(
@@ -138,7 +136,7 @@ internal static class PublishingEndpoints
 
     // the migration of cases continues if the browser disconnects, because the request is stored
     /// <summary>
-    /// A proven dead end is refused with <c>dead-end</c>. A failing scenario does not stop the publication:
+    /// A proven dead end is refused with <c>dead-end</c>. A failing scenario does not block publishing:
     /// <c>publication-preview</c> reports it, and <c>scenario-updates</c> fixes it.
     /// </summary>
     /// <param name="id">the <c>definitionId</c> of the procedure</param>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Endpoints.Designing;
 internal static class ReminderPreviewEndpoints
 {
     /// <param name="Of">the id of a step or a span</param>
-    /// <param name="Row">the reminder's place in the schedule or the preset, from 0</param>
+    /// <param name="Row">the reminder's zero-based index in the schedule or preset</param>
     /// <param name="Outcomes">the outcomes, by step, that lead a case there</param>
     public sealed record DraftReminderRequest(
         [Required] JsonElement? Definition,
@@ -25,7 +25,7 @@ internal static class ReminderPreviewEndpoints
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer")
             .WithMetadata(LargeWorkflow.Limit)
-            .Describe("PreviewDraftReminder", "The emails of a reminder, written for a simulated case");
+            .Describe("PreviewDraftReminder", "Preview a reminder's emails for a simulated case");
 
     private static async Task<Results<Ok<DraftReminderView>, ProblemHttpResult>> Preview(
         DraftReminderRequest request,

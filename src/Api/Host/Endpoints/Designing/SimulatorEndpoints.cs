@@ -14,7 +14,7 @@ namespace Procedures.Api.Host.Endpoints.Designing;
 /// </summary>
 internal static class SimulatorEndpoints
 {
-    /// <param name="Definition">the drawing from the designer; if missing, the version with the given id, or else the published one</param>
+    /// <param name="Definition">the workflow from the designer; defaults to the version with the given ID, then to the published one</param>
     /// <param name="From">run only this many steps, to show the case before the later ones</param>
     public sealed record SimulateRequest(
         JsonElement? Definition,
@@ -33,7 +33,7 @@ internal static class SimulatorEndpoints
 
     public sealed record ScenariosAnswer(IReadOnlyList<ScenarioView> Items);
 
-    /// <param name="Step">the scenario's step, from 0, after which the two runs differ</param>
+    /// <param name="Step">the zero-based scenario step after which the two runs differ</param>
     public sealed record PartingView(int Step, IReadOnlyList<string> What, MomentView? Left, MomentView? Right);
 
     public sealed record MomentView(
@@ -60,16 +60,14 @@ internal static class SimulatorEndpoints
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Simulator")
             .WithMetadata(LargeWorkflow.Limit);
-        procedure
-            .MapPost("simulate", Simulate)
-            .Describe("SimulateProcedure", "Run a story through a procedure without storing anything");
+        procedure.MapPost("simulate", Simulate).Describe("SimulateProcedure", "Run a scenario without saving anything");
         procedure
             .MapPost("compare", Compare)
-            .Describe("CompareSimulations", "Run one story through two versions of a procedure");
-        procedure.MapGet("scenarios", List).Describe("ListScenarios", "The stories of a procedure");
-        procedure.MapPost("scenarios/run", RunAll).Describe("RunScenarios", "Run all stories of a procedure");
-        procedure.MapPut("scenarios/{name}", Save).Describe("SaveScenario", "Save a story");
-        procedure.MapDelete("scenarios/{name}", Delete).Describe("DeleteScenario", "Delete a saved story");
+            .Describe("CompareSimulations", "Run a scenario against two versions of a procedure");
+        procedure.MapGet("scenarios", List).Describe("ListScenarios", "List a procedure's scenarios");
+        procedure.MapPost("scenarios/run", RunAll).Describe("RunScenarios", "Run all of a procedure's scenarios");
+        procedure.MapPut("scenarios/{name}", Save).Describe("SaveScenario", "Save a scenario");
+        procedure.MapDelete("scenarios/{name}", Delete).Describe("DeleteScenario", "Delete a saved scenario");
     }
 
     private static async Task<Results<Ok<SimulationView>, ProblemHttpResult>> Simulate(

@@ -21,7 +21,7 @@ internal static class ListEndpoints
     {
         routes
             .MapPost("/api/lists/{list}/excel", ExportForApi)
-            .Describe("ExportList", "A list as a workbook")
+            .Describe("ExportList", "Export a list to Excel")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Excel exports");
         routes
@@ -33,7 +33,7 @@ internal static class ListEndpoints
     /// <summary>
     /// <c>filter</c> uses the names of the page's query string, such as <c>{ "state": "running", "q": "mai" }</c>.
     /// Text that begins with <c>=</c>, <c>+</c>, <c>-</c> or <c>@</c> stays text. The audit log records each export
-    /// as <c>list-exported</c>, with its filter, number of lines and purpose.
+    /// as <c>list-exported</c>, with its filter, row count and purpose.
     ///
     /// | <c>list</c> | |
     /// |---|---|
@@ -42,7 +42,7 @@ internal static class ListEndpoints
     /// | <c>campaign</c>, <c>campaign-cases</c> | a campaign's board, and the list behind a number |
     /// | <c>ratings</c>, <c>rated</c>, <c>awards-due</c> | ratings, the people behind a number, those due for an award |
     /// | <c>figures</c>, <c>figure-list</c> | figures, and the list behind a number |
-    /// | <c>step-times</c>, <c>meetings</c>, <c>papers</c>, <c>rules</c> | processing times, meetings, the register of papers, rules |
+    /// | <c>step-times</c>, <c>meetings</c>, <c>papers</c>, <c>rules</c> | processing times, meetings, the paper register, rules |
     /// | <c>outbox</c>, <c>users</c>, <c>posts</c>, <c>protocol</c> | for administrators; <c>protocol</c> is the audit log |
     /// </summary>
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportForApi(

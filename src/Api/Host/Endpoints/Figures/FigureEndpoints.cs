@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Endpoints.Figures;
 internal static class FigureEndpoints
 {
     /// <param name="Number">null removes the current value</param>
-    /// <param name="Source">where it comes from</param>
+    /// <param name="Source">the source of the number</param>
     /// <param name="Kind"><c>target</c>, or <c>typed</c> for a number that is entered by hand</param>
     /// <param name="Period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     public sealed record FigureEntryRequest(
@@ -28,12 +28,12 @@ internal static class FigureEndpoints
     public static void MapFigures(this IEndpointRouteBuilder routes)
     {
         var figures = routes.MapGroup("/api/figures").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        figures.MapGet("", Board).Describe("GetFigures", "The board of figures of an organisation");
-        figures.MapGet("list/{figure}", List).Describe("ListBehindFigure", "What a figure counts, one by one");
+        figures.MapGet("", Board).Describe("GetFigures", "Get an organisation's figures");
+        figures.MapGet("list/{figure}", List).Describe("ListBehindFigure", "List the items behind a figure");
         figures.MapPost("entries", Write).Describe("EnterFigure", "Enter a target or a number");
         routes
             .MapGet("/api/home", Home)
-            .Describe("GetHome", "The first page of a leader")
+            .Describe("GetHome", "Get a leader's dashboard")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Figures");
     }
@@ -53,7 +53,7 @@ internal static class FigureEndpoints
 
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     /// <param name="figure">the id of a figure on the board</param>
-    /// <param name="missing"><c>true</c> lists the lines that could be counted and are not</param>
+    /// <param name="missing"><c>true</c> lists the eligible items that are not counted</param>
     private static async Task<Results<Ok<FigureListView>, ProblemHttpResult>> List(
         string figure,
         int? unit,

@@ -18,15 +18,17 @@ internal static class ReportFormEndpoints
     public static void MapReportForms(this IEndpointRouteBuilder routes)
     {
         var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        forms.MapGet("", Get).Describe("GetReportForms", "The report forms of a period");
-        forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "The report forms as a workbook");
-        forms.MapGet("word", Report).Describe("DownloadHalfYearReport", "The figures of a half-year as a Word file");
+        forms.MapGet("", Get).Describe("GetReportForms", "Get the report forms for a period");
+        forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "Export the report forms to Excel");
+        forms
+            .MapGet("word", Report)
+            .Describe("DownloadHalfYearReport", "Download the half-year figures as a Word file");
         forms
             .MapGet("pdf", Report)
             .WithMetadata(PaperFormat.Pdf)
-            .Describe("DownloadHalfYearReportAsPdf", "The figures of a half-year as a PDF file");
-        forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period").Idempotent();
-        forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures").Idempotent();
+            .Describe("DownloadHalfYearReportAsPdf", "Download the half-year figures as a PDF");
+        forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures for a period").Idempotent();
+        forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Unlock figures").Idempotent();
         // each download is logged, so it needs a POST: a link that a browser prefetches must download nothing
         routes
             .MapPost("/figures/forms/file", ExcelOfPage)
@@ -40,9 +42,9 @@ internal static class ReportFormEndpoints
         halfYear.MapGet("pdf", Report).WithMetadata(PaperFormat.Pdf);
     }
 
-    /// <param name="Unit">an organisation; none: one's own</param>
+    /// <param name="Unit">an organisation; the default is your own</param>
     /// <param name="Period">2026, 2026-H1, 2026-01-01..2026-11-20</param>
-    /// <param name="ForThoseBelow">also lock the organisations below that have not locked their own figures</param>
+    /// <param name="ForThoseBelow">also lock subordinate organisations that have not locked their own figures</param>
     public sealed record FormLockRequest(int? Unit, string Period, bool ForThoseBelow = false);
 
     public sealed record FormFileRequest(int? Unit = null, string? Period = null);

@@ -12,13 +12,13 @@ internal static class StatisticsEndpoints
     public static void MapStatistics(this IEndpointRouteBuilder routes)
     {
         var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
+        statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "Get processing times for a procedure's steps");
         statistics
             .MapGet("step-totals", (string procedure, Caller caller, StepTotals totals) =>
                 totals.OfAsync(procedure, caller.Aborted)
             )
             .RequireAuthorization(Policies.Administrator)
-            .Describe("GetStepTotals", "Times and late work of each step, over all cases of a procedure");
+            .Describe("GetStepTotals", "Get times and overdue counts by step, across all of a procedure's cases");
         statistics
             .MapGet("discipline", async (Caller caller, DisciplineFigures figures) =>
                 new Page<DisciplineHalfYear>(
@@ -26,7 +26,7 @@ internal static class StatisticsEndpoints
                     null
                 )
             )
-            .Describe("GetDisciplineFigures", "Sanctions of the province by half-year");
+            .Describe("GetDisciplineFigures", "Get the province's sanctions by half-year");
     }
 
     private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(

@@ -17,7 +17,7 @@ internal static class ImportEndpoints
     private static readonly Refusal UnknownKind = Refusal.At(
         "kind",
         "invalid",
-        new("Loại danh sách là organisations hoặc members.", "The kind is organisations or members.")
+        new("Loại danh sách là organisations hoặc members.", "The kind must be “organisations” or “members”.")
     );
 
     public sealed record AnswersRequest(Dictionary<string, string>? Answers);
@@ -28,17 +28,17 @@ internal static class ImportEndpoints
     public static void MapImports(this IEndpointRouteBuilder routes)
     {
         var imports = routes.MapGroup("/api/imports").RequireAuthorization(Policies.SignedIn).WithTags("Imports");
-        imports.MapGet("", List).Describe("ListImports", "Imports, the newest first");
+        imports.MapGet("", List).Describe("ListImports", "List imports, newest first");
         imports
             .MapPost("", Upload)
             .Describe("UploadImport", "Upload a list of members or organisations")
             .WithMetadata(new NoServerLimit())
             .Accepts<Stream>("application/octet-stream");
-        imports.MapGet("{number:int}", Get).Describe("GetImport", "An import with its preview");
-        imports.MapGet("{number:int}/rows", Rows).Describe("ListImportRows", "The lines of an import");
+        imports.MapGet("{number:int}", Get).Describe("GetImport", "Get an import and its preview");
+        imports.MapGet("{number:int}/rows", Rows).Describe("ListImportRows", "List an import's rows");
         imports
             .MapGet("{number:int}/errors", Errors)
-            .Describe("DownloadImportErrors", "The lines that could not be taken, as a workbook");
+            .Describe("DownloadImportErrors", "Export the rejected rows to Excel");
         routes
             .MapGet("/imports/{number:int}/errors", Errors)
             .RequireAuthorization(Policies.SignedIn)
@@ -60,9 +60,9 @@ internal static class ImportEndpoints
                         queries
                     )
             )
-            .Describe("AnswerImport", "Answer the questions of an import")
+            .Describe("AnswerImport", "Answer an import's questions")
             .WithDescription(
-                "A key of `answers` is the id of a question, or the place of a line in the file: "
+                "Each key in `answers` is a question ID or a row's position in the file: "
                     + "`{\"hidden-rows\": \"take\", \"Sheet1!20\": \"follow\"}`."
             );
         imports
@@ -82,8 +82,8 @@ internal static class ImportEndpoints
                         queries
                     )
             )
-            .Describe("ConfirmImport", "Write an import into the register")
-            .WithDescription("Send the `version` of the preview. A repeated request returns the first answer.");
+            .Describe("ConfirmImport", "Confirm an import and update the register")
+            .WithDescription("Send the preview's `version`. A repeated request returns the original response.");
         imports
             .MapPost(
                 "{number:int}/undo",
@@ -95,14 +95,14 @@ internal static class ImportEndpoints
                         queries
                     )
             )
-            .Describe("UndoImport", "Take a confirmed import back");
+            .Describe("UndoImport", "Undo a confirmed import");
         imports
             .MapPost(
                 "{number:int}/leave",
                 async (int number, Caller caller, ImportCommands commands, ImportQueries queries) =>
                     await RespondAsync(number, await commands.AbandonAsync(caller.Viewer, number), caller, queries)
             )
-            .Describe("LeaveImport", "Give an import up");
+            .Describe("LeaveImport", "Cancel an import");
     }
 
     private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(
@@ -160,7 +160,7 @@ internal static class ImportEndpoints
         ImportQueries queries
     ) => RespondAsync(number, null, caller, queries);
 
-    /// <param name="state">lists only the lines of this state</param>
+    /// <param name="state">only the rows in this state</param>
     private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
         int number,
         string? state,
@@ -169,7 +169,7 @@ internal static class ImportEndpoints
         ImportQueries queries
     ) => caller.OkOrNotFound(await queries.RowsAsync(caller.Viewer, number, state, cursor, caller.Language));
 
-    /// <summary>A workbook to correct and upload again. It is there until the import is confirmed.</summary>
+    /// <summary>A workbook to correct and upload again. It is available until the import is confirmed.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
         int number,
         Caller caller,

@@ -21,7 +21,7 @@ internal static class MemberListEndpoints
     public static void MapMemberLists(this IEndpointRouteBuilder routes) =>
         routes
             .MapPost("/api/members/excel", Export)
-            .Describe("ExportMembers", "Members as a workbook")
+            .Describe("ExportMembers", "Export members to Excel")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
 

@@ -19,10 +19,10 @@ internal static class SampleFileEndpoints
             .WithTags("Imports");
         templates
             .MapGet("members", () => Download("mau-danh-sach-dang-vien.xlsx", ListKind.Members))
-            .Describe("DownloadMemberSample", "A sample file for importing members");
+            .Describe("DownloadMemberSample", "Download a sample file for importing members");
         templates
             .MapGet("organisations", () => Download("mau-danh-sach-to-chuc-dang.xlsx", ListKind.Organisations))
-            .Describe("DownloadOrganisationSample", "A sample file for importing organisations");
+            .Describe("DownloadOrganisationSample", "Download a sample file for importing organisations");
     }
 
     private static async Task<FileStreamHttpResult> Download(string name, ListKind kind) =>

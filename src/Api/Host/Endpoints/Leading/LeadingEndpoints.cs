@@ -17,14 +17,14 @@ internal static class LeadingEndpoints
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         api.MapGet("units/{id:int}", Unit)
-            .Describe("GetUnitOverview", "A unit's figures beside its parent's, over twelve months");
+            .Describe("GetUnitOverview", "Compare a unit's figures with its parent's over twelve months");
         api.MapGet("units/{id:int}/urge", PreviewFollowUp)
-            .Describe("PreviewFigureUrging", "The figures of a unit that can be followed up, and with whom");
-        api.MapPost("units/{id:int}/urge", FollowUp).Describe("UrgeAboutFigures", "Follow up figures of a unit");
+            .Describe("PreviewFigureUrging", "List a unit's figures to follow up, and who to contact");
+        api.MapPost("units/{id:int}/urge", FollowUp).Describe("UrgeAboutFigures", "Follow up on a unit's figures");
         api.MapGet("late", ListOverdue)
-            .Describe("ListLateWork", "Overdue work with its assignees and their answers")
+            .Describe("ListLateWork", "List overdue work items with assignees and their replies")
             .WithTags("Overdue work");
-        api.MapGet("brief", Brief).Describe("GetBrief", "A leader's weekly brief as it stands now");
+        api.MapGet("brief", Brief).Describe("GetBrief", "Get a leader's current weekly brief");
         var files = routes.MapGroup("/brief").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         files.MapGet("word", BriefAsFile);
         files.MapGet("pdf", BriefAsFile).WithMetadata(PaperFormat.Pdf);

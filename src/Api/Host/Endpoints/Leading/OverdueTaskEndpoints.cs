@@ -19,10 +19,10 @@ using Reply = Results<NoContent, ProblemHttpResult>;
 /// </summary>
 internal static class OverdueTaskEndpoints
 {
-    /// <summary>The part of the late work that an act is about.</summary>
+    /// <summary>Selects the overdue work items that an action applies to.</summary>
     public sealed class LateWorkQuery
     {
-        /// <summary>The id of an organisation. The default is the highest one that the caller sees.</summary>
+        /// <summary>An organisation ID. The default is the highest one that you can access.</summary>
         [FromQuery(Name = "organisation")]
         public int? Organisation { get; set; }
 
@@ -33,16 +33,16 @@ internal static class OverdueTaskEndpoints
         [FromQuery(Name = "case")]
         public Guid? Case { get; set; }
 
-        /// <summary>A procedure with a step: "admission/appraisal".</summary>
+        /// <summary>A procedure and a step, such as "admission/appraisal".</summary>
         [FromQuery(Name = "step")]
         public string? Step { get; set; }
 
-        /// <summary><c>true</c> follows up with each assignee, and not with the heads of their units.</summary>
+        /// <summary><c>true</c> follows up with each assignee instead of the heads of their units.</summary>
         [FromQuery(Name = "holders")]
         public bool? Holders { get; set; }
     }
 
-    /// <param name="People">receivers of the preview, by number</param>
+    /// <param name="People">the IDs of recipients from the preview</param>
     /// <param name="Asks">"nothing", "reason" or "new-day"</param>
     public sealed record UrgeRequest([Required] int[]? People, string? Message, string? Asks);
 
@@ -50,21 +50,21 @@ internal static class OverdueTaskEndpoints
 
     public sealed record AnswerUrgingRequest(string? Answer, string? PromisedDay);
 
-    /// <param name="To">the receiver's number or sign-in name</param>
+    /// <param name="To">the new assignee's ID or username</param>
     public sealed record HandOverLateWorkRequest(JsonElement To, string? Reason);
 
     public static void MapOverdueTasks(this IEndpointRouteBuilder routes)
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Overdue work");
-        api.MapGet("late/urge", PreviewFollowUp).Describe("PreviewUrging", "Who would get a follow-up, and about what");
-        api.MapPost("late/urge", FollowUp).Describe("Urge", "Follow up overdue work");
+        api.MapGet("late/urge", PreviewFollowUp).Describe("PreviewUrging", "Preview a follow-up and its recipients");
+        api.MapPost("late/urge", FollowUp).Describe("Urge", "Follow up on overdue work items");
         api.MapGet("urgings", ListOwn)
-            .Describe("ListOwnUrgings", "The follow-ups that the caller has received and whose work is still overdue");
-        api.MapPost("urgings/{day}/answer", Answer).Describe("AnswerUrging", "Answer the follow-up of a day");
+            .Describe("ListOwnUrgings", "List follow-ups you have received on work items that are still overdue");
+        api.MapPost("urgings/{day}/answer", Answer)
+            .Describe("AnswerUrging", "Reply to the follow-up sent on a given date");
         api.MapGet("late/hand-over", PreviewHandOver)
-            .Describe("PreviewLateHandOver", "An assignee's overdue work, and who could take it");
-        api.MapPost("late/hand-over", HandOver)
-            .Describe("HandOverLateWork", "Give an assignee's overdue work to somebody else");
+            .Describe("PreviewLateHandOver", "List an assignee's overdue work items and who could take them over");
+        api.MapPost("late/hand-over", HandOver).Describe("HandOverLateWork", "Reassign a person's overdue work items");
     }
 
     private static async Task<Results<Ok<UrgingPreview>, ProblemHttpResult>> PreviewFollowUp(
@@ -98,7 +98,7 @@ internal static class OverdueTaskEndpoints
     private static async Task<Ok<Page<OwnUrging>>> ListOwn(Caller caller, FollowUpQueries followUps) =>
         TypedResults.Ok(new Page<OwnUrging>(await followUps.OwnAsync(caller.Viewer, caller.Language), null));
 
-    /// <param name="day">the day of the follow-up</param>
+    /// <param name="day">the date of the follow-up</param>
     private static async Task<Reply> Answer(
         DateOnly day,
         AnswerUrgingRequest body,
@@ -117,7 +117,7 @@ internal static class OverdueTaskEndpoints
             ? TypedResults.Ok(view)
             : caller.Refuse(Refusals.NotFound);
 
-    /// <summary>The query selects the work, and must name its <c>holder</c>.</summary>
+    /// <summary>The query selects the work items and must include <c>holder</c>.</summary>
     private static async Task<Reply> HandOver(
         [AsParameters] LateWorkQuery query,
         HandOverLateWorkRequest body,

@@ -18,8 +18,8 @@ internal static class DigestEndpoints
             .MapGet("", async (Caller caller, DigestQueries digests) =>
                 TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language))
             )
-            .Describe("GetDigest", "A leader's digest of today");
-        digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Switch one's own digest on or off");
+            .Describe("GetDigest", "Get today's digest for a leader");
+        digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Turn your digest on or off");
     }
 
     private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch request, Caller caller, DigestQueries digests)

@@ -12,9 +12,11 @@ internal static class OutboxEndpoints
     public static void MapOutbox(this IEndpointRouteBuilder routes)
     {
         var outbox = routes.MapGroup("/api").RequireAuthorization(Policies.Administrator).WithTags("Email");
-        outbox.MapGet("/outbox", List).Describe("ListOutbox", "The envelopes of mails, without their text");
-        outbox.MapGet("/outbox/server", Server).Describe("GetMailServer", "Whether the mail server takes mail");
-        outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Send failed mails again");
+        outbox.MapGet("/outbox", List).Describe("ListOutbox", "List emails without their content");
+        outbox
+            .MapGet("/outbox/server", Server)
+            .Describe("GetMailServer", "Check whether the mail server is accepting email");
+        outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Resend failed emails");
     }
 
     private static async Task<Ok<MailServerView>> Server(Caller caller, OutboxQueries outbox) =>

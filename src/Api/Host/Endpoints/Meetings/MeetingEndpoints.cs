@@ -14,9 +14,9 @@ internal static class MeetingEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Meetings")
             .MapGet("figures", Figures)
-            .Describe("GetMeetingFigures", "How cells keep their meetings");
+            .Describe("GetMeetingFigures", "Get cell meeting statistics");
 
-    /// <param name="year">the year of the case clock when it is not given</param>
+    /// <param name="year">the default is the case clock's current year</param>
     private static async Task<Ok<MeetingFiguresView>> Figures(
         int? year,
         int? organisation,

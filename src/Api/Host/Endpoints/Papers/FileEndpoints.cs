@@ -20,10 +20,10 @@ internal static class FileEndpoints
         // the limit is Files:MaxBytes, checked while the body is read; the server's own general limit would come first
         files
             .MapPost("", Upload)
-            .Describe("UploadFile", "Upload a file for a step to name")
+            .Describe("UploadFile", "Upload a file to attach to a step")
             .WithMetadata(new NoServerLimit())
             .Accepts<Stream>("application/octet-stream");
-        files.MapGet("{id}", Download).Describe("DownloadFile", "A file of a case");
+        files.MapGet("{id}", Download).Describe("DownloadFile", "Download a case attachment");
         routes.MapGet("/files/{id}", Download).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 

@@ -12,18 +12,16 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <summary>Many papers are numbered together, and printed as one file.</summary>
 internal static class IssueEndpoints
 {
-    /// <param name="Items">ids of work items, in the order in which they are numbered</param>
-    /// <param name="Date">null: today</param>
+    /// <param name="Items">work item IDs, in numbering order</param>
+    /// <param name="Date">the default is today</param>
     public sealed record IssuePapersRequest([Required] IReadOnlyList<string>? Items, DateOnly? Date);
 
     public static void MapIssuing(this IEndpointRouteBuilder routes)
     {
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
-        papers.MapGet("issue", Waiting).Describe("ListPapersToIssue", "The papers that the caller has to issue");
-        papers.MapPost("issue", Issue).Describe("IssuePapers", "Number and issue several papers, all or none");
-        papers
-            .MapGet("issued/pdf", Pdf)
-            .Describe("DownloadIssuedPapers", "Papers that were issued together, as one PDF file");
+        papers.MapGet("issue", Waiting).Describe("ListPapersToIssue", "List the papers you need to issue");
+        papers.MapPost("issue", Issue).Describe("IssuePapers", "Number and issue several papers in one transaction");
+        papers.MapGet("issued/pdf", Pdf).Describe("DownloadIssuedPapers", "Download papers issued together as one PDF");
         routes.MapGet("/papers/issued/pdf", Pdf).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 
@@ -34,10 +32,9 @@ internal static class IssueEndpoints
     ) => TypedResults.Ok(await queries.WaitingAsync(caller.Viewer, cases ?? [], caller.Language));
 
     /// <summary>
-    /// <c>items</c> are ids of work items. Each step's draft is used, so save its form first with <c>PUT
-    /// /api/work-items/{id}/draft</c>. <c>pdf</c> in the answer is the address of one file with all the papers.
-    ///
-    /// With signing on, a paper whose present text is not approved is refused with <c>paper-not-approved</c>.
+    /// <c>items</c> contains work item IDs. Each step's draft is used, so save it first with
+    /// <c>PUT /api/work-items/{id}/draft</c>. <c>pdf</c> in the response is the URL of one file with all the papers. If
+    /// signing is on, a paper whose current text has not been approved is refused with <c>paper-not-approved</c>.
     /// </summary>
     private static async Task<Results<Ok<NumberedPapersView>, ProblemHttpResult>> Issue(
         IssuePapersRequest request,

@@ -24,12 +24,12 @@ internal static class PaperFileEndpoints
     {
         var api = routes.MapGroup("/api/cases/{id}").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
         api.MapGet("papers/{paper}/word", DownloadWord)
-            .Describe("DownloadPaperAsWord", "A paper of a case as a Word file");
+            .Describe("DownloadPaperAsWord", "Download a paper as a Word file");
         api.MapGet("papers/{paper}/pdf", DownloadPdf)
             .WithMetadata(PaperFormat.Pdf)
-            .Describe("DownloadPaperAsPdf", "A paper of a case as a PDF file");
+            .Describe("DownloadPaperAsPdf", "Download a paper as a PDF");
         api.MapGet("pdf", CaseFile)
-            .Describe("DownloadCaseFile", "All papers of a case with their table of contents, as a PDF file");
+            .Describe("DownloadCaseFile", "Download all of a case's papers as a PDF with a table of contents");
 
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         pages.MapGet("/cases/{id}/pdf", CaseFile);
@@ -52,7 +52,7 @@ internal static class PaperFileEndpoints
             : NotFound(caller.Http);
 
     /// <summary>A corrected paper has a notice, and ends with its corrections.</summary>
-    /// <param name="toSign"><c>true</c> gives the file that a signature must cover, which never has a notice</param>
+    /// <param name="toSign"><c>true</c> returns the file that a signature must cover, which never has a notice</param>
     private static async Task<IResult> DownloadPdf(
         string id,
         string paper,
@@ -80,7 +80,7 @@ internal static class PaperFileEndpoints
             [.. printed.WithCorrections().Select(part => part.ForFile())]
         );
 
-    /// <summary>The answer is 404 if the caller knows of no paper in the case.</summary>
+    /// <summary>Returns 404 if the case has no papers that you can access.</summary>
     private static async Task<IResult> CaseFile(string id, Caller caller, PaperPdfs pdfs) =>
         CaseEndpoints.ParseId(id) is { } @case && await pdfs.CaseFileAsync(caller.Viewer, @case) is { } file
             ? PaperFiles.Download(caller.Http, file)

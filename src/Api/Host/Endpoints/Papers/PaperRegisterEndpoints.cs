@@ -59,8 +59,8 @@ internal static class PaperRegisterEndpoints
     public static void MapPaperRegister(this IEndpointRouteBuilder routes)
     {
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
-        papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
-        papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
+        papers.MapGet("", Page).Describe("ListPapers", "Get a page of a paper register");
+        papers.MapGet("books", Books).Describe("ListPaperBooks", "List an issuer's paper registers");
         papers
             .MapPost("note", async (NoteRequest body, Caller caller, PaperCommands commands) =>
                 caller.OkOrRefuse(
@@ -83,7 +83,7 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("NotePaper", "Note what became of numbers")
+            .Describe("NotePaper", "Account for missing numbers")
             .Idempotent();
         papers
             .MapPost("hold", async (HoldRequest body, Caller caller, PaperCommands commands) =>
@@ -96,8 +96,8 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("HoldPaperNumber", "Hold the next number")
-            .WithDescription("The rule `papers.hold` says how long the number is held.")
+            .Describe("HoldPaperNumber", "Reserve the next number")
+            .WithDescription("The `papers.hold` rule sets how long the number is reserved.")
             .Idempotent();
         papers
             .MapPost("close", async (CloseRequest body, Caller caller, PaperCommands commands) =>
@@ -109,7 +109,7 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("ClosePaperBook", "Close a book of papers")
+            .Describe("ClosePaperBook", "Close a paper register")
             .Idempotent();
         MapLineCommands(papers);
         MapDownloads(routes, papers);
@@ -129,7 +129,7 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("CancelPaper", "Cancel a paper that has not gone out")
+            .Describe("CancelPaper", "Cancel a paper that has not been sent")
             .Idempotent();
         papers
             .MapPost("correct", async (NumberRequest body, Caller caller, PaperCommands commands) =>
@@ -144,7 +144,7 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("CorrectPaperLine", "Correct a line of a book")
+            .Describe("CorrectPaperLine", "Correct a register entry")
             .Idempotent();
         papers
             .MapPost("revoke", async (NumberRequest body, Caller caller, PaperCommands commands) =>
@@ -158,7 +158,7 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("RevokePaper", "Note that another paper revokes one")
+            .Describe("RevokePaper", "Record that one paper revokes another")
             .Idempotent();
         papers
             .MapPost("drop", async (NumberRequest body, Caller caller, PaperCommands commands) =>
@@ -172,7 +172,7 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("DropPaperLine", "Drop a line that was written by mistake")
+            .Describe("DropPaperLine", "Delete an entry made by mistake")
             .Idempotent();
         papers
             .MapPost("scan", async (NumberRequest body, Caller caller, PaperCommands commands) =>
@@ -186,13 +186,15 @@ internal static class PaperRegisterEndpoints
                     )
                 )
             )
-            .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere")
+            .Describe("AttachPaperScan", "Attach a scan of a paper issued outside the system")
             .Idempotent();
     }
 
     private static void MapDownloads(IEndpointRouteBuilder routes, RouteGroupBuilder papers)
     {
-        papers.MapGet("scan", Scan).Describe("DownloadPaperScan", "The scan of a paper from elsewhere");
+        papers
+            .MapGet("scan", Scan)
+            .Describe("DownloadPaperScan", "Download the scan of a paper issued outside the system");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         var files = routes.MapGroup("/papers/print").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         files.MapGet("word", DownloadBook);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <summary>Photos and scans on the lines of a case's papers. Files are uploaded first.</summary>
 internal static class ScanEndpoints
 {
-    /// <param name="Files">ids of uploads</param>
+    /// <param name="Files">the IDs of uploaded files</param>
     public sealed record AddScansRequest([Required] IReadOnlyList<string>? Files);
 
     public sealed record TakeOffRequest([Required] string? File, string? Reason);
@@ -36,10 +36,7 @@ internal static class ScanEndpoints
                     )
             )
             .Describe("AddScans", "Attach scans to a paper")
-            .WithDescription(
-                "`of` is the id of a paper, or the code of a line of the dossier. `files` are ids from `POST "
-                    + "/api/files`."
-            )
+            .WithDescription("`of` is a paper ID or a dossier item code. `files` contains IDs from `POST /api/files`.")
             .Idempotent();
         cases
             .MapPost(
@@ -58,7 +55,7 @@ internal static class ScanEndpoints
                         caller
                     )
             )
-            .Describe("TakeOffScan", "Take a scan off a paper")
+            .Describe("TakeOffScan", "Remove a scan from a paper")
             .Idempotent();
     }
 

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <param name="Case">a case that has such a paper; null for a simulated case</param>
 public sealed record TemplateTrialRequest(string? Text, string? Case);
 
-/// <summary>Previews a template before it is saved. Saving it, with its first day, uses the general routes for overrides.</summary>
+/// <summary>Previews a template before it is saved. Saving it, with its effective date, uses the general routes for overrides.</summary>
 internal static class TemplateEndpoints
 {
     public static void MapTemplates(this IEndpointRouteBuilder routes)
@@ -19,14 +19,12 @@ internal static class TemplateEndpoints
             .MapGroup("/api/rules/template/{key}")
             .RequireAuthorization(Policies.Rules)
             .WithTags("Rules");
-        templates
-            .MapPost("try", Preview)
-            .Describe("TryTemplate", "Print a paper with a template that is being written");
+        templates.MapPost("try", Preview).Describe("TryTemplate", "Preview a paper with a draft template");
         templates
             .MapGet("cases", (string key, Caller caller, TemplatePreviews trials) =>
                 trials.CasesAsync(caller.Viewer, key, caller.Aborted)
             )
-            .Describe("ListTemplateCases", "Cases on which a template can be tried");
+            .Describe("ListTemplateCases", "List cases to preview a template with");
     }
 
     private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Preview(

@@ -12,9 +12,9 @@ internal static class RatingEndpoints
     public static void MapRatings(this IEndpointRouteBuilder routes)
     {
         var ratings = routes.MapGroup("/api/ratings").RequireAuthorization(Policies.SignedIn).WithTags("Ratings");
-        ratings.MapGet("", List).Describe("ListRatings", "The ratings behind a figure");
-        ratings.MapGet("figures", Figures).Describe("GetRatingFigures", "The ratings of a year, counted");
-        ratings.MapGet("due", Due).Describe("ListDueAwards", "Who may be due for an award");
+        ratings.MapGet("", List).Describe("ListRatings", "List the ratings behind a figure");
+        ratings.MapGet("figures", Figures).Describe("GetRatingFigures", "Get rating totals for a year");
+        ratings.MapGet("due", Due).Describe("ListDueAwards", "List those who may qualify for an award");
     }
 
     /// <param name="by">unit, level, kind or area</param>
@@ -64,7 +64,7 @@ internal static class RatingEndpoints
             )
         );
 
-    /// <summary>The rule <c>award.run</c> gives the number of excellent years.</summary>
+    /// <summary>The <c>award.run</c> rule sets how many years of excellent ratings are required.</summary>
     private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(
         int? year,
         int? unit,
@@ -82,7 +82,7 @@ internal static class RatingEndpoints
             )
         );
 
-    /// <summary>Without a year: that of the case clock.</summary>
+    /// <summary>The default is the case clock's current year.</summary>
     private static RatingQuery QueryOf(Caller caller, int? year, string? @object, int? unit, string? only) =>
         new(Math.Clamp(year ?? caller.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
 }

@@ -12,7 +12,7 @@ internal static class EarlierRecordEndpoints
 {
     public sealed record EarlierRowsRequest(EarlierRow?[]? Rows);
 
-    /// <param name="Id">as the list of the subject's records gives it</param>
+    /// <param name="Id">the ID from the subject's list of records</param>
     public sealed record EarlierRemovalRequest(int Subject, long Id);
 
     public static void MapEarlierRecords(this IEndpointRouteBuilder routes)
@@ -23,8 +23,10 @@ internal static class EarlierRecordEndpoints
             .WithTags("Records");
         records
             .MapGet("", List)
-            .Describe("ListEarlierRecords", "The records of one kind about a member or an organisation");
-        records.MapPost("", Enter).Describe("EnterEarlierRecords", "Enter or correct records that no case has written");
+            .Describe("ListEarlierRecords", "List a member's or organisation's records of one kind");
+        records
+            .MapPost("", Enter)
+            .Describe("EnterEarlierRecords", "Enter or correct records that did not come from a case");
         records
             .MapPost("remove", Remove)
             .Describe("RemoveEarlierRecord", "Remove a record that was entered by mistake");

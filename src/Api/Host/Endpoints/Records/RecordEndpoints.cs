@@ -16,10 +16,8 @@ internal static class RecordEndpoints
             .WithTags("Records");
         group
             .MapGet("", ListKinds)
-            .Describe("GetRecordFigures", "The kinds of records that a unit uses, with their figures");
-        group
-            .MapGet("{record}", List)
-            .Describe("ListRecords", "The records of a kind, or those behind one of its figures");
+            .Describe("GetRecordFigures", "List the kinds of record a unit uses, with their figures");
+        group.MapGet("{record}", List).Describe("ListRecords", "List records by kind or by figure");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<RecordBookView>>, ProblemHttpResult>> ListKinds(

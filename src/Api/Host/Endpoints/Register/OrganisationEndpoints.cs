@@ -20,8 +20,8 @@ internal static class OrganisationEndpoints
             .MapGet("", (Caller caller, OrganisationQueries queries, int? parent, string? q, string? cursor) =>
                 TypedResults.Ok(queries.List(caller.Viewer, parent, q, cursor, caller.Language))
             )
-            .Describe("ListOrganisations", "Organisations within the caller's reach");
-        organisations.MapGet("{id:int}", Get).Describe("GetOrganisation", "An organisation with its posts");
+            .Describe("ListOrganisations", "List the organisations you can access");
+        organisations.MapGet("{id:int}", Get).Describe("GetOrganisation", "Get an organisation and its posts");
         routes.MapRegister();
         routes.MapProposals();
 
@@ -45,7 +45,7 @@ internal static class OrganisationEndpoints
                         )
                     )
             )
-            .Describe("ListMembers", "Members within the caller's reach");
+            .Describe("ListMembers", "List the members you can access");
         members
             .MapPost("search", async (MemberQuery query, Caller caller, MemberQueries queries) =>
                 TypedResults.Ok(await queries.SearchAsync(caller.Viewer, query, caller.Language))

@@ -29,8 +29,8 @@ internal static class ProposalEndpoints
                     MemberQueries queries
                 ) => Propose("report-death", id, body, caller, commands, queries)
             )
-            .Describe("ReportDeath", "Report a member's death to the officer who confirms it")
-            .WithDescription("Send the day as `from`. The report waits like a proposed correction.")
+            .Describe("ReportDeath", "Report a member's death for an officer to confirm")
+            .WithDescription("Send the date as `from`. The report needs approval, like a proposed correction.")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
         routes
@@ -44,8 +44,8 @@ internal static class ProposalEndpoints
                     MemberQueries queries
                 ) => Propose("correct", id, body, caller, commands, queries)
             )
-            .Describe("ProposeMemberCorrection", "Propose a correction of a member's record")
-            .WithDescription("Send the fields that change, and `reason`.")
+            .Describe("ProposeMemberCorrection", "Propose a correction to a member's record")
+            .WithDescription("Send the changed fields and a `reason`.")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
@@ -55,7 +55,7 @@ internal static class ProposalEndpoints
                     new Page<ProposalView>([.. await commands.WaitingAsync(caller.Viewer, caller.Language)], null)
                 )
             )
-            .Describe("ListProposals", "Proposed corrections that wait for the caller");
+            .Describe("ListProposals", "List register corrections awaiting your approval");
         proposals
             .MapPost(
                 "{id:long}/accept",
@@ -65,7 +65,7 @@ internal static class ProposalEndpoints
                     ProposalCommands commands
                 ) => ResultOf(await commands.AcceptAsync(caller.Viewer, id, caller.Idempotency()), caller)
             )
-            .Describe("AcceptProposal", "Correct the register as proposed")
+            .Describe("AcceptProposal", "Apply a proposed correction")
             .Idempotent();
         proposals
             .MapPost(

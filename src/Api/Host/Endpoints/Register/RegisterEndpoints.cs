@@ -13,9 +13,9 @@ namespace Procedures.Api.Host.Endpoints.Register;
 /// </summary>
 internal static class RegisterEndpoints
 {
-    /// <param name="Person">whom it was about</param>
+    /// <param name="Person">the person affected</param>
     /// <param name="Detail">what changed, old → new</param>
-    /// <param name="Repeated">the same request was answered before; nothing was done again</param>
+    /// <param name="Repeated">the request had already been processed, so nothing changed</param>
     public sealed record RegisterActAnswer(
         int? Person,
         int? Organisation,
@@ -48,7 +48,7 @@ internal static class RegisterEndpoints
             .Idempotent();
         organisations
             .MapPost("{id:int}/{act:regex(^(correct|change|move|end|restore)$)}", ChangeOrganisationAsync)
-            .Describe("ChangeOrganisation", "Edit, move, end or restore an organisation")
+            .Describe("ChangeOrganisation", "Edit, move, dissolve or restore an organisation")
             .Idempotent();
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         members
@@ -132,7 +132,7 @@ internal static class RegisterEndpoints
     /// | <c>end</c> | <c>state</c>, *paper* |
     /// | <c>redate-end</c>, <c>redate-move</c> | <c>from</c>, <c>reason</c> |
     /// | <c>undo-end</c>, <c>undo-move</c>, <c>remove</c>, <c>undo-removal</c> | <c>reason</c> |
-    /// | <c>join</c> | <c>sameAs</c> (the entry that stays), <c>reason</c> |
+    /// | <c>join</c> | <c>sameAs</c> (the entry to keep), <c>reason</c> |
     ///
     /// A death ends the member's open cases with the result <c>subject-died</c>, unless their procedure has an
     /// interrupt <c>byRegister</c>.

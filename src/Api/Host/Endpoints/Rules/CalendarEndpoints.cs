@@ -16,23 +16,23 @@ internal static class CalendarEndpoints
         var calendars = routes.MapGroup("/api/calendars").WithTags("Calendars");
         calendars
             .MapGet("", GetYear)
-            .Describe("GetCalendar", "The working calendar")
+            .Describe("GetCalendar", "Get the working calendar")
             .RequireAuthorization(Policies.SignedIn);
         calendars
             .MapPost("preview", Preview)
-            .Describe("PreviewCalendarChange", "The deadlines that a change of the calendar would move")
+            .Describe("PreviewCalendarChange", "Preview how a calendar change affects deadlines")
             .RequireAuthorization(Policies.Administrator);
         calendars
             .MapPost("", Enter)
-            .Describe("ChangeCalendarDay", "Enter a day off or a working day")
+            .Describe("ChangeCalendarDay", "Add a holiday or a working day")
             .RequireAuthorization(Policies.Administrator);
         calendars
             .MapDelete("{day}", Remove)
-            .Describe("RemoveCalendarDay", "Remove an entered day")
+            .Describe("RemoveCalendarDay", "Remove a calendar entry")
             .RequireAuthorization(Policies.Administrator);
         calendars
             .MapGet("changes/{id}", GetChange)
-            .Describe("GetCalendarChange", "How far the deadlines have followed a change")
+            .Describe("GetCalendarChange", "Get the progress of a deadline recalculation")
             .RequireAuthorization(Policies.Administrator);
     }
 

@@ -14,11 +14,11 @@ using Procedures.Own;
 namespace Procedures.Api.Host.Endpoints.Rules;
 
 /// <param name="Fields">in the same format as the fields of a step's form</param>
-/// <param name="Filled">the values that are valid on the day</param>
+/// <param name="Filled">the values in effect on that date</param>
 public sealed record OverrideFormView(IReadOnlyList<FieldView> Fields, JsonElement? Filled);
 
 /// <summary>A file's text and name. The name's extension gives the format.</summary>
-/// <param name="Chosen">the lines to take; null: everything that is new</param>
+/// <param name="Chosen">the items to import; null imports everything new</param>
 public sealed record OverrideFileRequest(
     string? Name,
     [Required] string? Text,
@@ -36,69 +36,66 @@ internal static class OverrideEndpoints
         var rules = routes.MapGroup("/api/rules").WithTags("Rules");
         rules
             .MapGet("", List)
-            .Describe("ListRules", "Rules and other content that an office may override")
+            .Describe("ListRules", "List rules and other content that can be overridden")
             .RequireAuthorization(Policies.SignedIn);
         rules
             .MapGet("kinds", (Caller caller, OverrideQueries queries) => queries.Kinds(caller.Language))
-            .Describe("ListRuleKinds", "The kinds of content that an office may override")
+            .Describe("ListRuleKinds", "List the kinds of content that can be overridden")
             .RequireAuthorization(Policies.SignedIn);
         rules
             .MapGet("changed", (Caller caller, OverrideQueries queries) =>
                 queries.Changed(caller.Viewer, caller.Language)
             )
-            .Describe("ListChangedRules", "Overridden content that a later release has changed")
+            .Describe("ListChangedRules", "List overrides whose default changed in a later release")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapGet("reviews", (Caller caller, RuleReviews reviews) => reviews.List(caller.Language))
-            .Describe("ListRuleReviews", "Values that rest on a replaced text")
+            .Describe("ListRuleReviews", "List values based on a superseded regulation")
             .WithDescription(
-                "These values rest on a text that has been replaced. In other answers they have `replacedBy`."
+                "These values are based on a regulation that has been superseded. Other responses mark them with `replacedBy`."
             )
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("reviews", Confirm)
-            .Describe("ConfirmRules", "Confirm that values still hold under the text in force")
+            .Describe("ConfirmRules", "Confirm that values still apply under the current regulation")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange))
-            .Describe("ExportOverrides", "All overrides as one file")
-            .WithDescription("An import takes this file as `text`.")
+            .Describe("ExportOverrides", "Export all overrides as one file")
+            .WithDescription("To import this file, send it as `text`.")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("import/preview", PreviewImport)
-            .Describe("PreviewOverrideImport", "What a file of overrides would bring")
+            .Describe("PreviewOverrideImport", "Preview importing overrides")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("import", Import)
-            .Describe("ImportOverrides", "Import a file of overrides")
+            .Describe("ImportOverrides", "Import overrides from a file")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapGet("{kind}/{key}", Get)
-            .Describe("GetRule", "What holds of one rule, and since when")
+            .Describe("GetRule", "Get a rule's values and effective dates")
             .RequireAuthorization(Policies.SignedIn);
         rules
             .MapGet("{kind}/{key}/form", Form)
-            .Describe("GetRuleForm", "The form that changes a rule")
+            .Describe("GetRuleForm", "Get the form for changing a rule")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("{kind}/{key}/preview", Preview)
-            .Describe("PreviewOverride", "What an override would change")
+            .Describe("PreviewOverride", "Preview an override")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("{kind}/{key}", Enter)
-            .Describe("OverrideRule", "Override a rule from a day on")
+            .Describe("OverrideRule", "Override a rule from a given date")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("{kind}/{key}/keep", Keep)
-            .Describe("KeepOverride", "Keep an override although the shipped rule has changed")
+            .Describe("KeepOverride", "Keep an override after the default has changed")
             .RequireAuthorization(Policies.Rules);
-        rules
-            .MapPost("{kind}", Create)
-            .Describe("AddRule", "Add content of the office's own")
-            .RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}", Create).Describe("AddRule", "Add custom content").RequireAuthorization(Policies.Rules);
     }
 
-    /// <param name="kind">one of <c>GET /api/rules/kinds</c></param>
+    /// <param name="kind">a kind from <c>GET /api/rules/kinds</c></param>
     /// <param name="only"><c>own</c> lists what the office has entered</param>
     private static Task<Page<OverrideItemView>> List(
         Caller caller,
@@ -150,7 +147,7 @@ internal static class OverrideEndpoints
 
     /// <summary>
     /// Read the item's fields with <c>GET /api/rules/{kind}/{key}/form</c>. Send them as <c>typed</c>, with
-    /// <c>from</c>, <c>basis</c>, <c>state</c> and <c>reason</c>. <c>shipped</c> returns to the shipped content.
+    /// <c>from</c>, <c>basis</c>, <c>state</c> and <c>reason</c>. <c>shipped</c> restores the default.
     /// </summary>
     private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Enter(
         string kind,
@@ -164,7 +161,7 @@ internal static class OverrideEndpoints
             ? caller.Refuse(refusal)
             : TypedResults.Ok((await queries.FindAsync(caller.Viewer, kind, key, caller.Language))!);
 
-    /// <param name="variant">one of the kind's variants, where it has some</param>
+    /// <param name="variant">one of the kind's variants, if it has any</param>
     private static async Task<Results<Created<OverrideDetailView>, ProblemHttpResult>> Create(
         string kind,
         string? variant,
@@ -191,7 +188,7 @@ internal static class OverrideEndpoints
         OverrideCommands commands
     ) => caller.NoContentOrRefuse(await commands.KeepAsync(caller.Viewer, kind, key, entry));
 
-    /// <summary>Send the values that still hold.</summary>
+    /// <summary>Send the values that still apply.</summary>
     private static async Task<Results<Ok<ValuesConfirmed>, ProblemHttpResult>> Confirm(
         ReviewRequest request,
         Caller caller,

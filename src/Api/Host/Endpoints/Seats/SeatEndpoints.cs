@@ -19,16 +19,18 @@ internal static class SeatEndpoints
         DateOnly? To
     );
 
-    /// <param name="Replaces">the stored seats to remove, each with its first day. To correct a seat, name it here and give it again</param>
+    /// <param name="Replaces">the seats to remove, each with its start date. To correct a seat, list it here and assign it again</param>
     /// <param name="Reason">required if a seat is replaced</param>
     public sealed record SeatChangeRequest(SeatRequest?[]? Seats, SeatRequest?[]? Replaces, string? Reason);
 
     public static void MapSeats(this IEndpointRouteBuilder routes)
     {
         var seats = routes.MapGroup("/api/seats").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
-        seats.MapGet("", List).Describe("ListSeats", "The present and former members of an organisation's bodies");
-        seats.MapPost("", Save).Describe("SaveSeats", "Give, correct or remove seats").Idempotent();
-        seats.MapGet("suggestions", Suggestions).Describe("ListSuggestedSeats", "The seats that imported lists name");
+        seats.MapGet("", List).Describe("ListSeats", "List current and former members of an organisation's bodies");
+        seats.MapPost("", Save).Describe("SaveSeats", "Assign, correct or remove seats").Idempotent();
+        seats
+            .MapGet("suggestions", Suggestions)
+            .Describe("ListSuggestedSeats", "List the seats found in imported lists");
     }
 
     private static Results<Ok<Page<SeatView>>, ProblemHttpResult> List(

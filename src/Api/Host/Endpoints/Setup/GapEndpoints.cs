@@ -14,5 +14,5 @@ internal static class GapEndpoints
             )
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Setup")
-            .Describe("ListGaps", "What the procedures in use need and the office has not entered");
+            .Describe("ListGaps", "List missing data required by the procedures in use");
 }

@@ -6,15 +6,17 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Setup;
 
-/// <summary>The switchboard of the rollout, for administrators.</summary>
+/// <summary>The rollout settings, for administrators.</summary>
 internal static class RolloutEndpoints
 {
     public static void MapRollout(this IEndpointRouteBuilder routes)
     {
         var rollout = routes.MapGroup("/api/rollout").RequireAuthorization(Policies.Administrator).WithTags("Setup");
-        rollout.MapGet("", Board).Describe("GetRollout", "Which units use which groups of procedures");
-        rollout.MapPost("preview", Preview).Describe("PreviewRollout", "What a change of the rollout would do");
-        rollout.MapPost("", Change).Describe("ChangeRollout", "Switch groups of procedures off, on, or on from a day");
+        rollout.MapGet("", Board).Describe("GetRollout", "List the procedure groups each unit uses");
+        rollout.MapPost("preview", Preview).Describe("PreviewRollout", "Preview a rollout change");
+        rollout
+            .MapPost("", Change)
+            .Describe("ChangeRollout", "Turn procedure groups on or off, or schedule their start");
     }
 
     private static Ok<RolloutView> Board(Caller caller, RolloutQueries queries) =>

@@ -8,11 +8,11 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Setup;
 
-/// <summary>The first day of an office over HTTP, for administrators.</summary>
+/// <summary>Initial setup over HTTP, for administrators.</summary>
 internal static class SetupEndpoints
 {
-    /// <param name="FromNextPeriod">a period that has begun gets no case</param>
-    /// <param name="Pilots">ids of organisations</param>
+    /// <param name="FromNextPeriod">skip any period that has already started</param>
+    /// <param name="Pilots">the IDs of the pilot organisations</param>
     public sealed record FirstDayRequest(DateOnly? Day, bool FromNextPeriod = false, IReadOnlyList<int>? Pilots = null);
 
     public sealed record PaperBooksRequest(IReadOnlyDictionary<string, int> Last);
@@ -28,33 +28,31 @@ internal static class SetupEndpoints
             .MapGet("", async (Caller caller, SetupQueries queries) =>
                 TypedResults.Ok(await queries.StepsAsync(caller.Viewer, caller.Language))
             )
-            .Describe("GetSetup", "The steps of the setup, and which are done");
+            .Describe("GetSetup", "List the setup steps and their status");
         setup
             .MapPost("later", async (SetupQueries queries) =>
             {
                 await queries.PostponeAsync();
                 return TypedResults.NoContent();
             })
-            .Describe("PutSetupOff", "Go on with the setup later");
-        setup.MapPost("trial-mail", SendTestEmail).Describe("SendTrialMail", "Send a trial mail");
+            .Describe("PutSetupOff", "Postpone setup");
+        setup.MapPost("trial-mail", SendTestEmail).Describe("SendTrialMail", "Send a test email");
         setup
             .MapGet("first-days/{procedure}", PreviewFirstDay)
-            .Describe("GetFirstDay", "From which day a procedure opens cases by itself");
-        setup
-            .MapPost("first-days/{procedure}", SetFirstDay)
-            .Describe("SetFirstDay", "Set the first day of a procedure");
+            .Describe("GetFirstDay", "Get the date when a procedure starts opening cases automatically");
+        setup.MapPost("first-days/{procedure}", SetFirstDay).Describe("SetFirstDay", "Set a procedure's start date");
         setup
             .MapGet("switches", (Caller caller, SwitchCommands commands) =>
                 TypedResults.Ok(commands.List(caller.Language))
             )
-            .Describe("ListSwitches", "Procedures that an order switches on");
-        setup.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Switch procedures on");
+            .Describe("ListSwitches", "List procedures that are turned on by an order");
+        setup.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Turn procedures on");
         setup
             .MapGet("paper-books/{organisation:int}", Books)
-            .Describe("GetLastPaperNumbers", "The last numbers in an issuer's books of papers");
+            .Describe("GetLastPaperNumbers", "Get the last numbers in an issuer's paper registers");
         setup
             .MapPost("paper-books/{organisation:int}", SetBooks)
-            .Describe("SetLastPaperNumbers", "Say which numbers an issuer has used already");
+            .Describe("SetLastPaperNumbers", "Set the numbers an issuer has already used");
     }
 
     private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> SendTestEmail(
@@ -99,7 +97,7 @@ internal static class SetupEndpoints
             ? caller.Refuse(refusal)
             : TypedResults.Ok(commands.List(caller.Language));
 
-    /// <summary>Counts the cases that a first day would open, and saves nothing.</summary>
+    /// <summary>Counts the cases that would be opened for a start date, without saving anything.</summary>
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> PreviewFirstDay(
         string procedure,
         DateOnly? day,
@@ -115,8 +113,8 @@ internal static class SetupEndpoints
     }
 
     /// <summary>
-    /// Without <c>day</c>, the procedure stops opening cases. A first day opens nothing where the procedure's group
-    /// is switched off.
+    /// Without <c>day</c>, the procedure stops opening cases. No cases are opened where the procedure's group is turned
+    /// off.
     /// </summary>
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> SetFirstDay(
         string procedure,

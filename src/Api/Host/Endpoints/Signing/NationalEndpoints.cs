@@ -12,30 +12,27 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Signing;
 
-/// <summary>A draft leaves for the national system as Word, and comes back as a signed PDF with its number and date.</summary>
+/// <summary>A draft is sent to the national system as Word, and comes back as a signed PDF with its number and date.</summary>
 internal static class NationalEndpoints
 {
-    /// <summary>The paper is either issued or waits, so one of the two properties is null.</summary>
+    /// <summary>The paper is either issued or pending, so one of the two properties is null.</summary>
     public sealed record TakenBackPaper(NumberedPaperView? Issued, NationalPaperView? Waiting);
 
     public static void MapNationalIssuing(this IEndpointRouteBuilder routes)
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing papers");
         var work = api.MapGroup("work-items/{id}/national");
-        work.MapGet("", Read)
-            .Describe("GetNationalPaper", "Where a paper stands that is issued in the national system");
-        work.MapPost("draft", StoreDraft).Describe("HandOutDraft", "Store the draft, without number and date");
-        work.MapGet("word", DownloadDraft).Describe("DownloadDraftAsWord", "That draft as a Word file");
+        work.MapGet("", Read).Describe("GetNationalPaper", "Get the status of a paper issued in the national system");
+        work.MapPost("draft", StoreDraft).Describe("HandOutDraft", "Save the draft without a number or date");
+        work.MapGet("word", DownloadDraft).Describe("DownloadDraftAsWord", "Download the saved draft as a Word file");
         work.MapPost("signed", UploadSigned)
-            .Describe(
-                "TakeBackSignedPaper",
-                "Check and compare the signed PDF, and issue the paper if the texts are equal"
-            )
+            .Describe("TakeBackSignedPaper", "Verify the signed PDF and issue the paper if it matches the draft")
             .WithMetadata(new RequestSizeLimitAttribute(SignedFiles.MaxBytes))
             .Accepts<Stream>("application/pdf", "application/octet-stream");
-        work.MapPost("issue", Issue).Describe("IssueAcceptedPaper", "Issue a paper whose differing words are accepted");
+        work.MapPost("issue", Issue)
+            .Describe("IssueAcceptedPaper", "Issue a paper after its differences have been accepted");
         api.MapGet("signing/drafts/{id}/signed", DownloadDiffering)
-            .Describe("DownloadDifferingPaper", "The signed PDF that waits for the caller's answer");
+            .Describe("DownloadDifferingPaper", "Download the signed PDF awaiting your review");
 
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         pages.MapGet("/work-items/{id}/national/word", DownloadDraft);
@@ -65,9 +62,8 @@ internal static class NationalEndpoints
             : PaperFileEndpoints.NotFound(caller.Http);
 
     /// <summary>
-    /// Send the PDF file as the body. The answer has <c>issued</c>, or else <c>waiting</c> with the words that
-    /// differ. A <c>number</c> or <c>date</c> that differs from the head of the file is refused with
-    /// <c>invalid</c>.
+    /// Send the PDF as the body. The response contains either <c>issued</c>, or <c>waiting</c> with the differences in
+    /// the text. A <c>number</c> or <c>date</c> that does not match the paper's heading is refused with <c>invalid</c>.
     /// </summary>
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> UploadSigned(
         string id,
@@ -84,7 +80,7 @@ internal static class NationalEndpoints
     }
 
     /// <summary>
-    /// Issues the waiting file, after <c>POST /api/signing/approve</c> has accepted it with a <c>reason</c>. If
+    /// Issues the pending file after <c>POST /api/signing/approve</c> has accepted it with a <c>reason</c>. If
     /// <c>mayAccept</c> is true, give the <c>reason</c> here.
     /// </summary>
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> Issue(

@@ -18,12 +18,12 @@ internal static class SignedFileEndpoints
             .MapGroup("/api/cases/{id}/papers/{paper}")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Signing papers");
-        api.MapGet("status", Status).Describe("GetPaperStatus", "Whether a paper is in force, and who has signed it");
+        api.MapGet("status", Status).Describe("GetPaperStatus", "Get a paper's validity and signers");
         api.MapPost("signed", Upload)
-            .Describe("UploadSignedPaper", "Check a signed PDF file, and keep it")
+            .Describe("UploadSignedPaper", "Verify and store a signed PDF")
             .WithMetadata(new RequestSizeLimitAttribute(SignedFiles.MaxBytes))
             .Accepts<Stream>("application/pdf", "application/octet-stream");
-        api.MapGet("signed/{file}", Download).Describe("DownloadSignedPaper", "A signed PDF file as it was uploaded");
+        api.MapGet("signed/{file}", Download).Describe("DownloadSignedPaper", "Download the original signed PDF");
         routes
             .MapGet("/cases/{id}/papers/{paper}/signed/{file}", Download)
             .RequireAuthorization(Policies.SignedIn)

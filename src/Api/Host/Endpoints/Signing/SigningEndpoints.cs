@@ -12,14 +12,14 @@ namespace Procedures.Api.Host.Endpoints.Signing;
 /// <summary>Switches signing on or off for an organisation, and sends drafts to their signer and back.</summary>
 internal static class SigningEndpoints
 {
-    /// <param name="National">papers are signed and numbered in the national system; null: as before</param>
+    /// <param name="National">papers are signed and numbered in the national system; null keeps the current setting</param>
     public sealed record SwitchSigningRequest(bool? On, bool? National = null);
 
-    /// <param name="Items">ids of work items</param>
+    /// <param name="Items">work item IDs</param>
     public sealed record SubmitPapersRequest([Required] IReadOnlyList<string>? Items);
 
     /// <param name="Items">ids from the signer's list</param>
-    /// <param name="Reason">why a differing file from the national system is accepted</param>
+    /// <param name="Reason">the reason for accepting a file from the national system that differs from the draft</param>
     public sealed record ApprovePapersRequest([Required] IReadOnlyList<string>? Items, string? Reason = null);
 
     public sealed record ReturnPapersRequest([Required] IReadOnlyList<string>? Items, [Required] string? Reason);
@@ -28,11 +28,11 @@ internal static class SigningEndpoints
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing papers");
         api.MapGet("organisations/{id:int}/signing", ReadSwitch)
-            .Describe("GetSigningSwitch", "Whether an organisation has switched signing on");
-        api.MapPost("organisations/{id:int}/signing", Switch).Describe("SwitchSigning", "Switch signing on or off");
-        api.MapGet("signing", Waiting)
-            .Describe("ListPapersToApprove", "The drafts that wait for the caller's approval");
-        api.MapGet("signing/drafts/{id}", Read).Describe("GetPaperToApprove", "The text of such a draft");
+            .Describe("GetSigningSwitch", "Check whether signing is on for an organisation");
+        api.MapPost("organisations/{id:int}/signing", Switch).Describe("SwitchSigning", "Turn signing on or off");
+        api.MapGet("signing", Waiting).Describe("ListPapersToApprove", "List drafts awaiting your approval");
+        api.MapGet("signing/drafts/{id}", Read)
+            .Describe("GetPaperToApprove", "Get the text of a draft awaiting approval");
         api.MapPost("signing/submit", Submit).Describe("SubmitPapers", "Submit drafts to their signers");
         api.MapPost("signing/approve", Approve).Describe("ApprovePapers", "Approve drafts");
         api.MapPost("signing/return", Return).Describe("ReturnPapers", "Return drafts with a reason");
@@ -69,21 +69,21 @@ internal static class SigningEndpoints
         ApprovalQueries queries
     ) => caller.OkOrNotFound(await queries.ReadAsync(caller.Viewer, id, caller.Language));
 
-    /// <summary><c>items</c> are ids of work items. Each step's draft is used, so save its form first.</summary>
+    /// <summary><c>items</c> contains work item IDs. Each step's draft is used, so save its form first.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
         SubmitPapersRequest request,
         Caller caller,
         SubmitCommands commands
     ) => caller.NoContentOrRefuse(await commands.SubmitAsync(caller.Viewer, request.Items ?? []));
 
-    /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
+    /// <summary><c>items</c> contains IDs from <c>GET /api/signing</c>.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
         ApprovePapersRequest request,
         Caller caller,
         ApprovalCommands commands
     ) => caller.NoContentOrRefuse(await commands.ApproveAsync(caller.Viewer, request.Items ?? [], request.Reason));
 
-    /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
+    /// <summary><c>items</c> contains IDs from <c>GET /api/signing</c>.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Return(
         ReturnPapersRequest request,
         Caller caller,

@@ -17,11 +17,9 @@ internal static class SittingEndpoints
             .MapGroup("/api/cases/{id:guid}/agenda")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Meetings");
-        agenda.MapGet("", Agenda).Describe("GetAgenda", "The items of a sitting, with their results");
-        agenda
-            .MapGet("waiting", Waiting)
-            .Describe("ListWaitingVotes", "The votes that the caller may put on the agenda");
-        agenda.MapPost("", Add).Describe("AddToAgenda", "Add votes to an agenda that was sent");
+        agenda.MapGet("", Agenda).Describe("GetAgenda", "List a sitting's agenda items and results");
+        agenda.MapGet("waiting", Waiting).Describe("ListWaitingVotes", "List the votes you can add to the agenda");
+        agenda.MapPost("", Add).Describe("AddToAgenda", "Add votes to an agenda that has already been sent");
 
         var pack = routes
             .MapGroup("/cases/{id:guid}/agenda/pack")

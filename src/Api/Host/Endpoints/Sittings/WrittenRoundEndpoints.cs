@@ -20,9 +20,9 @@ internal static class WrittenRoundEndpoints
                 ([AsParameters] WorkItemTarget target, AskInWritingRequest request, WrittenVoteCommands rounds) =>
                     target.DoAsync((viewer, key, idempotency) => rounds.AskAsync(viewer, key, request, idempotency))
             )
-            .Describe("AskInWriting", "Ask the members of a committee for a vote in writing")
+            .Describe("AskInWriting", "Ask committee members to vote in writing")
             .WithDescription(
-                "Answers close after the rule `sitting.written`, and the vote is recorded as `written-opinion`."
+                "The `sitting.written` rule sets when voting closes. The vote is recorded as `written-opinion`."
             )
             .Idempotent();
         round
@@ -31,7 +31,7 @@ internal static class WrittenRoundEndpoints
                 ([AsParameters] WorkItemTarget target, WrittenAnswerRequest request, WrittenVoteCommands rounds) =>
                     target.DoAsync((viewer, key, idempotency) => rounds.AnswerAsync(viewer, key, request, idempotency))
             )
-            .Describe("AnswerInWriting", "Answer a question that was asked in writing")
+            .Describe("AnswerInWriting", "Respond to a written vote")
             .Idempotent();
         round
             .MapPost(
@@ -39,7 +39,7 @@ internal static class WrittenRoundEndpoints
                 ([AsParameters] WorkItemTarget target, StopAskingRequest request, WrittenVoteCommands rounds) =>
                     target.DoAsync((viewer, key, idempotency) => rounds.StopAsync(viewer, key, request, idempotency))
             )
-            .Describe("StopAskingInWriting", "Stop asking in writing")
+            .Describe("StopAskingInWriting", "Cancel a written vote")
             .Idempotent();
     }
 }

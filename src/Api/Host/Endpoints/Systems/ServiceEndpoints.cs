@@ -13,7 +13,7 @@ using StandardWebhooks.Diagnostics;
 
 namespace Procedures.Api.Host.Endpoints.Systems;
 
-/// <summary>The only routes that the token of a service account opens.</summary>
+/// <summary>The only routes that accept a service account token.</summary>
 internal static class ServiceEndpoints
 {
     public const string Prefix = "/api/service";
@@ -21,12 +21,12 @@ internal static class ServiceEndpoints
     public static void MapServiceCalls(this IEndpointRouteBuilder routes)
     {
         var service = routes.MapGroup(Prefix).RequireAuthorization(Policies.Service).WithTags("Other systems");
-        service.MapGet("cases/{id:guid}", Read).Describe("GetCaseState", "The state of a case, for a service account");
+        service.MapGet("cases/{id:guid}", Read).Describe("GetCaseState", "Get a case's status as a service account");
         service
             .MapPost("answers", Answer)
             .Confirmed()
             .Accepts<ServiceAnswerRequest>("application/json")
-            .Describe("AnswerMessage", "The signed answer of a service account to a step that asked");
+            .Describe("AnswerMessage", "Send a service account's signed response to a waiting step");
     }
 
     private static async Task<Results<Ok<ServiceCaseView>, ProblemHttpResult>> Read(
@@ -40,7 +40,7 @@ internal static class ServiceEndpoints
     }
 
     /// <summary>
-    /// The request is signed as Standard Webhooks describes, in the headers <c>webhook-id</c>,
+    /// The request is signed according to Standard Webhooks, in the headers <c>webhook-id</c>,
     /// <c>webhook-timestamp</c> and <c>webhook-signature</c>.
     /// </summary>
     private static async Task<Results<Ok<ServiceAnswerView>, ProblemHttpResult>> Answer(

@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Timers;
 
-/// <summary>Moves the clock of a demo. The answer comes when everything that fell due has run.</summary>
+/// <summary>Moves the demo clock. Responds once everything that fell due has run.</summary>
 internal static partial class ClockEndpoints
 {
     public sealed record ClockRequest(string? Advance, string? To);
@@ -26,7 +26,7 @@ internal static partial class ClockEndpoints
     public static void MapClock(this IEndpointRouteBuilder routes) =>
         routes
             .MapPost("/api/simulation/clock", Move)
-            .Describe("MoveClock", "Move the clock of a demo forward")
+            .Describe("MoveClock", "Move the demo clock forward")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Demo");
 
@@ -50,7 +50,7 @@ internal static partial class ClockEndpoints
                     "invalid",
                     new(
                         "Đề nghị ghi khoảng thời gian như P3D, P1M hoặc ngày như 2027-01-05.",
-                        "Give a period such as P3D or P1M, or a day such as 2027-01-05."
+                        "Enter a duration such as P3D or P1M, or a date such as 2027-01-05."
                     )
                 )
             );
@@ -59,7 +59,7 @@ internal static partial class ClockEndpoints
                 Refusal.At(
                     field,
                     "clock-goes-forward",
-                    new("Đồng hồ chỉ đi tới, không quay lại.", "The clock goes forward only.")
+                    new("Đồng hồ chỉ đi tới, không quay lại.", "The clock can only move forward.")
                 )
             );
         if (to.Day > clock.Today.AddYears(MaxYears))
@@ -69,7 +69,7 @@ internal static partial class ClockEndpoints
                     "invalid",
                     new(
                         $"Ngày quá xa. Mỗi lần tối đa {MaxYears} năm.",
-                        $"That day is too far. At most {MaxYears} years at a time."
+                        $"That date is too far ahead. You can advance up to {MaxYears} years at a time."
                     )
                 )
             );

@@ -9,15 +9,15 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.TwoPeople;
 
-/// <summary>The acts that wait for a second person, and that person's part of the audit log.</summary>
+/// <summary>The actions awaiting a second person, and that person's part of the audit log.</summary>
 internal static class ApprovalEndpoints
 {
     public sealed record DeclineApprovalRequest([Required] string? Reason);
 
-    /// <param name="OneTimePassword">shown this once; null when it went by mail</param>
+    /// <param name="OneTimePassword">shown only once; null if it was sent by email</param>
     public sealed record ApprovedAccountView(int Person, string Name, string? UserName, string? OneTimePassword);
 
-    /// <param name="Skipped">the people who got nothing, because they had changed since the request</param>
+    /// <param name="Skipped">the people skipped because their details changed after the request</param>
     public sealed record ApprovalAnswer(IReadOnlyList<ApprovedAccountView> Accounts, IReadOnlyList<string> Skipped);
 
     public sealed record ConfirmAccountRequest([Required] string? UserName, [Required] string? Code);
@@ -28,26 +28,21 @@ internal static class ApprovalEndpoints
             .MapGroup("/api/approvals")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Two-person rule");
-        approvals
-            .MapGet("", List)
-            .Describe("ListApprovals", "Requests that wait for a second person, and recent answers");
+        approvals.MapGet("", List).Describe("ListApprovals", "List requests awaiting approval and recent decisions");
         approvals
             .MapGet("audit-log", AuditLog)
-            .Describe("ListOwnAuditLog", "The part of the audit log that concerns a secretary or inspection head");
+            .Describe("ListOwnAuditLog", "Get the audit log entries relevant to a secretary or head of inspection");
         approvals
             .MapPost("{number:int}/approve", Approve)
-            .Describe("ApproveRequest", "Approve a request, which does its act");
+            .Describe("ApproveRequest", "Approve and carry out a request");
         approvals.MapPost("{number:int}/decline", Decline).Describe("DeclineRequest", "Decline a request");
-        approvals.MapPost("{number:int}/withdraw", Withdraw).Describe("WithdrawRequest", "Withdraw one's own request");
+        approvals.MapPost("{number:int}/withdraw", Withdraw).Describe("WithdrawRequest", "Withdraw your request");
         approvals
             .MapPost("confirm-account", ConfirmAccount)
-            .Describe(
-                "ConfirmAccount",
-                "Unlock restricted content for the owner of an account, with the code that he reads out"
-            );
+            .Describe("ConfirmAccount", "Unlock restricted content for an account, using the code its owner reads out");
     }
 
-    /// <summary>It also lists the answers of the last 30 days.</summary>
+    /// <summary>Also lists decisions from the last 30 days.</summary>
     private static async Task<Ok<Page<AccessRequestView>>> List(Caller caller, RequestQueries requests) =>
         TypedResults.Ok(
             new Page<AccessRequestView>([.. await requests.ListAsync(caller.Viewer, caller.Language)], null)
@@ -60,7 +55,7 @@ internal static class ApprovalEndpoints
         UserQueries users
     ) => caller.OkOrNotFound(await users.CommitteeAuditLogAsync(caller.Viewer, act, cursor, caller.Language));
 
-    /// <summary>The answer has any one-time passwords in <c>accounts</c>.</summary>
+    /// <summary>The response includes any one-time passwords in <c>accounts</c>.</summary>
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
         int number,
         Caller caller,

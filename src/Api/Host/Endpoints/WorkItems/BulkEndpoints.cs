@@ -13,10 +13,10 @@ using Answer = Results<Ok<BulkView>, ProblemHttpResult>;
 /// <summary>Acts on many work items at once over HTTP. The response lists the result of each, in the order of the request.</summary>
 internal static class BulkEndpoints
 {
-    /// <param name="To">the colleague's id or user name</param>
+    /// <param name="To">the colleague's ID or username</param>
     public sealed record HandOverRequest([Required] IReadOnlyList<string>? Items, JsonElement To, string? Reason);
 
-    /// <summary>Work items to take, or to give back.</summary>
+    /// <summary>The work items to claim or release.</summary>
     public sealed record ReleaseRequest([Required] IReadOnlyList<string>? Items);
 
     public static void MapBulk(this RouteGroupBuilder items)
@@ -26,10 +26,10 @@ internal static class BulkEndpoints
             .Describe("CompleteManyWorkItems", "Complete several work items")
             .Idempotent();
         items.MapPost("claim", Claim).Describe("ClaimManyWorkItems", "Claim several work items").Idempotent();
-        items.MapPost("release", Release).Describe("ReleaseManyWorkItems", "Give several work items back").Idempotent();
+        items.MapPost("release", Release).Describe("ReleaseManyWorkItems", "Release several work items").Idempotent();
         items
             .MapPost("hand-over", HandOver)
-            .Describe("HandOverWorkItems", "Hand several work items to a colleague")
+            .Describe("HandOverWorkItems", "Hand over several work items to a colleague")
             .Idempotent();
     }
 

@@ -15,28 +15,25 @@ namespace Procedures.Api.Host.Endpoints.WorkItems;
 /// <summary>The papers of a work item, before it is completed.</summary>
 internal static class PreviewEndpoints
 {
-    /// <param name="Passages">the paragraphs that the office may word freely</param>
+    /// <param name="Passages">the paragraphs that the office can edit</param>
     public sealed record PreviewedPaperView(string Name, string Html, IReadOnlyList<FreePassage> Passages)
     {
-        /// <summary>The places without a value. Empty until the draft is ready.</summary>
+        /// <summary>The unfilled blanks. Empty until the draft is ready.</summary>
         public IReadOnlyList<PaperBlank> Blanks { get; init; } = [];
     }
 
-    /// <param name="Ready">the draft could be sent as it is. If not, the papers have dotted lines for what is missing</param>
+    /// <param name="Ready">the draft is ready to submit. If not, the papers show dotted lines for missing values</param>
     public sealed record StepPreviewView(IReadOnlyList<PreviewedPaperView> Papers, bool Ready);
 
     public static void MapPreview(this RouteGroupBuilder items) =>
         items
             .MapGet("{id}/preview", Preview)
-            .Describe(
-                "PreviewWorkItem",
-                "The papers that the caller's draft would print, with their free passages and blanks"
-            );
+            .Describe("PreviewWorkItem", "Preview your draft's papers, with their editable passages and blanks");
 
     /// <summary>
-    /// Prints the papers of the caller's draft, or of the untouched form, with their free passages and blanks.
+    /// Previews the papers for your draft, or for the unedited form, with their editable passages and blanks.
     /// </summary>
-    /// <param name="outcome">prints the papers of another outcome</param>
+    /// <param name="outcome">previews the papers for a different outcome</param>
     private static async Task<Results<Ok<StepPreviewView>, ProblemHttpResult>> Preview(
         string id,
         string? outcome,

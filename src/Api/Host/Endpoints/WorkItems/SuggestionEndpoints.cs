@@ -11,7 +11,7 @@ namespace Procedures.Api.Host.Endpoints.WorkItems;
 /// <summary>Suggestions over HTTP. Every user gets the suggestions for their own posts.</summary>
 internal static class SuggestionEndpoints
 {
-    /// <param name="Reason">why it is not done</param>
+    /// <param name="Reason">the reason for dismissing the suggestion</param>
     public sealed record DismissRequest([Required] string? Reason);
 
     public static void MapSuggestions(this IEndpointRouteBuilder routes)
@@ -26,7 +26,7 @@ internal static class SuggestionEndpoints
                     await suggested.WaitingAsync(caller.Viewer, cursor, caller.Language, cancel: caller.Aborted)
                 )
             )
-            .Describe("ListSuggestions", "Cases that are suggested to the caller");
+            .Describe("ListSuggestions", "List the cases suggested to you");
         suggestions.MapPost("{id:long}/open", Open).Describe("OpenSuggestion", "Open a suggested case").Idempotent();
         suggestions
             .MapPost(

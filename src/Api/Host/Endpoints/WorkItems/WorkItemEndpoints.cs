@@ -21,7 +21,7 @@ using Answer = Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpRes
 /// <summary>Tasks over HTTP: the inbox, one task with its form, and the commands on it.</summary>
 internal static class WorkItemEndpoints
 {
-    /// <param name="To">the colleague's id or user name</param>
+    /// <param name="To">the colleague's ID or username</param>
     public sealed record DelegateRequest(JsonElement To, [Required] string? Reason);
 
     /// <param name="Part">the entry of a finished part: <c>sheet.finished[].entry</c></param>
@@ -60,11 +60,11 @@ internal static class WorkItemEndpoints
         [FromQuery(Name = "cursor")]
         public string? Cursor { get; init; }
 
-        /// <summary>The length of a page. The default is 50.</summary>
+        /// <summary>The page size. The default is 50.</summary>
         [FromQuery(Name = "size")]
         public int? Size { get; init; }
 
-        /// <summary><c>true</c> gives the items of one shared sheet as one line.</summary>
+        /// <summary><c>true</c> groups the items of a shared sheet into one row.</summary>
         [FromQuery(Name = "sheets")]
         public bool? Sheets { get; init; }
 
@@ -76,10 +76,10 @@ internal static class WorkItemEndpoints
 
     public sealed record CompleteAnswer(string? Outcome, string? Explanation, CaseView Case, ConfirmView? Confirm)
     {
-        /// <summary>For a meeting: the ticked lines of its agenda whose work stays open.</summary>
+        /// <summary>For a meeting: the ticked agenda items whose work items remain open.</summary>
         public IReadOnlyList<UnrecordedLineView> Unrecorded { get; init; } = [];
 
-        /// <summary>The blanks in the step's papers that nobody filled or chose to leave.</summary>
+        /// <summary>The blanks in the step's papers that were neither filled in nor deliberately left empty.</summary>
         public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
 
         /// <summary>The request's properties that had no effect because they are unknown, such as a misspelt <c>comment</c>.</summary>
@@ -108,40 +108,37 @@ internal static class WorkItemEndpoints
     public static void MapWorkItems(this IEndpointRouteBuilder routes)
     {
         var items = routes.MapGroup("/api/work-items").RequireAuthorization(Policies.SignedIn).WithTags("Work items");
-        items.MapGet("", GetInbox).Describe("GetInbox", "One tab of the caller's inbox");
+        items.MapGet("", GetInbox).Describe("GetInbox", "Get one tab of your inbox");
         // the search uses POST, so that names appear in no URL
         items
             .MapPost("search", async (InboxQuery query, Caller caller, InboxQueries queries) =>
                 TypedResults.Ok(await queries.InboxAsync(caller.Viewer, query, caller.Language))
             )
-            .Describe("SearchInbox", "Search the caller's inbox");
+            .Describe("SearchInbox", "Search your inbox");
         items.MapBulk();
         items.MapPreview();
-        items.MapGet("{id}", Get).Describe("GetWorkItem", "A work item with its form");
+        items.MapGet("{id}", Get).Describe("GetWorkItem", "Get a work item and its form");
         items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item").Idempotent();
-        items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save what is typed into a work item");
+        items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save a draft of a work item");
         items.MapPost("{id}/claim", Claim).Describe("ClaimWorkItem", "Claim a work item").Idempotent();
-        items
-            .MapPost("{id}/release", Release)
-            .Describe("ReleaseWorkItem", "Give a claimed work item back")
-            .Idempotent();
+        items.MapPost("{id}/release", Release).Describe("ReleaseWorkItem", "Release a claimed work item").Idempotent();
         items
             .MapPost("{id}/take-back", TakeBack)
-            .Describe("TakeBackWorkItem", "Take back one's own last completion")
+            .Describe("TakeBackWorkItem", "Undo your last completed work item")
             .Idempotent();
-        items.MapPost("{id}/void", Void).Describe("VoidPart", "Void a finished part of a step").Idempotent();
+        items.MapPost("{id}/void", Void).Describe("VoidPart", "Void a completed part of a step").Idempotent();
         items
             .MapPost("{id}/put-off", Postpone)
-            .Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day")
+            .Describe("PutOffWorkItem", "Postpone a row on a shared sheet")
             .Idempotent();
-        items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "A shared sheet with its rows");
+        items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "Get a shared sheet and its rows");
         items
             .MapPost("{id}/delegate", Delegate)
-            .Describe("DelegateWorkItem", "Lend a work item to a colleague")
+            .Describe("DelegateWorkItem", "Hand over a work item to a colleague")
             .Idempotent();
     }
 
-    /// <summary>A sheet without rows for the caller is not found.</summary>
+    /// <summary>Returns 404 if the sheet has no rows for you.</summary>
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
         string sheet,
         Caller caller,
@@ -159,13 +156,12 @@ internal static class WorkItemEndpoints
     ) => TypedResults.Ok(await queries.InboxAsync(caller.Viewer, filter.Query, caller.Language));
 
     /// <summary>
-    /// <c>form.fields</c> says what to send as <c>data</c>, and <c>outcomes</c> lists the choices. In the demo, a
-    /// field has an <c>example</c>.
-    ///
-    /// <c>deadline</c> is that of the step. <c>bindingDeadline</c> is the earliest of all limits over it, and
-    /// orders the inbox. <c>deadlineWarning</c> says that a statutory limit is at risk or has passed.
+    /// <c>form.fields</c> describes what to send as <c>data</c>, and <c>outcomes</c> lists the choices. In the demo,
+    /// fields have an <c>example</c>. <c>deadline</c> is the step's own deadline. <c>bindingDeadline</c> is the
+    /// earliest deadline that applies to it, and determines the inbox order. <c>deadlineWarning</c> indicates that a
+    /// statutory deadline is at risk or has passed.
     /// </summary>
-    /// <param name="id">the id of a work item, from <c>openWorkItems</c> of a case or from the inbox</param>
+    /// <param name="id">a work item ID, from a case's <c>openWorkItems</c> or from the inbox</param>
     private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> Get(
         string id,
         Caller caller,
@@ -177,12 +173,12 @@ internal static class WorkItemEndpoints
             : caller.Refuse(Refusals.NotFound);
 
     /// <summary>
-    /// Only an assignee may complete a work item. The answer has the case with its next <c>openWorkItems</c>.
+    /// Only an assignee may complete a work item. Returns the case with its next <c>openWorkItems</c>.
     ///
     /// Completing a meeting also completes the ticked work items of other cases, and <c>unrecorded</c> lists those
     /// that stayed open. If the meeting itself is refused, nothing is recorded.
     /// </summary>
-    /// <param name="id">the id of a work item</param>
+    /// <param name="id">a work item ID</param>
     private static async Task<Results<Ok<CompleteAnswer>, NoContent, ProblemHttpResult>> Complete(
         string id,
         CompleteRequest request,
@@ -246,7 +242,7 @@ internal static class WorkItemEndpoints
     private static Task<Answer> Release([AsParameters] WorkItemTarget target, WorkItemCommands commands) =>
         target.DoAsync(commands.ReleaseAsync);
 
-    /// <summary>It also takes back a count that waits for its second person.</summary>
+    /// <summary>Also withdraws a vote count that is awaiting a second person's confirmation.</summary>
     private static Task<Answer> TakeBack([AsParameters] WorkItemTarget target, WorkItemCommands commands) =>
         target.DoAsync(commands.TakeBackAsync);
 
@@ -278,7 +274,7 @@ internal static class WorkItemEndpoints
             : target.Caller.Refuse(PersonLookup.Unknown);
 }
 
-/// <summary>The work item that a route names, with what every act on it needs.</summary>
+/// <summary>The work item that a route names, with what every action on it needs.</summary>
 internal sealed record WorkItemTarget(
     [FromRoute(Name = "id")] string Id,
     Caller Caller,
@@ -286,7 +282,7 @@ internal sealed record WorkItemTarget(
     [FromServices] CaseQueries Cases
 )
 {
-    /// <summary>Runs the act and returns the updated work item. Returns the case if the item no longer exists (it was taken back).</summary>
+    /// <summary>Runs the action and returns the updated work item. Returns the case if the item no longer exists (it was undone).</summary>
     public async Task<Answer> DoAsync(Func<Viewer, WorkItemKey, Idempotency?, Task<CommandResult>> act)
     {
         if (!WorkItemKey.TryParse(Id, out var key))

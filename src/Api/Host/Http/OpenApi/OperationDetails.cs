@@ -24,12 +24,12 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
     /// <summary>Query parameters that mean the same on every route.</summary>
     private static readonly Dictionary<string, string> CommonParameters = new()
     {
-        ["cursor"] = "`next` of the previous page",
+        ["cursor"] = "the `next` value from the previous page",
         ["q"] = "words to search for",
-        ["organisation"] = "the id of an organisation",
-        ["unit"] = "the id of an organisation",
-        ["procedure"] = "the id of a procedure",
-        ["preview"] = "`true` says what would change, and writes nothing",
+        ["organisation"] = "an organisation ID",
+        ["unit"] = "an organisation ID",
+        ["procedure"] = "a procedure ID",
+        ["preview"] = "`true` previews the changes without saving them",
     };
 
     public Task TransformAsync(
@@ -86,7 +86,8 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         {
             Name = IdempotencyKeys.Header,
             In = ParameterLocation.Header,
-            Description = "a new random value for each act; a request that is repeated with it acts once",
+            Description =
+                "a new random value for each action; requests repeated with the same key take effect only once",
             Schema = new OpenApiSchema { Type = JsonSchemaType.String, MaxLength = IdempotencyKeys.LongestKey },
         };
 

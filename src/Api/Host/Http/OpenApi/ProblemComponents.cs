@@ -16,15 +16,15 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
 
     private static readonly SortedDictionary<int, (string Name, string Meaning)> Statuses = new()
     {
-        [400] = ("BadRequest", "The request cannot be read."),
+        [400] = ("BadRequest", "The request is malformed."),
         [401] = ("Unauthorized", "The caller is not signed in, or the sign-in failed."),
-        [403] = ("Forbidden", "The account may not do this."),
-        [404] = ("NotFound", "It does not exist, or the account may not know of it."),
-        [409] = ("Conflict", "The state has changed or forbids this. Read it again."),
+        [403] = ("Forbidden", "The account does not have permission to do this."),
+        [404] = ("NotFound", "The resource does not exist, or the account does not have access to it."),
+        [409] = ("Conflict", "The resource has changed, or its state does not allow this. Reload it."),
         [413] = ("TooLarge", "The body is too large."),
-        [415] = ("UnsupportedType", "The body has another content type."),
-        [422] = ("Refused", "The content is refused."),
-        [429] = ("TooManyRequests", "Too many requests, files or wrong passwords."),
+        [415] = ("UnsupportedType", "The content type is not supported."),
+        [422] = ("Refused", "The content failed validation."),
+        [429] = ("TooManyRequests", "Too many requests, uploads or failed sign-in attempts."),
     };
 
     /// <summary>Every code of a refusal. A test compares the list with the compiled program.</summary>
@@ -48,7 +48,7 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
         document.AddComponent(Problem, ProblemSchema(document));
         var code = Field(
             JsonSchemaType.String,
-            "The reason of an error as a stable word. A later release may add codes."
+            "A stable code for the cause of the error. Later releases may add codes."
         );
         code.Enum = [.. Codes.Select(word => (JsonNode)word)];
         document.AddComponent(ProblemCode, code);
@@ -96,20 +96,22 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
     private static OpenApiSchema ProblemSchema(OpenApiDocument document)
     {
         var sentences = new OpenApiSchema { Type = JsonSchemaType.Array, Items = Field(JsonSchemaType.String, null) };
-        var errors = Field(JsonSchemaType.Object, "the path of each wrong field, with its sentences");
+        var errors = Field(JsonSchemaType.Object, "the path of each invalid field, with its error messages");
         errors.AdditionalProperties = sentences;
-        var problem = Field(JsonSchemaType.Object, "An error, in the form of RFC 9457.");
+        var problem = Field(JsonSchemaType.Object, "An error in RFC 9457 format.");
         problem.Required = new HashSet<string> { "type", "title", "status", "detail", "code" };
         problem.Properties = new Dictionary<string, IOpenApiSchema>
         {
-            ["type"] = Field(JsonSchemaType.String, "`urn:procedures:` and the code"),
+            ["type"] = Field(JsonSchemaType.String, "`urn:procedures:` followed by the code"),
             ["title"] = Field(JsonSchemaType.String, "the same as `detail`"),
             ["status"] = Field(JsonSchemaType.Integer, "the HTTP status"),
-            ["detail"] = Field(JsonSchemaType.String, "the reason as a sentence for a person"),
+            ["detail"] = Field(JsonSchemaType.String, "a human-readable explanation"),
             ["code"] = new OpenApiSchemaReference(ProblemCode, document),
             ["errors"] = errors,
-            ["case"] = AnyObject("when opening a case: the `id`, `number` and `title` of a case that is in the way"),
-            ["person"] = AnyObject("when opening a case: the `id`, `name`, `birthDate` and `cell` of a known person"),
+            ["case"] = AnyObject("when opening a case: the `id`, `number` and `title` of the conflicting case"),
+            ["person"] = AnyObject(
+                "when opening a case: the `id`, `name`, `birthDate` and `cell` of the matching person"
+            ),
         };
         return problem;
 

@@ -16,10 +16,10 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
     /// <summary>These types write their JSON themselves, so the framework cannot know it.</summary>
     private static readonly Dictionary<string, OpenApiSchema> CustomSchemas = new()
     {
-        [nameof(CaseId)] = new() { Type = JsonSchemaType.String, Description = "The id of a case." },
-        [nameof(WorkItemKey)] = new() { Type = JsonSchemaType.String, Description = "The id of a work item." },
-        [nameof(PersonId)] = new() { Type = JsonSchemaType.Integer, Description = "The id of a person." },
-        [nameof(OrganisationId)] = new() { Type = JsonSchemaType.Integer, Description = "The id of an organisation." },
+        [nameof(CaseId)] = new() { Type = JsonSchemaType.String, Description = "A case ID." },
+        [nameof(WorkItemKey)] = new() { Type = JsonSchemaType.String, Description = "A work item ID." },
+        [nameof(PersonId)] = new() { Type = JsonSchemaType.Integer, Description = "A person ID." },
+        [nameof(OrganisationId)] = new() { Type = JsonSchemaType.Integer, Description = "An organisation ID." },
         [nameof(JsonElement)] = new() { Description = "Any JSON value." },
     };
 
