@@ -52,6 +52,6 @@ public static partial class ProviderSignIn
         return properties.RedirectUri;
     }
 
-    [LoggerMessage(LogLevel.Warning, "The identity provider does not answer.")]
+    [LoggerMessage(LogLevel.Warning, "The identity provider is not responding.")]
     private static partial void LogUnavailable(ILogger log, Exception fault);
 }

@@ -19,7 +19,7 @@ public sealed class RequestLimiter : IMiddleware, IDisposable
     public static readonly Refusal TooManyRequests = new(
         "too-many-requests",
         $"Có hơn {MaxQueued} yêu cầu của đồng chí đang chờ. Đề nghị đợi một lát rồi thử lại.",
-        $"More than {MaxQueued} requests of yours are waiting. Wait a moment and try again."
+        $"You have more than {MaxQueued} pending requests. Wait a moment and try again."
     );
 
     private static readonly ConcurrencyLimiterOptions LimitPerPerson = new()

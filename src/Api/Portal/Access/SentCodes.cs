@@ -12,7 +12,7 @@ public sealed record ProvenCode(Account Account, string Address);
 
 /// <summary>
 /// Sends a code and checks it. The form carries the code in a ticket that only this installation can read, so no host stores it.
-/// A name without an account or without an address gets a ticket too, and no code fits it.
+/// A name without an account or without an address gets a ticket too, and no code matches it.
 /// </summary>
 public sealed class SentCodes(
     IDataProtectionProvider protection,
@@ -29,14 +29,14 @@ public sealed class SentCodes(
         "wrong-code",
         new(
             $"Mã không đúng hoặc đã quá {CodeMessage.Minutes} phút. Đề nghị nhập lại, hoặc lấy mã mới.",
-            $"The code is wrong or older than {CodeMessage.Minutes} minutes. Type it again, or get a new one."
+            $"The code is incorrect or more than {CodeMessage.Minutes} minutes old. Try again or request a new code."
         )
     );
 
     private static readonly Refusal TooMany = new(
         SignIns.TooManyFailures.Code,
         "Đã thử nhiều lần. Đề nghị thử lại sau một giờ, hoặc nhờ người quản trị cấp mật khẩu một lần.",
-        "There were too many tries. Try again in an hour, or ask the administrator for a one-time password."
+        "Too many attempts. Try again in an hour, or ask the administrator for a one-time password."
     );
 
     private readonly IDataProtector protector = protection.CreateProtector("access.sent-codes");
@@ -52,7 +52,7 @@ public sealed class SentCodes(
         if (userName.Length is 0 or > UserNames.Longest)
             return (
                 null,
-                Refusal.At("userName", "invalid", new("Đề nghị nhập tên đăng nhập.", "Enter your user name."))
+                Refusal.At("userName", "invalid", new("Đề nghị nhập tên đăng nhập.", "Enter your username."))
             );
         if (!guesses.MaySendCode(userName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress)))
             return (null, TooMany);
@@ -75,7 +75,7 @@ public sealed class SentCodes(
     {
         if (Open(postedTicket) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
             return (null, WrongCode);
-        // the try is counted before anything is awaited, so that many guesses at once gain nothing
+        // the attempt is counted before anything is awaited, so that many guesses at once gain nothing
         if (!guesses.MayTryCode(ticket.UserName))
             return (null, TooMany);
         var digits = string.Concat(typedCode.Where(char.IsAsciiDigit));
@@ -103,7 +103,7 @@ public sealed class SentCodes(
         );
     }
 
-    /// <summary>A new password or a new address ends all codes.</summary>
+    /// <summary>A new password or a new address invalidates all codes.</summary>
     private static string SealOf(Account? account) =>
         Convert.ToHexStringLower(
             SHA256.HashData(Encoding.UTF8.GetBytes($"{account?.Stamp} {account?.RecoveryAddress}"))

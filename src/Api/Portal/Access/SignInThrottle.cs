@@ -21,7 +21,7 @@ public sealed class SignInThrottle : IDisposable
     /// <summary>Wrong codes in an hour. Six digits are easier to guess than a password, so all known browsers share one count, and all other places another.</summary>
     public const int MostCodes = 10;
 
-    /// <summary>Codes by mail or phone in an hour. A whole commune may share one network address.</summary>
+    /// <summary>Codes by email or phone in an hour. A whole commune may share one network address.</summary>
     public const int MostSentToAccount = 5,
         MostSentFromNetwork = 60;
 
@@ -68,7 +68,7 @@ public sealed class SignInThrottle : IDisposable
     public bool MaySendCode(string account, string network) =>
         TryAcquire(sentFromNetwork, network) && TryAcquire(sentToAccount, account);
 
-    /// <summary>Counts a try of a code that was sent.</summary>
+    /// <summary>Counts an attempt to enter a code that was sent.</summary>
     public bool MayTryCode(string account) => TryAcquire(sentCodeTries, account);
 
     public void Dispose()

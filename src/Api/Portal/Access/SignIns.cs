@@ -32,27 +32,27 @@ public sealed class SignIns(
     public static readonly Refusal WrongPassword = new(
         "wrong-password",
         "Tên đăng nhập hoặc mật khẩu không đúng.",
-        "The user name or the password is wrong."
+        "Incorrect username or password."
     );
     public static readonly Refusal TooManyFailures = new(
         "locked",
         "Ở đây đã nhập sai nhiều lần. Đề nghị thử lại sau 5 phút, hoặc đăng nhập ở máy đã dùng trước đây.",
-        "Too many failures here. Try again in five minutes, or in a browser that you used before."
+        "Too many failed attempts. Try again in five minutes, or use a browser you have signed in with before."
     );
     private static readonly Refusal WrongOwnPassword = new(
         WrongPassword.Code,
         "Mật khẩu hiện tại không đúng.",
-        "The present password is wrong."
+        "Your current password is incorrect."
     );
     private static readonly Refusal CodeNeeded = new(
         "code-needed",
         "Đề nghị nhập mã trong ứng dụng xác thực, hoặc một mã dự phòng.",
-        "Enter the code of your authenticator app, or a recovery code."
+        "Enter the code from your authenticator app, or a recovery code."
     );
     private static readonly Refusal TooManyCodes = new(
         TooManyFailures.Code,
         $"Đã nhập sai mã {SignInThrottle.MostCodes} lần. Đề nghị thử lại sau một giờ.",
-        $"{SignInThrottle.MostCodes} codes were wrong. Try again in an hour."
+        $"An incorrect code was entered {SignInThrottle.MostCodes} times. Try again in an hour."
     );
 
     /// <summary>This refusal is shown only after a correct password.</summary>
@@ -62,7 +62,7 @@ public sealed class SignIns(
         return new(
             "one-time-over",
             $"Mật khẩu dùng một lần này đã hết hạn ngày {last}. Đề nghị người quản trị cấp lại.",
-            $"This one-time password was good until {last}. Ask the administrator for a new one."
+            $"This one-time password expired on {last}. Ask the administrator for a new one."
         );
     }
 

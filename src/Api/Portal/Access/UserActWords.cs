@@ -12,33 +12,33 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
     [
         new(
             "account",
-            new("Tạo tài khoản", "Create an account"),
+            new("Tạo tài khoản", "Create account"),
             new(
                 "Hệ thống cấp một mật khẩu dùng một lần, chỉ hiện một lần. Lần đầu đăng nhập phải đặt mật khẩu của mình.",
-                "A one-time password is given out and shown once. At the first sign-in the person chooses an own one."
+                "A one-time password is generated and shown only once. The user chooses their own when they first sign in."
             ),
-            new("Tạo tài khoản", "Create the account"),
-            new("Đã tạo tài khoản.", "The account was created.")
+            new("Tạo tài khoản", "Create account"),
+            new("Đã tạo tài khoản.", "Account created.")
         ),
         new(
             "password",
-            new("Cấp mật khẩu một lần", "Give a one-time password"),
+            new("Cấp mật khẩu một lần", "Issue one-time password"),
             new(
                 "Mật khẩu cũ không dùng được nữa và mọi phiên đang mở kết thúc. Mật khẩu mới chỉ hiện một lần.",
-                "The old password ends and so does every open session. The new one is shown once."
+                "The old password will stop working and all sessions will be signed out. The new password is shown only once."
             ),
-            new("Cấp mật khẩu", "Give the password"),
-            new("Đã cấp mật khẩu.", "The password was given.")
+            new("Cấp mật khẩu", "Issue password"),
+            new("Đã cấp mật khẩu.", "Password issued.")
         )
         {
             IsSerious = true,
         },
         new(
             "subject",
-            new("Gắn với hệ thống đăng nhập", "Link to the identity provider"),
+            new("Gắn với hệ thống đăng nhập", "Link to identity provider"),
             new(
                 "Người này đăng nhập được bằng tài khoản cơ quan. Để trống cả hai mục để bỏ gắn.",
-                "The person can sign in with the office account. Leave both empty to unlink."
+                "The user will be able to sign in with their office account. Leave both fields blank to unlink it."
             ),
             new("Lưu", "Save"),
             new("Đã lưu.", "Saved.")
@@ -48,26 +48,26 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
         },
         new(
             "unlink",
-            new("Bỏ gắn hệ thống đăng nhập", "Unlink from the identity provider"),
+            new("Bỏ gắn hệ thống đăng nhập", "Unlink from identity provider"),
             new(
                 "Tài khoản cơ quan đang gắn không vào đây được nữa; mọi phiên đang mở kết thúc. Lần sau đăng nhập bằng tài khoản cơ quan, người dùng nhập lại một lần tên và mật khẩu ở đây.",
-                "The office account that is linked does not lead here any more, and every open session ends. At the next sign-in with an office account the person gives user name and password once more."
+                "The linked office account will lose access and all sessions will be signed out. To link an office account again, the user must re-enter their username and password."
             ),
             new("Bỏ gắn", "Unlink"),
-            new("Đã bỏ gắn.", "The link is gone.")
+            new("Đã bỏ gắn.", "Account unlinked.")
         )
         {
             IsSerious = true,
         },
         new(
             "disable",
-            new("Khóa tài khoản", "Disable the account"),
+            new("Khóa tài khoản", "Disable account"),
             new(
                 "Không đăng nhập được nữa; mọi phiên đang mở kết thúc ngay.",
-                "No more signing in; every open session ends at once."
+                "The user will be signed out immediately and will not be able to sign in."
             ),
-            new("Khóa tài khoản", "Disable the account"),
-            new("Đã khóa tài khoản.", "The account was disabled.")
+            new("Khóa tài khoản", "Disable account"),
+            new("Đã khóa tài khoản.", "Account disabled.")
         )
         {
             IsSerious = true,
@@ -75,10 +75,13 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
         },
         new(
             "enable",
-            new("Mở lại tài khoản", "Enable the account again"),
-            new("Đăng nhập lại được bằng mật khẩu cũ.", "The old password works again."),
+            new("Mở lại tài khoản", "Enable account"),
+            new(
+                "Đăng nhập lại được bằng mật khẩu cũ.",
+                "The user will be able to sign in with their previous password."
+            ),
             new("Mở lại", "Enable"),
-            new("Đã mở lại tài khoản.", "The account was enabled again.")
+            new("Đã mở lại tài khoản.", "Account enabled.")
         )
         {
             NeedsConfirmation = false,
@@ -86,46 +89,52 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
         },
         new(
             "post",
-            new("Giao chức danh", "Give a post"),
+            new("Giao chức danh", "Assign post"),
             new(
                 "Từ ngày bắt đầu, việc của chức danh đến đồng chí này, và đồng chí này xem được hồ sơ của tổ chức và cấp dưới.",
-                "From the first day on the post's work goes to this person, who sees the cases of the organisation and below."
+                "From the start date, this person receives the post's tasks and can view the cases of the organisation and its units."
             ),
-            new("Giao chức danh", "Give the post"),
-            new("Đã giao chức danh. Việc đang mở được chuyển theo.", "The post was given. Open work follows.")
+            new("Giao chức danh", "Assign post"),
+            new(
+                "Đã giao chức danh. Việc đang mở được chuyển theo.",
+                "Post assigned. Open tasks are reassigned automatically."
+            )
         ),
         new(
             "end-post",
-            new("Kết thúc chức danh", "End a post"),
+            new("Kết thúc chức danh", "Remove from post"),
             new(
                 "Sau ngày cuối, việc của chức danh chuyển cho người kế tiếp; việc đã nhận mà chưa xong trở lại.",
-                "After the last day the post's work goes to whoever follows; work that was taken and is not done goes back."
+                "After the end date, the post's tasks go to the next person in line. Unfinished tasks that were claimed are released."
             ),
-            new("Kết thúc chức danh", "End the post"),
-            new("Đã kết thúc chức danh. Việc đang mở được chuyển theo.", "The post was ended. Open work follows.")
+            new("Kết thúc chức danh", "Remove from post"),
+            new(
+                "Đã kết thúc chức danh. Việc đang mở được chuyển theo.",
+                "End date saved. Open tasks are reassigned automatically."
+            )
         )
         {
             IsSerious = true,
         },
         new(
             "absence",
-            new("Ghi vắng mặt", "Note an absence"),
+            new("Ghi vắng mặt", "Add absence"),
             new(
                 "Từ sáng ngày đầu, việc chuyển cho người làm thay; sau ngày cuối, việc chưa làm trở lại. Việc hạn chế không chuyển cho người làm thay mà theo thứ tự chức danh.",
-                "From the morning of the first day work goes to the substitute; after the last day what is not done comes back. Restricted work follows the order of posts instead."
+                "Tasks go to the substitute on the first morning, and unfinished ones return after the last day. Restricted tasks go to the next post in line instead."
             ),
-            new("Ghi vắng mặt", "Note the absence"),
-            new("Đã ghi vắng mặt.", "The absence was noted.")
+            new("Ghi vắng mặt", "Add absence"),
+            new("Đã ghi vắng mặt.", "Absence added.")
         ),
         new(
             "end-absence",
             new("Kết thúc hoặc rút ngắn vắng mặt", "End or shorten an absence"),
             new(
                 "Ngày cuối ở trước ngày đầu nghĩa là hủy cả lần vắng mặt. Việc chưa làm trở lại sau ngày cuối.",
-                "A last day before the first takes the whole absence back. What is not done comes back after the last day."
+                "To cancel the absence, enter a date before it starts. Unfinished tasks return after the last day."
             ),
-            new("Lưu ngày cuối", "Save the last day"),
-            new("Đã lưu ngày cuối của lần vắng mặt.", "The last day was saved.")
+            new("Lưu ngày cuối", "Save end date"),
+            new("Đã lưu ngày cuối của lần vắng mặt.", "End date saved.")
         )
         {
             NeedsConfirmation = false,
@@ -138,7 +147,7 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
         name switch
         {
             null => null,
-            "contact" => new Text("Đã lưu thư điện tử, số di động.", "The contact details are saved."),
+            "contact" => new Text("Đã lưu thư điện tử, số di động.", "Contact details saved."),
             _ => Find(name)?.Done,
         };
 }

@@ -8,7 +8,7 @@ internal sealed record BoardTab(string Id, Text Name)
 {
     public static readonly BoardTab Members = new("members", new("Đảng viên", "Members"));
     public static readonly BoardTab Organisations = new("organisations", new("Tổ chức", "Organisations"));
-    public static readonly BoardTab Work = new("work", new("Công tác", "Work"));
+    public static readonly BoardTab Work = new("work", new("Công tác", "Activity"));
     public static readonly BoardTab Charts = new("charts", new("Biểu đồ", "Charts"));
     public static readonly BoardTab Comparison = new("comparison", new("So sánh", "Comparison"));
 

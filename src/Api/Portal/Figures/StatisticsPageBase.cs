@@ -4,7 +4,7 @@ using Procedures.Api.Application.Figures.Statistics;
 
 namespace Procedures.Api.Portal.Figures;
 
-/// <summary>A page about the times of the cases that its address names.</summary>
+/// <summary>A page about the processing times of the cases that its URL selects.</summary>
 public abstract class StatisticsPageBase : PortalPage
 {
     [Inject]
@@ -27,7 +27,7 @@ public abstract class StatisticsPageBase : PortalPage
 
     private protected StatisticsQuery Query { get; private set; } = default!;
 
-    /// <summary>Without a procedure in the address, the first is meant.</summary>
+    /// <summary>Defaults to the first procedure if the URL has none.</summary>
     private protected Task<StepStatisticsView?> ReadAsync()
     {
         var procedure = Procedure ?? Catalogue.List(Viewer, Language).Select(row => row.Id).FirstOrDefault("");

@@ -11,8 +11,8 @@ internal static class TypedFigures
     private const long MaxFigure = 100_000_000;
 
     private static readonly Text NoNumber =
-            new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Write a whole number, such as 1.250."),
-        NoSource = new("Đề nghị ghi các số này lấy từ đâu.", "Say where these numbers come from.");
+            new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Enter a whole number, such as 1250."),
+        NoSource = new("Đề nghị ghi các số này lấy từ đâu.", "Enter the source of these figures.");
 
     /// <summary>Returns the numbers that differ from the stored ones. An emptied cell withdraws its number.</summary>
     public static (ImmutableArray<FigureEntry> Typed, FormErrors Errors) Read(

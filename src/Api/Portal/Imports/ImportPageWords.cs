@@ -17,20 +17,20 @@ internal static class ImportPageWords
             {
                 (import.Counts.New, Say("mới", "new")),
                 (import.Counts.Changed, Say("thay đổi", "changed")),
-                (import.Counts.Conflict, Say("cần chọn", "to choose")),
-                (import.Counts.Error, Say("lỗi", "errors")),
+                (import.Counts.Conflict, Say("cần chọn", "to review")),
+                (import.Counts.Error, Say("lỗi", "with errors")),
             }
                 .Where(entry => entry.Item1 > 0)
-                .Select(entry => $"{DisplayFormat.Number(entry.Item1)} {entry.Item2}")
+                .Select(entry => $"{language.Number(entry.Item1)} {entry.Item2}")
         );
         return import.State switch
         {
-            ImportStates.Reading => Say("Đang đọc", "Being read"),
-            ImportStates.Refused => Say("Không dùng được", "Could not be used"),
-            ImportStates.Left => Say("Đã bỏ, không ghi gì", "Left, nothing written"),
+            ImportStates.Reading => Say("Đang đọc", "Processing"),
+            ImportStates.Refused => Say("Không dùng được", "Failed"),
+            ImportStates.Left => Say("Đã bỏ, không ghi gì", "Cancelled"),
             ImportStates.Undone => Say("Đã hoàn tác", "Undone"),
-            ImportStates.Read => Say("Chưa ghi", "Not written yet") + (counts.Length > 0 ? $": {counts}" : ""),
-            _ => counts.Length > 0 ? counts : Say("Không có gì thay đổi", "Nothing changed"),
+            ImportStates.Read => Say("Chưa ghi", "Not imported yet") + (counts.Length > 0 ? $": {counts}" : ""),
+            _ => counts.Length > 0 ? counts : Say("Không có gì thay đổi", "No changes"),
         };
     }
 }

@@ -3,7 +3,7 @@ using Procedures.Api.Application.Leading;
 
 namespace Procedures.Api.Portal.Leading;
 
-/// <summary>A page about the overdue tasks that its address names.</summary>
+/// <summary>A page about the overdue tasks that its URL selects.</summary>
 public abstract class LatePageBase : PortalPage
 {
     [Inject]

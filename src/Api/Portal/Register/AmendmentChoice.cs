@@ -17,34 +17,38 @@ internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
         }
         if (days.TryGetValue(MemberEvent.End, out var ended))
         {
-            yield return new("undo-end", new("Hủy việc từ trần, ra khỏi Đảng", "Undo the death or exit"), Noted(ended));
+            yield return new(
+                "undo-end",
+                new("Hủy việc từ trần, ra khỏi Đảng", "Undo a recorded death or departure"),
+                Noted(ended)
+            );
             yield return new(
                 "redate-end",
-                new("Sửa ngày từ trần, ra khỏi Đảng", "Correct the day of the death or exit"),
+                new("Sửa ngày từ trần, ra khỏi Đảng", "Correct the date of death or departure"),
                 Noted(ended)
             );
         }
         if (days.TryGetValue(MemberEvent.Move, out var moved))
         {
-            yield return new("undo-move", new("Hủy lần chuyển sinh hoạt", "Undo the move"), Noted(moved));
+            yield return new("undo-move", new("Hủy lần chuyển sinh hoạt", "Undo the transfer"), Noted(moved));
             yield return new(
                 "redate-move",
-                new("Sửa ngày chuyển sinh hoạt", "Correct the day of the move"),
+                new("Sửa ngày chuyển sinh hoạt", "Correct the transfer date"),
                 Noted(moved)
             );
         }
         yield return new(
             "join",
-            new("Gộp với mục khác", "Join to another entry"),
-            new("Một người được ghi hai lần.", "One person was entered twice.")
+            new("Gộp với mục khác", "Merge with another entry"),
+            new("Một người được ghi hai lần.", "The same person was entered twice.")
         );
         yield return new(
             "remove",
-            new("Bỏ mục ghi nhầm", "Remove a mistaken entry"),
+            new("Bỏ mục ghi nhầm", "Remove an entry added by mistake"),
             new("Người này không thuộc danh sách.", "This person does not belong on the list.")
         );
     }
 
     private static Text Noted(DateOnly day) =>
-        new($"Sổ đang ghi ngày {day.Print()}.", $"The register says {day.Print()}.");
+        new($"Sổ đang ghi ngày {day.Print()}.", $"Currently recorded as {day.Print()}.");
 }

@@ -18,7 +18,7 @@ internal static class HitWords
             HitKind.Paper => (new("Văn bản", "Papers"), "file-text"),
             HitKind.Organisation => (new("Tổ chức", "Organisations"), "network"),
             HitKind.Case => (new("Hồ sơ", "Cases"), "folder-open"),
-            HitKind.Text => (new("Trong nội dung", "In the text"), "clipboard-pen"),
+            HitKind.Text => (new("Trong nội dung", "Text matches"), "clipboard-pen"),
             HitKind.Guide => (new("Hướng dẫn", "Guide"), "book-open"),
         };
 }

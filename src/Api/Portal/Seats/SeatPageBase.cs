@@ -26,7 +26,7 @@ public abstract class SeatPageBase : PortalPage
             Refuse(
                 FormErrors.At(
                     invalidField,
-                    T("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.")
+                    T("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.")
                 )
             );
         else if (await Commands.SaveAsync(Viewer, change) is { } refusal)
