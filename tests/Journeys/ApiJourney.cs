@@ -5,13 +5,13 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys;
 
-/// <summary>An engineer meets the API: on its reference page, in the manual's script, and through a generated client.</summary>
+/// <summary>Tests the API's reference page, the manual's script and a generated client.</summary>
 [Collection<WithOwnDrawings>]
 public sealed partial class ApiJourney(Browser browser, DemoApp app)
 {
     [Fact]
     [Trait("needs", "browser")]
-    public async Task The_reference_page_signs_in_and_sends_a_request_under_our_policy_without_another_site()
+    public async Task The_reference_page_sends_requests_with_no_console_error_and_no_external_site()
     {
         var url = await app.UrlAsync();
         var page = await browser.NewPageAsync(url, locale: "en-GB");

@@ -6,7 +6,7 @@ namespace Procedures.Journeys;
 public sealed class StartJourney(Browser browser)
 {
     [Fact]
-    public async Task The_started_program_says_in_a_browser_that_it_lives()
+    public async Task The_started_program_answers_the_liveness_check_in_a_browser()
     {
         await using var app = await AppProcess.StartAsync(ready: "/health/live");
         var page = await browser.NewPageAsync(app.Url, width: 360);
@@ -29,9 +29,9 @@ public sealed class StartJourney(Browser browser)
         );
         await demo.LinesAsync(line => line.Contains("Preparing", StringComparison.Ordinal));
 
-        var answer = await page.GotoAsync("/");
+        var response = await page.GotoAsync("/");
 
-        answer!.Status.ShouldBe(503);
+        response!.Status.ShouldBe(503);
         await page.ShouldSuitBothWidthsAsync();
         await demo.LinesAsync(line => line.EndsWith("50 %", StringComparison.Ordinal));
         await Assertions.Expect(page.GetByRole(AriaRole.Progressbar)).Not.ToHaveAttributeAsync("value", "0");

@@ -6,29 +6,29 @@ namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
 [StartsFirst]
-public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFixture<DemoApp>
 {
     private const string OrganisationOfficer = "tochuc.trungtam";
 
     [Fact, Trait("part", "designer")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
     {
-        var url = await shared.UrlAsync();
-        var small = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng chuột" };
-        await DrawAsync(url, small);
+        var url = await sharedDemo.UrlAsync();
+        var blueprint = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng chuột" };
+        await DrawAndPublishAsync(url, blueprint);
         var official = await (await Official.AtAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
-        var @case = await official.StartAsync(small.Name, "Người xin vào Đảng 117");
+        var @case = await official.StartAsync(blueprint.Name, "Người xin vào Đảng 117");
         await official.DoAsync(await official.ItemAsync(@case));
         await official.Page.GotoAsync($"/cases/{@case}");
-        await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(small.Step("opinion").Name);
+        await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(blueprint.Step("opinion").Name);
     }
 
     [Fact, Trait("part", "designer")]
-    public async Task A_small_election_of_a_cell_is_drawn_tried_out_published_and_held_by_an_official()
+    public async Task A_cell_election_is_drawn_simulated_published_and_held_by_an_official()
     {
-        var url = await shared.UrlAsync();
+        var url = await sharedDemo.UrlAsync();
         var election = Blueprint.OfSmallElection();
-        var procedure = await DrawAsync(url, election, HoldItInTheSimulatorAsync);
+        var procedure = await DrawAndPublishAsync(url, election, SimulateElectionAsync);
 
         var official = await (await Official.AtAsync(browser, url)).SignInAsync(OrganisationOfficer);
         var page = official.Page;
@@ -46,12 +46,12 @@ public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixtur
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã bầu chi ủy");
     }
 
-    /// <summary>The meeting, the list and the ballot, each by the example of its form.</summary>
-    private static async Task HoldItInTheSimulatorAsync(IPage page)
+    /// <summary>Completes the meeting, the candidate list and the ballot with their example values.</summary>
+    private static async Task SimulateElectionAsync(IPage page)
     {
-        for (var told = 1; told <= 3; told++)
+        for (var entryCount = 1; entryCount <= 3; entryCount++)
         {
-            await Assertions.Expect(page.Locator(".told li")).ToHaveCountAsync(told);
+            await Assertions.Expect(page.Locator(".told li")).ToHaveCountAsync(entryCount);
             await page.Locator(".work .button.main").First.ClickAsync();
         }
         await Assertions.Expect(page.Locator(".stage-now .note")).ToContainTextAsync("Đã bầu chi ủy");
@@ -62,7 +62,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixtur
     {
         await using var app = await DemoApp.StartAsync();
         var admission = Blueprint.Of("admission") with { Name = "Kết nạp, vẽ bằng chuột" };
-        await DrawAsync(app.Url, admission);
+        await DrawAndPublishAsync(app.Url, admission);
 
         var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
         var @case = await official.StartAsync(admission.Name, "Người xin vào Đảng 014");
@@ -79,44 +79,44 @@ public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixtur
             .ToContainTextAsync("Dự bị", new() { IgnoreCase = true });
     }
 
-    /// <summary>From the list of procedures to the published version; gives the procedure's id.</summary>
-    /// <param name="trying">what is done in the simulator before it is published</param>
-    private async Task<string> DrawAsync(string url, Blueprint blueprint, Func<IPage, Task>? trying = null)
+    /// <summary>Returns the id of the new procedure.</summary>
+    /// <param name="simulate">runs in the simulator before publishing</param>
+    private async Task<string> DrawAndPublishAsync(string url, Blueprint blueprint, Func<IPage, Task>? simulate = null)
     {
-        var drawer = await Drawer.AtAsync(browser, url);
-        var page = drawer.Page;
-        var faults = new List<string>();
+        var designer = await Drawer.AtAsync(browser, url);
+        var page = designer.Page;
+        var errors = new List<string>();
         page.Console += (_, message) =>
         {
             if (message.Type == "error")
-                faults.Add($"{message.Text} {message.Location}");
+                errors.Add($"{message.Text} {message.Location}");
         };
-        page.PageError += (_, fault) => faults.Add(fault);
-        var id = await MouseDrawer.DrawAsync(drawer, blueprint);
-        blueprint.Differences(await drawer.DraftAsync(id)).ShouldBeEmpty();
+        page.PageError += (_, error) => errors.Add(error);
+        var id = await MouseDrawer.DrawAsync(designer, blueprint);
+        blueprint.Differences(await designer.DraftAsync(id)).ShouldBeEmpty();
 
-        if (trying is not null)
+        if (simulate is not null)
         {
             await page.GotoAsync($"/designer/{id}/simulator");
-            await trying(page);
+            await simulate(page);
         }
 
-        // it is there when it is opened again, and nothing has to be mended
-        await drawer.OpenAsync(id);
-        await drawer.UnfoldAllAsync();
-        await Assertions.Expect(drawer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
-        await Assertions.Expect(drawer.Pluses).ToHaveCountAsync(blueprint.Lines.Count);
+        // the reopened workflow is complete and has no errors
+        await designer.OpenAsync(id);
+        await designer.UnfoldAllAsync();
+        await Assertions.Expect(designer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
+        await Assertions.Expect(designer.Pluses).ToHaveCountAsync(blueprint.Lines.Count);
         var problems = page.Locator(".problems-bar [role=status]");
         await Assertions.Expect(problems).ToHaveTextAsync(new Regex("Không có lỗi|nên xem"));
         await Assertions.Expect(problems).Not.ToContainTextAsync("phải sửa");
-        await drawer.SavedAsync();
+        await designer.SavedAsync();
 
         await page.Locator(".ways-on").GetByRole(AriaRole.Link, new() { Name = "Công bố" }).ClickAsync();
         await page.GetByLabel("Lý do").FillAsync("Vẽ từ một bản trống.");
         await page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Công bố" }).ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
-        faults.ShouldBeEmpty();
+        errors.ShouldBeEmpty();
         return id;
     }
 }

@@ -4,11 +4,11 @@ using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>A procedure, read as what somebody would have to draw: its steps in their order, each property with the editor it has in the inspector, the lines, and what belongs to the procedure as a whole.</summary>
+/// <summary>A workflow file, read as instructions for a test that redraws it in the designer.</summary>
 internal sealed record Blueprint
 {
     /// <summary>The host or the export adds these, and nobody draws them.</summary>
-    private static readonly string[] Stamps =
+    private static readonly string[] GeneratedProperties =
     [
         "id",
         "definitionId",
@@ -25,20 +25,20 @@ internal sealed record Blueprint
         "procedureBundle",
     ];
 
-    private readonly JsonObject _whole;
+    private readonly JsonObject _definition;
 
-    private Blueprint(JsonObject whole) => _whole = whole;
+    private Blueprint(JsonObject definition) => _definition = definition;
 
-    /// <summary>The name it is drawn under; the shipped one unless told otherwise.</summary>
+    /// <summary>The name of the redrawn procedure. It defaults to the name in the file.</summary>
     public required string Name { get; init; }
     public required string Description { get; init; }
 
-    /// <summary>What belongs to the procedure: prefix, subject, class, start, terms, dossier, spans, papers, interrupts, and its English.</summary>
+    /// <summary>The procedure's own properties, such as its prefix, subject, dossier and papers.</summary>
     public required JsonObject Procedure { get; init; }
     public required IReadOnlyList<BlueprintStep> Steps { get; init; }
     public required IReadOnlyList<BlueprintLine> Lines { get; init; }
 
-    /// <summary>A comparison passes over differences of <see cref="Notation"/>.</summary>
+    /// <summary>Whether a comparison ignores differences of <see cref="Notation"/>.</summary>
     public bool IgnoresNotation { get; init; }
 
     public static Blueprint Of(string procedure) => Read("workflows", procedure, "workflow.json");
@@ -46,45 +46,47 @@ internal sealed record Blueprint
     /// <summary>A small procedure with every kind of step and every editor that the shipped ones need.</summary>
     public static Blueprint OfEveryKind() => Read("tests", "Examples", "drawings", "every-kind.json");
 
-    /// <summary>A cell meets and elects: as small as such a procedure can be.</summary>
+    /// <summary>The smallest procedure in which a cell meets and holds an election.</summary>
     public static Blueprint OfSmallElection() => Read("tests", "Examples", "drawings", "small-election.json");
 
     private static Blueprint Read(params ReadOnlySpan<string> path)
     {
-        var whole = JsonNode.Parse(File.ReadAllText(Path.Combine([Repository.Root, .. path])))!.AsObject();
-        var steps = Activities(whole).Select(BlueprintStep.Of).ToList();
-        return new(whole)
+        var definition = JsonNode.Parse(File.ReadAllText(Path.Combine([Repository.Root, .. path])))!.AsObject();
+        var steps = Activities(definition).Select(BlueprintStep.Of).ToList();
+        return new(definition)
         {
-            Name = whole["name"]!.GetValue<string>(),
-            Description = whole["description"]!.GetValue<string>(),
-            Procedure = whole["customProperties"]!["procedure"]!.AsObject(),
+            Name = definition["name"]!.GetValue<string>(),
+            Description = definition["description"]!.GetValue<string>(),
+            Procedure = definition["customProperties"]!["procedure"]!.AsObject(),
             Steps = steps,
-            Lines = [.. Connections(whole).Select(line => Line(line, steps))],
+            Lines = [.. Connections(definition).Select(line => Line(line, steps))],
         };
     }
 
     public BlueprintStep Step(string id) => Steps.Single(step => step.Id == id);
 
-    /// <summary>Where a drawing differs from this, each as a path with both values; none when it is the same procedure. Steps and lines stand in no order, properties neither.</summary>
-    public IReadOnlyList<string> Differences(JsonElement drawn)
+    /// <summary>
+    /// Lists each difference as a JSON path with both values. It ignores the order of steps, lines and properties.
+    /// </summary>
+    public IReadOnlyList<string> Differences(JsonElement draft)
     {
-        var found = new List<string>();
-        var shipped = _whole.DeepClone().AsObject();
+        var differences = new List<string>();
+        var shipped = _definition.DeepClone().AsObject();
         shipped["name"] = Name;
-        var wanted = Bare(shipped);
-        var made = Bare(JsonNode.Parse(drawn.GetRawText())!.AsObject());
+        var expected = Normalise(shipped);
+        var actual = Normalise(JsonNode.Parse(draft.GetRawText())!.AsObject());
         // like a position, the designer adds this hint for the layout by itself
         foreach (var step in Steps.Where(step => step.MainWay is null))
-            made["root"]!["activities"]![step.Id]?["metadata"]!.AsObject().Remove("mainWay");
+            actual["root"]!["activities"]![step.Id]?["metadata"]!.AsObject().Remove("mainWay");
         if (IgnoresNotation)
         {
             // only Elsa Studio reads the name of the flowchart
-            wanted["root"]!["name"] ??= made["root"]!["name"]!.DeepClone();
-            Compare("", Notation.Plain(wanted), Notation.Plain(made), found);
+            expected["root"]!["name"] ??= actual["root"]!["name"]!.DeepClone();
+            Compare("", Notation.Plain(expected), Notation.Plain(actual), differences);
         }
         else
-            Compare("", wanted, made, found);
-        return found;
+            Compare("", expected, actual, differences);
+        return differences;
     }
 
     private static BlueprintLine Line(JsonObject line, IReadOnlyList<BlueprintStep> steps)
@@ -99,23 +101,23 @@ internal sealed record Blueprint
         );
     }
 
-    private static JsonObject Bare(JsonObject whole)
+    private static JsonObject Normalise(JsonObject definition)
     {
-        foreach (var stamp in Stamps)
-            whole.Remove(stamp);
-        var root = whole["root"]!.AsObject();
+        foreach (var property in GeneratedProperties)
+            definition.Remove(property);
+        var root = definition["root"]!.AsObject();
         root.Remove("nodeId");
         root["metadata"]?.AsObject().Remove("arranged");
         var activities = new JsonObject();
-        foreach (var activity in Activities(whole))
+        foreach (var activity in Activities(definition))
         {
             activity.Remove("nodeId");
-            activity.Remove("ports"); // told to Elsa Studio, never stored
+            activity.Remove("ports"); // sent to Elsa Studio, never stored
             activity["metadata"]!.AsObject().Remove("designer");
             activities[activity["id"]!.GetValue<string>()] = activity.DeepClone();
         }
         var lines = new JsonObject();
-        foreach (var line in Connections(whole))
+        foreach (var line in Connections(definition))
         {
             line.Remove("vertices");
             lines[$"{line["source"]!["activity"]}:{line["source"]!["port"]}>{line["target"]!["activity"]}"] =
@@ -123,53 +125,57 @@ internal sealed record Blueprint
         }
         root["activities"] = activities;
         root["connections"] = lines;
-        return whole;
+        return definition;
     }
 
-    private static void Compare(string path, JsonNode? shipped, JsonNode? drawn, List<string> found)
+    private static void Compare(string path, JsonNode? expected, JsonNode? actual, List<string> differences)
     {
-        switch (shipped, drawn)
+        switch (expected, actual)
         {
-            case (JsonObject a, JsonObject b):
-                foreach (var name in a.Select(each => each.Key).Union(b.Select(each => each.Key)))
-                    if (a.ContainsKey(name) && b.ContainsKey(name))
-                        Compare($"{path}/{name}", a[name], b[name], found);
+            case (JsonObject expectedNode, JsonObject actualNode):
+                foreach (
+                    var name in expectedNode
+                        .Select(property => property.Key)
+                        .Union(actualNode.Select(property => property.Key))
+                )
+                    if (expectedNode.ContainsKey(name) && actualNode.ContainsKey(name))
+                        Compare($"{path}/{name}", expectedNode[name], actualNode[name], differences);
                     else
-                        found.Add(
-                            b.ContainsKey(name)
-                                ? $"{path}/{name}: drawn {Said(b[name])}, not shipped"
-                                : $"{path}/{name}: shipped {Said(a[name])}, not drawn"
+                        differences.Add(
+                            actualNode.ContainsKey(name)
+                                ? $"{path}/{name}: drawn {Format(actualNode[name])}, not shipped"
+                                : $"{path}/{name}: shipped {Format(expectedNode[name])}, not drawn"
                         );
                 break;
-            case (JsonArray a, JsonArray b) when a.Count == b.Count:
-                for (var index = 0; index < a.Count; index++)
-                    Compare($"{path}/{index}", a[index], b[index], found);
+            case (JsonArray expectedNode, JsonArray actualNode) when expectedNode.Count == actualNode.Count:
+                for (var index = 0; index < expectedNode.Count; index++)
+                    Compare($"{path}/{index}", expectedNode[index], actualNode[index], differences);
                 break;
-            case var _ when JsonNode.DeepEquals(shipped, drawn):
+            case var _ when JsonNode.DeepEquals(expected, actual):
                 break;
             default:
-                found.Add($"{path}: shipped {Said(shipped)}, drawn {Said(drawn)}");
+                differences.Add($"{path}: shipped {Format(expected)}, drawn {Format(actual)}");
                 break;
         }
     }
 
-    private static string Said(JsonNode? value) =>
+    private static string Format(JsonNode? value) =>
         value is null
             ? "null"
             : value.ToJsonString(
                 new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping }
             );
 
-    private static IEnumerable<JsonObject> Activities(JsonObject whole) =>
-        whole["root"]!["activities"]!.AsArray().Select(each => each!.AsObject());
+    private static IEnumerable<JsonObject> Activities(JsonObject definition) =>
+        definition["root"]!["activities"]!.AsArray().Select(activity => activity!.AsObject());
 
-    private static IEnumerable<JsonObject> Connections(JsonObject whole) =>
-        whole["root"]!["connections"]!.AsArray().Select(each => each!.AsObject());
+    private static IEnumerable<JsonObject> Connections(JsonObject definition) =>
+        definition["root"]!["connections"]!.AsArray().Select(connection => connection!.AsObject());
 }
 
 /// <summary>A step: its kind as the palette names it, its names, and what its inspector holds.</summary>
-/// <param name="Ports">Words of the ways of a switch or fork, by their id: <c>{vi, en}</c>.</param>
-/// <param name="English">English words that stand beside the Vietnamese ones: displayText, instructions.</param>
+/// <param name="Ports">the labels of a switch's or fork's paths, by id: <c>{vi, en}</c></param>
+/// <param name="English">the English displayText and instructions</param>
 internal sealed record BlueprintStep(
     string Id,
     StepKind Kind,
@@ -183,9 +189,9 @@ internal sealed record BlueprintStep(
     public JsonNode? MainWay { get; private init; }
 
     /// <summary>The value of a property, without Elsa's wrapping; null when it has none.</summary>
-    public JsonNode? this[string property] => Inputs.FirstOrDefault(each => each.Input.Property == property)?.Value;
+    public JsonNode? this[string property] => Inputs.FirstOrDefault(input => input.Input.Property == property)?.Value;
 
-    /// <summary>The property that says who acts, where nobody does: a new step asks for somebody until it is told so.</summary>
+    /// <summary>The assignee input of an unattended step, which must be set to "nobody". Otherwise null.</summary>
     public StepInput? ForNobody =>
         Kind.Unattended is not null && this["who"] is null
             ? Kind.Inputs.Single(input => input.Property == "who")
@@ -199,13 +205,15 @@ internal sealed record BlueprintStep(
     {
         var kind = StepKinds.Of(activity["type"]!.GetValue<string>())!;
         var metadata = activity["metadata"]!.AsObject();
-        string[] own = ["id", "name", "type", "version", "customProperties", "metadata", "en"];
+        string[] nonInputs = ["id", "name", "type", "version", "customProperties", "metadata", "en"];
         var inputs = activity
-            .Where(each => !own.Contains(each.Key))
-            .Select(each => new BlueprintInput(
-                kind.Inputs.SingleOrDefault(input => input.Property == each.Key)
-                    ?? throw new InvalidOperationException($"{activity["id"]}: “{each.Key}” is no input of its kind"),
-                Unwrapped(each.Value!)
+            .Where(property => !nonInputs.Contains(property.Key))
+            .Select(property => new BlueprintInput(
+                kind.Inputs.SingleOrDefault(input => input.Property == property.Key)
+                    ?? throw new InvalidOperationException(
+                        $"{activity["id"]}: “{property.Key}” is no input of its kind"
+                    ),
+                Unwrap(property.Value!)
             ));
         return new(
             activity["id"]!.GetValue<string>(),
@@ -221,7 +229,7 @@ internal sealed record BlueprintStep(
         };
     }
 
-    /// <summary>A port as the card names it.</summary>
+    /// <summary>The label of a port on the step's card.</summary>
     internal string WordsOf(string port) =>
         Kind.TypeName == "Elsa.FlowDecision"
             ? port == "True"
@@ -229,14 +237,14 @@ internal sealed record BlueprintStep(
                 : "Không"
             : this["outcomes"]
                 ?.AsArray()
-                .FirstOrDefault(each => each!["id"]!.GetValue<string>() == port)
+                .FirstOrDefault(outcome => outcome!["id"]!.GetValue<string>() == port)
                 ?["vi"]!.GetValue<string>()
                 ?? Ports[port]?["vi"]?.GetValue<string>()
-                ?? Kind.Ports.FirstOrDefault(each => each.Id == port)?.Label.Vi
-                ?? Kind.Outcomes.FirstOrDefault(each => each.Id == port)?.Label.Vi
+                ?? Kind.Ports.FirstOrDefault(kindPort => kindPort.Id == port)?.Label.Vi
+                ?? Kind.Outcomes.FirstOrDefault(outcome => outcome.Id == port)?.Label.Vi
                 ?? port;
 
-    private static JsonNode Unwrapped(JsonNode value)
+    private static JsonNode Unwrap(JsonNode value)
     {
         if (value is not JsonObject { } wrapped || wrapped["expression"] is not JsonObject expression)
             return value;
@@ -249,7 +257,7 @@ internal sealed record BlueprintStep(
 /// <summary>A property of a step, or of an object in one: how it is edited (<see cref="StepInput.Editor"/>) and what it is.</summary>
 internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
 {
-    /// <summary>Simple properties stand together under "Chung". Main and compound ones have their own sections.</summary>
+    /// <summary>Simple properties share the section "Chung" (General). The others have their own sections.</summary>
     public bool IsPlain =>
         Input.Property
             is not ("connection" or "deadline" or "grades" or "meeting" or "names" or "points" or "threshold")
@@ -268,11 +276,11 @@ internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
                     or InputEditor.Procedure
         || Input.Property is "neutral" or "question";
 
-    /// <summary>Every editor that it takes, those of its objects too.</summary>
+    /// <summary>The editors of this property and of its nested properties.</summary>
     public IEnumerable<InputEditor> Editors =>
         [Input.Editor, .. Objects.SelectMany(PartsOf).SelectMany(part => part.Editors)];
 
-    /// <summary>The one object, or those of the rows.</summary>
+    /// <summary>The value's object, or its rows if it is a list.</summary>
     private IEnumerable<JsonNode> Objects =>
         Input.Editor switch
         {
@@ -281,12 +289,12 @@ internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
             _ => [],
         };
 
-    /// <summary>What an object says, in the order of its editors.</summary>
-    public IEnumerable<BlueprintInput> PartsOf(JsonNode one) =>
+    /// <summary>The properties that an object sets, in the order of their editors.</summary>
+    public IEnumerable<BlueprintInput> PartsOf(JsonNode item) =>
         Input
-            .Fields.Where(field => one[field.Property] is not null)
-            .Select(field => new BlueprintInput(field, one[field.Property]!));
+            .Fields.Where(field => item[field.Property] is not null)
+            .Select(field => new BlueprintInput(field, item[field.Property]!));
 }
 
-/// <summary>A line, from a port (id, and its words on the card) to a step.</summary>
+/// <summary>A connection from one step's port to another step.</summary>
 internal sealed record BlueprintLine(string From, string Port, string PortWords, string To);

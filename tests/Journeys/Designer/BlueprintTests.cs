@@ -9,42 +9,44 @@ public sealed class BlueprintTests
     private static readonly Blueprint Admission = Blueprint.Of("admission");
 
     [Fact]
-    public void The_shipped_admission_differs_in_nothing_from_itself_wherever_its_steps_stand()
+    public void A_comparison_ignores_step_order_positions_and_version()
     {
         Differences(_ => { }).ShouldBeEmpty();
-        Differences(whole =>
+        Differences(definition =>
             {
-                var root = whole["root"]!.AsObject();
+                var root = definition["root"]!.AsObject();
                 root["activities"] = new JsonArray([
-                    .. root["activities"]!.AsArray().Reverse().Select(each => each!.DeepClone()),
+                    .. root["activities"]!.AsArray().Reverse().Select(activity => activity!.DeepClone()),
                 ]);
                 root["activities"]![0]!["metadata"]!["designer"]!["position"]!["x"] = 4711;
-                whole["version"] = 9;
+                definition["version"] = 9;
             })
             .ShouldBeEmpty();
     }
 
     [Fact]
-    public void What_was_drawn_otherwise_is_named()
+    public void A_comparison_reports_each_difference_with_its_path()
     {
-        Differences(whole => Activity(whole, "cell-vote")["threshold"] = "competence")
+        Differences(definition => Activity(definition, "cell-vote")["threshold"] = "competence")
             .ShouldBe(["/root/activities/cell-vote/threshold: shipped \"vote.cell.admit\", drawn \"competence\""]);
-        Differences(whole => Activity(whole, "cv").Remove("eventDate"))
+        Differences(definition => Activity(definition, "cv").Remove("eventDate"))
             .ShouldBe(["/root/activities/cv/eventDate: shipped \"cvDate\", not drawn"]);
-        Differences(whole => Activity(whole, "cv")["class"] = "C")
+        Differences(definition => Activity(definition, "cv")["class"] = "C")
             .ShouldBe(["/root/activities/cv/class: drawn \"C\", not shipped"]);
-        Differences(whole => whole["root"]!["connections"]!.AsArray().RemoveAt(0))
+        Differences(definition => definition["root"]!["connections"]!.AsArray().RemoveAt(0))
             .ShouldHaveSingleItem()
             .ShouldStartWith("/root/connections/start:Done>open-dossier: shipped");
-        Differences(whole => whole["customProperties"]!["procedure"]!["dossier"]!.AsArray().RemoveAt(0))
+        Differences(definition => definition["customProperties"]!["procedure"]!["dossier"]!.AsArray().RemoveAt(0))
             .ShouldHaveSingleItem()
             .ShouldStartWith("/customProperties/procedure/dossier: shipped");
-        Differences(whole => whole["name"] = "Kết nạp").ShouldHaveSingleItem();
-        (Admission with { Name = "Kết nạp" }).Differences(Changed(whole => whole["name"] = "Kết nạp")).ShouldBeEmpty();
+        Differences(definition => definition["name"] = "Kết nạp").ShouldHaveSingleItem();
+        (Admission with { Name = "Kết nạp" })
+            .Differences(Changed(definition => definition["name"] = "Kết nạp"))
+            .ShouldBeEmpty();
     }
 
     [Fact]
-    public void It_is_read_step_by_step_and_line_by_line_with_the_words_of_the_ports()
+    public void A_blueprint_has_the_steps_lines_and_port_labels_of_its_file()
     {
         Admission.Steps.Count.ShouldBe(55);
         Admission.Lines.Count.ShouldBe(89);
@@ -79,13 +81,16 @@ public sealed class BlueprintTests
 
     private static JsonElement Changed(Action<JsonObject> change)
     {
-        var whole = JsonNode
+        var definition = JsonNode
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "admission", "workflow.json")))!
             .AsObject();
-        change(whole);
-        return JsonSerializer.SerializeToElement(whole);
+        change(definition);
+        return JsonSerializer.SerializeToElement(definition);
     }
 
-    private static JsonObject Activity(JsonObject whole, string id) =>
-        whole["root"]!["activities"]!.AsArray().Single(each => each!["id"]!.GetValue<string>() == id)!.AsObject();
+    private static JsonObject Activity(JsonObject definition, string id) =>
+        definition["root"]!["activities"]!
+            .AsArray()
+            .Single(activity => activity!["id"]!.GetValue<string>() == id)!
+            .AsObject();
 }

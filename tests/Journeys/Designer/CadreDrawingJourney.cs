@@ -7,31 +7,31 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>The procedures of cadre work can be drawn from an empty page, without a line of JSON.</summary>
 [Trait("needs", "browser")]
-public sealed class CadreDrawingJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+public sealed class CadreDrawingJourney(Browser browser, DemoApp sharedDemo) : IClassFixture<DemoApp>
 {
     /// <summary>The variable DRAW names other folders of <c>workflows</c>, separated by commas.</summary>
-    public static TheoryData<string> Drawn =>
+    public static TheoryData<string> ProcedureIds =>
         [.. (Environment.GetEnvironmentVariable("DRAW") ?? "working-regulations,appointment").Split(',')];
 
-    [Theory, MemberData(nameof(Drawn)), Trait("part", "designer")]
-    public async Task What_is_drawn_and_exported_says_the_same_as_the_shipped_file(string procedure)
+    [Theory, MemberData(nameof(ProcedureIds)), Trait("part", "designer")]
+    public async Task A_redrawn_workflow_exports_the_same_as_the_shipped_file(string procedure)
     {
         var shipped = Blueprint.Of(procedure);
         var blueprint = shipped with { Name = $"Vẽ lại: {shipped.Name}", IgnoresNotation = true };
-        var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync());
-        var page = drawer.Page;
-        var faults = new List<string>();
-        page.PageError += (_, fault) => faults.Add(fault);
+        var designer = await Drawer.AtAsync(browser, await sharedDemo.UrlAsync());
+        var page = designer.Page;
+        var errors = new List<string>();
+        page.PageError += (_, error) => errors.Add(error);
 
-        // a drawing without a matter has its id for one, and the new drawing gets another id
+        // the matter defaults to the procedure's id, and the copy gets a different id
         var vocabulary = await (await page.APIRequest.GetAsync("/api/designer/vocabulary")).JsonAsync();
         var matters = vocabulary!.Value.GetProperty("matters").EnumerateArray();
         if (matters.Any(matter => matter.GetProperty("id").ValueEquals(procedure)))
             blueprint.Procedure["matter"] ??= procedure;
 
-        var id = await MouseDrawer.DrawAsync(drawer, blueprint);
-        await drawer.OpenAsync(id);
-        await drawer.KeysAsync("Control+k");
+        var id = await MouseDrawer.DrawAsync(designer, blueprint);
+        await designer.OpenAsync(id);
+        await designer.KeysAsync("Control+k");
         var file = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByText("Lưu quy trình thành tệp", new() { Exact = true }).ClickAsync()
         );
@@ -45,6 +45,6 @@ public sealed class CadreDrawingJourney(Browser browser, DemoApp shared) : IClas
         await Assertions
             .Expect(page.Locator(".problems-bar"))
             .ToHaveTextAsync(new Regex(@"^\s*(Không có lỗi|\d+ nên xem)\s*$"));
-        faults.ShouldBeEmpty();
+        errors.ShouldBeEmpty();
     }
 }

@@ -14,60 +14,58 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
     [InlineData(360, Traits = ["part", "designer"])]
     public async Task The_pages_of_the_designer_are_accessible(int width)
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync(), width);
-        await drawer.Page.GotoAsync("/designer");
-        await drawer.Page.Locator(".procedures").WaitForAsync();
-        await LookAsync(drawer);
-        await drawer.OpenAsync("admission");
-        await drawer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
-        await LookAsync(drawer);
-        await drawer.Step("cell-vote").ClickAsync(new() { Button = MouseButton.Right });
-        await LookAsync(drawer);
-        await drawer.KeysAsync("Escape");
-        await drawer.Page.Keyboard.PressAsync("Control+2");
-        await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync();
-        await LookAsync(drawer);
-        await drawer.Page.Locator("[data-row=cell-vote]").DblClickAsync();
-        var closed = drawer.Inspector.Locator(".section:not([open]) > summary");
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync(), width);
+        await designer.Page.GotoAsync("/designer");
+        await designer.Page.Locator(".procedures").WaitForAsync();
+        await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.OpenAsync("admission");
+        await designer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
+        await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.Step("cell-vote").ClickAsync(new() { Button = MouseButton.Right });
+        await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.KeysAsync("Escape");
+        await designer.Page.Keyboard.PressAsync("Control+2");
+        await designer.Page.Locator("[data-row=cell-vote]").ClickAsync();
+        await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.Page.Locator("[data-row=cell-vote]").DblClickAsync();
+        var closed = designer.Inspector.Locator(".section:not([open]) > summary");
         while (await closed.CountAsync() > 0)
             await closed.First.ClickAsync();
-        await drawer.Inspector.Locator(".item-open").First.ClickAsync();
-        await LookAsync(drawer);
-        await drawer.Page.Keyboard.PressAsync("Control+k");
-        await LookAsync(drawer);
+        await designer.Inspector.Locator(".item-open").First.ClickAsync();
+        await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.Page.Keyboard.PressAsync("Control+k");
+        await ShouldBeAccessibleAndFitAsync(designer);
     }
 
-    private static async Task LookAsync(Drawer drawer)
+    private static async Task ShouldBeAccessibleAndFitAsync(Drawer designer)
     {
-        await drawer.Page.ShouldBeAccessibleAsync();
-        await drawer.Page.ShouldFitItsWidthAsync();
+        await designer.Page.ShouldBeAccessibleAsync();
+        await designer.Page.ShouldFitItsWidthAsync();
     }
 
     [Fact]
-    public async Task A_mistake_is_found_while_drawing_and_a_story_of_the_draft_is_told_before_it_is_published()
+    public async Task The_designer_reports_an_error_while_editing_and_simulates_the_fixed_draft()
     {
-        await using var own = await DemoApp.StartAsync();
-        var drawer = await Drawer.AtAsync(browser, own.Url);
-        var page = drawer.Page;
-        await drawer.OpenAsync("admission");
+        await using var demo = await DemoApp.StartAsync();
+        var designer = await Drawer.AtAsync(browser, demo.Url);
+        var page = designer.Page;
+        await designer.OpenAsync("admission");
         await page.Keyboard.PressAsync("Control+2");
         await page.Locator(".problems-bar").ClickAsync();
-        var mistakes = page.Locator(".problems-list .error");
+        var errors = page.Locator(".problems-list .error");
         await Assertions.Expect(page.Locator(".problems-bar")).Not.ToContainTextAsync("Đang kiểm tra");
-        await Assertions.Expect(mistakes).ToHaveCountAsync(0);
+        await Assertions.Expect(errors).ToHaveCountAsync(0);
 
-        // the way after the vote is cut
+        // delete the path after the vote
         await page.Locator("[data-row=cell-vote]").FocusAsync();
-        await drawer.KeysAsync("ArrowDown", "Delete");
-        await Assertions
-            .Expect(mistakes.Filter(new() { HasText = "biểu quyết từng người một" }))
-            .Not.ToHaveCountAsync(0);
-        await LookAsync(drawer);
-        await drawer.KeysAsync("Control+z");
-        await Assertions.Expect(mistakes).ToHaveCountAsync(0);
-        await drawer.SavedAsync();
+        await designer.KeysAsync("ArrowDown", "Delete");
+        await Assertions.Expect(errors.Filter(new() { HasText = "biểu quyết từng người một" })).Not.ToHaveCountAsync(0);
+        await ShouldBeAccessibleAndFitAsync(designer);
+        await designer.KeysAsync("Control+z");
+        await Assertions.Expect(errors).ToHaveCountAsync(0);
+        await designer.SavedAsync();
 
-        // told step by step, with the mails that would go out
+        // simulate the draft step by step
         await page.GotoAsync("/designer/admission/simulator");
         for (var step = 1; step <= 6; step++)
         {
@@ -78,11 +76,11 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await Assertions
             .Expect(page.Locator(".happened"))
             .ToContainTextAsync(new System.Text.RegularExpressions.Regex("Đã đi [1-9]"));
-        await LookAsync(drawer);
+        await ShouldBeAccessibleAndFitAsync(designer);
     }
 
     [Fact]
-    public async Task Who_is_no_administrator_is_told_so()
+    public async Task A_user_who_is_not_an_administrator_cannot_open_the_designer()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync());
         await official.SignInAsync(Accounts.CellSecretary);
@@ -92,12 +90,12 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
     }
 
     [Fact, Trait("part", "designer")]
-    public async Task A_drawing_of_two_hundred_steps_is_edited_and_the_time_of_an_edit_is_printed()
+    public async Task A_workflow_of_200_steps_can_be_edited_and_the_time_per_edit_is_logged()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        await drawer.Page.GotoAsync("/designer");
-        await drawer.Page.Locator(".procedures").WaitForAsync();
-        await drawer
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        await designer.Page.GotoAsync("/designer");
+        await designer.Page.Locator(".procedures").WaitForAsync();
+        await designer
             .Page.Locator("[data-import]")
             .SetInputFilesAsync(
                 new FilePayload
@@ -107,27 +105,27 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
                     Buffer = JsonSerializer.SerializeToUtf8Bytes(TwoHundredSteps()),
                 }
             );
-        await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
-        await drawer.Page.GetByRole(AriaRole.Status).WaitForAsync();
-        await drawer.OpenAsync("two-hundred");
-        await drawer.Page.Keyboard.PressAsync("Control+1");
-        await Assertions.Expect(drawer.Cards).ToHaveCountAsync(200);
-        var cdp = await drawer.Page.Context.NewCDPSessionAsync(drawer.Page);
+        await designer.Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
+        await designer.Page.GetByRole(AriaRole.Status).WaitForAsync();
+        await designer.OpenAsync("two-hundred");
+        await designer.Page.Keyboard.PressAsync("Control+1");
+        await Assertions.Expect(designer.Cards).ToHaveCountAsync(200);
+        var cdp = await designer.Page.Context.NewCDPSessionAsync(designer.Page);
         await cdp.SendAsync("Performance.enable");
-        await drawer.Step("step-55").ClickAsync();
+        await designer.Step("step-55").ClickAsync();
 
         const int Edits = 20;
         var before = await BusySecondsAsync(cdp);
         for (var edit = 1; edit <= Edits; edit++)
         {
-            await drawer.KeysAsync("Delete");
-            await Assertions.Expect(drawer.Cards).ToHaveCountAsync(200 - edit);
+            await designer.KeysAsync("Delete");
+            await Assertions.Expect(designer.Cards).ToHaveCountAsync(200 - edit);
         }
         var busy = await BusySecondsAsync(cdp) - before;
 
         Console.WriteLine($"200 steps, deleting one: {busy * 1000 / Edits:0} ms of the page's thread");
-        await drawer.SavedAsync();
-        (await drawer.LinesOfAsync("two-hundred")).ShouldContain("step-35:done>step-56");
+        await designer.SavedAsync();
+        (await designer.LinesOfAsync("two-hundred")).ShouldContain("step-35:done>step-56");
     }
 
     private static async Task<double> BusySecondsAsync(ICDPSession cdp) =>

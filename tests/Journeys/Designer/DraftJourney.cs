@@ -8,45 +8,45 @@ namespace Procedures.Journeys.Designer;
 public sealed class DraftJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task Two_browsers_that_save_the_same_draft_are_told_and_lose_nothing()
+    public async Task Conflicting_edits_of_a_draft_are_reported_and_neither_is_lost()
     {
-        var one = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var other = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await one.BeginAsync("Hai người cùng sửa");
-        await other.OpenAsync(id);
-        await TakeOverAsync(other);
-        await Name(one).FillAsync("Của người thứ nhất");
-        await one.SavedAsync();
-        await Name(other).FillAsync("Của người thứ hai");
-        await other.StateAsync("stale");
-        var choice = other.Page.GetByRole(AriaRole.Dialog, new() { Name = "Có người đã lưu bản nháp khác" });
-        await Assertions.Expect(choice).ToContainTextAsync("Đổi tên của quy trình");
-        await choice.GetByRole(AriaRole.Button, new() { Name = "Lấy bản trên máy chủ" }).ClickAsync();
-        await Assertions.Expect(Name(other)).ToHaveValueAsync("Của người thứ nhất");
-        // the draft not taken comes back with undo
-        await other.KeysAsync("Control+z");
-        await Assertions.Expect(Name(other)).ToHaveValueAsync("Của người thứ hai");
-        await other.SavedAsync();
-        (await other.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Của người thứ hai");
+        var first = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var second = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var id = await first.BeginAsync("Hai người cùng sửa");
+        await second.OpenAsync(id);
+        await TakeOverAsync(second);
+        await Name(first).FillAsync("Của người thứ nhất");
+        await first.SavedAsync();
+        await Name(second).FillAsync("Của người thứ hai");
+        await second.StateAsync("stale");
+        var conflictDialog = second.Page.GetByRole(AriaRole.Dialog, new() { Name = "Có người đã lưu bản nháp khác" });
+        await Assertions.Expect(conflictDialog).ToContainTextAsync("Đổi tên của quy trình");
+        await conflictDialog.GetByRole(AriaRole.Button, new() { Name = "Lấy bản trên máy chủ" }).ClickAsync();
+        await Assertions.Expect(Name(second)).ToHaveValueAsync("Của người thứ nhất");
+        // undo restores the discarded draft
+        await second.KeysAsync("Control+z");
+        await Assertions.Expect(Name(second)).ToHaveValueAsync("Của người thứ hai");
+        await second.SavedAsync();
+        (await second.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Của người thứ hai");
     }
 
     [Fact]
-    public async Task Two_who_changed_different_things_keep_both_and_are_asked_nothing()
+    public async Task Edits_to_different_parts_of_a_draft_are_merged_without_a_prompt()
     {
-        var one = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var other = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await one.BeginAsync("Hai người sửa hai chỗ");
-        await other.OpenAsync(id);
-        await TakeOverAsync(other);
-        await Name(one).FillAsync("Tên mới");
-        await one.SavedAsync();
-        await other.DragKindAsync("Thực hiện");
+        var first = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var second = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var id = await first.BeginAsync("Hai người sửa hai chỗ");
+        await second.OpenAsync(id);
+        await TakeOverAsync(second);
+        await Name(first).FillAsync("Tên mới");
+        await first.SavedAsync();
+        await second.DragKindAsync("Thực hiện");
         await Assertions
-            .Expect(other.Page.Locator(".banner").GetByText("đã gộp vào đây"))
+            .Expect(second.Page.Locator(".banner").GetByText("đã gộp vào đây"))
             .ToContainTextAsync("Đổi tên của quy trình");
-        await other.SavedAsync();
-        await Assertions.Expect(other.Page.Locator("dialog")).ToHaveCountAsync(0);
-        var draft = await other.DraftAsync(id);
+        await second.SavedAsync();
+        await Assertions.Expect(second.Page.Locator("dialog")).ToHaveCountAsync(0);
+        var draft = await second.DraftAsync(id);
         (
             draft.GetProperty("name").GetString(),
             draft
@@ -55,86 +55,86 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
                 .EnumerateArray()
                 .Count(step => step.GetProperty("type").GetString() == "Procedures.Task")
         ).ShouldBe(("Tên mới", 1));
-        // undo takes back one's own step, not the other's name
-        await other.KeysAsync("Control+z");
-        await Assertions.Expect(other.Card("Thực hiện")).ToHaveCountAsync(0);
-        await other.SavedAsync();
-        (await other.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Tên mới");
+        // undo removes this editor's step and keeps the first editor's rename
+        await second.KeysAsync("Control+z");
+        await Assertions.Expect(second.Card("Thực hiện")).ToHaveCountAsync(0);
+        await second.SavedAsync();
+        (await second.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Tên mới");
     }
 
     [Fact]
-    public async Task Edits_made_while_the_connection_is_away_are_kept_and_sent_when_it_is_back()
+    public async Task Offline_edits_are_saved_when_the_connection_returns()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await drawer.BeginAsync("Mất mạng một lúc");
-        await drawer.Page.Context.SetOfflineAsync(true);
-        await Name(drawer).FillAsync("Sửa khi mất mạng");
-        await drawer.StateAsync("offline");
-        await Assertions.Expect(drawer.SaveState).ToContainTextAsync("Mất kết nối, thay đổi giữ trên máy này");
-        await Name(drawer).FillAsync("Sửa tiếp khi mất mạng");
-        await drawer.Page.Context.SetOfflineAsync(false);
-        await drawer.SavedAsync();
-        (await drawer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Sửa tiếp khi mất mạng");
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var id = await designer.BeginAsync("Mất mạng một lúc");
+        await designer.Page.Context.SetOfflineAsync(true);
+        await Name(designer).FillAsync("Sửa khi mất mạng");
+        await designer.StateAsync("offline");
+        await Assertions.Expect(designer.SaveState).ToContainTextAsync("Mất kết nối, thay đổi giữ trên máy này");
+        await Name(designer).FillAsync("Sửa tiếp khi mất mạng");
+        await designer.Page.Context.SetOfflineAsync(false);
+        await designer.SavedAsync();
+        (await designer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Sửa tiếp khi mất mạng");
     }
 
     [Fact]
     public async Task Edits_that_could_not_be_sent_are_there_when_the_page_is_opened_again()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await drawer.BeginAsync("Đóng trang khi mất mạng");
-        await drawer.Page.RouteAsync("**/elsa/api/workflow-definitions", route =>
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var id = await designer.BeginAsync("Đóng trang khi mất mạng");
+        await designer.Page.RouteAsync("**/elsa/api/workflow-definitions", route =>
             route.Request.Method == "POST" ? route.AbortAsync() : route.ContinueAsync()
         );
-        await Name(drawer).FillAsync("Chưa gửi được");
-        await drawer.StateAsync("offline");
-        await drawer.Page.UnrouteAllAsync();
-        await drawer.OpenAsync(id);
-        await Assertions.Expect(Name(drawer)).ToHaveValueAsync("Chưa gửi được");
-        await drawer.SavedAsync();
+        await Name(designer).FillAsync("Chưa gửi được");
+        await designer.StateAsync("offline");
+        await designer.Page.UnrouteAllAsync();
+        await designer.OpenAsync(id);
+        await Assertions.Expect(Name(designer)).ToHaveValueAsync("Chưa gửi được");
+        await designer.SavedAsync();
     }
 
     [Fact]
-    public async Task An_expired_sign_in_is_said_keeps_the_edits_and_sends_them_after_signing_in_elsewhere()
+    public async Task Edits_after_the_session_expires_are_saved_after_signing_in_on_another_tab()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await drawer.BeginAsync("Hết phiên đăng nhập");
-        await drawer.Page.Context.ClearCookiesAsync();
-        await Name(drawer).FillAsync("Sửa khi hết phiên");
-        await drawer.StateAsync("signed-out");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Phiên đăng nhập đã hết");
-        var elsewhere = await drawer.Page.Context.NewPageAsync();
-        await new Official(elsewhere, await app.UrlAsync()).SignInAsync(Accounts.Administrator);
-        // nobody has to press anything: it is tried again by itself
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var id = await designer.BeginAsync("Hết phiên đăng nhập");
+        await designer.Page.Context.ClearCookiesAsync();
+        await Name(designer).FillAsync("Sửa khi hết phiên");
+        await designer.StateAsync("signed-out");
+        await Assertions.Expect(designer.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Phiên đăng nhập đã hết");
+        var signInTab = await designer.Page.Context.NewPageAsync();
+        await new Official(signInTab, await app.UrlAsync()).SignInAsync(Accounts.Administrator);
+        // saving is retried automatically
         await Assertions
-            .Expect(drawer.SaveState)
+            .Expect(designer.SaveState)
             .ToHaveAttributeAsync("data-state", "saved", new() { Timeout = 40_000 });
-        (await drawer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Sửa khi hết phiên");
+        (await designer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Sửa khi hết phiên");
     }
 
     [Fact]
-    public async Task A_file_that_is_no_procedure_is_refused_in_words_and_one_that_is_there_shows_what_differs_first()
+    public async Task Import_rejects_an_invalid_file_and_shows_the_changes_before_overwriting_a_draft()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await drawer.BeginAsync("Nhập đè");
-        await drawer.SavedAsync();
-        var file = await drawer.DraftAsync(id);
-        await drawer.Page.GotoAsync("/designer");
-        await drawer.Page.Locator(".procedures").WaitForAsync();
-        await ImportAsync(drawer, "đây không phải JSON");
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var id = await designer.BeginAsync("Nhập đè");
+        await designer.SavedAsync();
+        var file = await designer.DraftAsync(id);
+        await designer.Page.GotoAsync("/designer");
+        await designer.Page.Locator(".procedures").WaitForAsync();
+        await ImportAsync(designer, "đây không phải JSON");
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Alert))
+            .Expect(designer.Page.GetByRole(AriaRole.Alert))
             .ToContainTextAsync("không đọc được theo định dạng JSON");
-        await ImportAsync(drawer, file.GetRawText().Replace("\"Nhập đè\"", "\"Tên mới\"", StringComparison.Ordinal));
-        var dialog = drawer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Nhập quy trình" });
+        await ImportAsync(designer, file.GetRawText().Replace("\"Nhập đè\"", "\"Tên mới\"", StringComparison.Ordinal));
+        var dialog = designer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Nhập quy trình" });
         await Assertions.Expect(dialog).ToContainTextAsync("Đổi tên của quy trình");
-        (await drawer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Nhập đè");
+        (await designer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Nhập đè");
         await dialog.GetByRole(AriaRole.Button, new() { Name = "Ghi đè bản nháp" }).ClickAsync();
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã nhập");
-        (await drawer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Tên mới");
+        await Assertions.Expect(designer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã nhập");
+        (await designer.DraftAsync(id)).GetProperty("name").GetString().ShouldBe("Tên mới");
     }
 
-    private static Task ImportAsync(Drawer drawer, string content) =>
-        drawer
+    private static Task ImportAsync(Drawer designer, string content) =>
+        designer
             .Page.Locator("[data-import]")
             .SetInputFilesAsync(
                 new FilePayload
@@ -145,12 +145,13 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
                 }
             );
 
-    private static ILocator Name(Drawer drawer) => drawer.Inspector.GetByLabel("Tên quy trình", new() { Exact = true });
+    private static ILocator Name(Drawer designer) =>
+        designer.Inspector.GetByLabel("Tên quy trình", new() { Exact = true });
 
-    /// <summary>Where somebody else holds the procedure it is taken over, as two people do who do not talk.</summary>
-    internal static async Task TakeOverAsync(Drawer drawer)
+    /// <summary>Takes over editing if another user has locked the procedure.</summary>
+    internal static async Task TakeOverAsync(Drawer designer)
     {
-        var button = drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Sửa thay" });
+        var button = designer.Page.GetByRole(AriaRole.Button, new() { Name = "Sửa thay" });
         if (await button.CountAsync() > 0)
             await button.ClickAsync();
     }

@@ -4,7 +4,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>An administrator at the designer, by intent.</summary>
+/// <summary>Operates the designer as an administrator.</summary>
 internal sealed class Drawer(IPage page)
 {
     public IPage Page => page;
@@ -16,7 +16,7 @@ internal sealed class Drawer(IPage page)
     public ILocator SaveState => page.Locator(".saving");
     public ILocator Inspector => page.Locator(".inspector");
 
-    /// <summary>He is signed in, and has no page open yet.</summary>
+    /// <summary>Signs in as the administrator without opening a page.</summary>
     public static async Task<Drawer> AtAsync(Browser browser, string url, int width = 1280)
     {
         var official = await Official.AtAsync(browser, url, width);
@@ -24,7 +24,7 @@ internal sealed class Drawer(IPage page)
         return new(official.Page);
     }
 
-    /// <summary>Makes a procedure and opens it; gives its id.</summary>
+    /// <summary>Creates and opens a procedure, and returns its id.</summary>
     public async Task<string> BeginAsync(string name)
     {
         await page.GotoAsync("/designer");
@@ -92,9 +92,8 @@ internal sealed class Drawer(IPage page)
 
     public Task NameAsync(string name) => Inspector.GetByLabel("Tên bước", new() { Exact = true }).FillAsync(name);
 
-    public Task KeysAsync(params string[] keys) => TypeAsync(keys);
-
-    private async Task TypeAsync(string[] keys)
+    /// <summary>Presses each key. An item in double quotes is typed as text.</summary>
+    public async Task KeysAsync(params string[] keys)
     {
         foreach (var key in keys)
             if (key.StartsWith('"'))
@@ -103,7 +102,7 @@ internal sealed class Drawer(IPage page)
                 await page.Keyboard.PressAsync(key);
     }
 
-    /// <summary>With Tab alone to the canvas.</summary>
+    /// <summary>Presses Tab until the canvas has the focus.</summary>
     public async Task TabToCanvasAsync()
     {
         for (var stops = 0; stops < 80; stops++)

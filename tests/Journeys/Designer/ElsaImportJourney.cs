@@ -9,12 +9,12 @@ namespace Procedures.Journeys.Designer;
 public sealed class ElsaImportJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task A_file_drawn_with_Elsa_becomes_a_draft_and_says_what_is_left_to_decide()
+    public async Task An_imported_Elsa_file_becomes_a_draft_with_a_list_of_steps_to_fix()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        await drawer.Page.GotoAsync("/designer");
-        await drawer.Page.Locator(".procedures").WaitForAsync();
-        await drawer
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        await designer.Page.GotoAsync("/designer");
+        await designer.Page.Locator(".procedures").WaitForAsync();
+        await designer
             .Page.Locator("[data-import]")
             .SetInputFilesAsync(
                 new FilePayload
@@ -24,18 +24,18 @@ public sealed class ElsaImportJourney(Browser browser, DemoApp app)
                     Buffer = [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(File)],
                 }
             );
-        var before = drawer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Nhập quy trình" });
-        await Assertions.Expect(before).ToContainTextAsync("3 bước cần quyết định thêm");
-        await before.GetByLabel("Bỏ 1 bước chỉ máy tính làm").CheckAsync();
-        await before.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
+        var previewDialog = designer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Nhập quy trình" });
+        await Assertions.Expect(previewDialog).ToContainTextAsync("3 bước cần quyết định thêm");
+        await previewDialog.GetByLabel("Bỏ 1 bước chỉ máy tính làm").CheckAsync();
+        await previewDialog.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
 
-        var after = drawer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Đã nhập quy trình" });
-        await Assertions.Expect(after).ToContainTextAsync("Cần chọn ai làm bước này");
-        await Assertions.Expect(after).ToContainTextAsync("Chờ: Ba ngày");
-        await after.GetByRole(AriaRole.Link, new() { Name = "Mở quy trình" }).ClickAsync();
-        await drawer.Page.Locator(".designer").WaitForAsync();
-        await Assertions.Expect(drawer.Card("Xét đề nghị")).ToBeVisibleAsync();
-        (await drawer.LinesOfAsync("de-nghi-mua-sam")).ShouldBe(
+        var resultDialog = designer.Page.GetByRole(AriaRole.Dialog, new() { Name = "Đã nhập quy trình" });
+        await Assertions.Expect(resultDialog).ToContainTextAsync("Cần chọn ai làm bước này");
+        await Assertions.Expect(resultDialog).ToContainTextAsync("Chờ: Ba ngày");
+        await resultDialog.GetByRole(AriaRole.Link, new() { Name = "Mở quy trình" }).ClickAsync();
+        await designer.Page.Locator(".designer").WaitForAsync();
+        await Assertions.Expect(designer.Card("Xét đề nghị")).ToBeVisibleAsync();
+        (await designer.LinesOfAsync("de-nghi-mua-sam")).ShouldBe(
             [
                 "nhan-de-nghi:Done>xet-de-nghi",
                 "xet-de-nghi:done>duoc-khong",
@@ -46,8 +46,8 @@ public sealed class ElsaImportJourney(Browser browser, DemoApp app)
             ],
             ignoreOrder: true
         );
-        // a place where a script decided is an error until somebody has decided
-        await Assertions.Expect(drawer.Page.Locator(".problems-bar")).ToContainTextAsync("phải sửa");
+        // a scripted condition is an error until somebody replaces it
+        await Assertions.Expect(designer.Page.Locator(".problems-bar")).ToContainTextAsync("phải sửa");
     }
 
     private const string File = """

@@ -4,7 +4,9 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>An administrator at Elsa Studio, by intent. What goes wrong on its pages is kept: a host that is not ours, an error of the console (a broken policy is one), an exception.</summary>
+/// <summary>
+/// Operates Elsa Studio as an administrator. It collects console errors, exceptions and requests to other hosts.
+/// </summary>
 internal sealed class Engineer
 {
     /// <summary>
@@ -16,46 +18,47 @@ internal sealed class Engineer
         }
         """;
 
-    private readonly ConcurrentQueue<string> wrong = [];
-    private readonly Drawer drawer;
-    private int asked;
-    private int answered;
+    private readonly ConcurrentQueue<string> errors = [];
+    private readonly Drawer designer;
+    private int startedRequests;
+    private int finishedRequests;
 
-    private Engineer(Drawer drawer, string url)
+    private Engineer(Drawer designer, string url)
     {
-        this.drawer = drawer;
-        Page.Request += (_, request) => Ours(request.Url, url);
-        Page.Request += (_, _) => Interlocked.Increment(ref asked);
-        Page.RequestFinished += (_, _) => Interlocked.Increment(ref answered);
-        Page.RequestFailed += (_, _) => Interlocked.Increment(ref answered);
-        Page.WebSocket += (_, socket) => Ours(socket.Url, url.Replace("http", "ws", StringComparison.Ordinal));
-        Page.PageError += (_, error) => wrong.Enqueue(error);
-        // a refusal of publishing is a 400, which the browser writes down too
+        this.designer = designer;
+        Page.Request += (_, request) => RecordIfExternal(request.Url, url);
+        Page.Request += (_, _) => Interlocked.Increment(ref startedRequests);
+        Page.RequestFinished += (_, _) => Interlocked.Increment(ref finishedRequests);
+        Page.RequestFailed += (_, _) => Interlocked.Increment(ref finishedRequests);
+        Page.WebSocket += (_, socket) =>
+            RecordIfExternal(socket.Url, url.Replace("http", "ws", StringComparison.Ordinal));
+        Page.PageError += (_, error) => errors.Enqueue(error);
+        // a rejected publication returns 400, which the browser also logs
         Page.Console += (_, message) =>
         {
             if (
                 message.Type == "error"
                 && !message.Text.Contains("the server responded with a status of 400", StringComparison.Ordinal)
             )
-                wrong.Enqueue(message.Text);
+                errors.Enqueue(message.Text);
         };
     }
 
-    public IPage Page => drawer.Page;
-    public IReadOnlyCollection<string> Wrong => wrong;
+    public IPage Page => designer.Page;
+    public IReadOnlyCollection<string> Wrong => errors;
     public ILocator Steps => Page.Locator(".x6-node");
     public ILocator Sentences => Page.Locator(".mud-snackbar");
     private ILocator Canvas => Page.Locator(".graph-container");
 
-    /// <summary>Comes from the list of procedures, wide enough for a small drawing.</summary>
+    /// <summary>Signs in, with a window that is large enough for a small diagram.</summary>
     public static async Task<Engineer> AtAsync(Browser browser, string url)
     {
-        var drawer = await Drawer.AtAsync(browser, url, 1600);
-        await drawer.Page.SetViewportSizeAsync(1600, 1000);
-        return new(drawer, url);
+        var designer = await Drawer.AtAsync(browser, url, 1600);
+        await designer.Page.SetViewportSizeAsync(1600, 1000);
+        return new(designer, url);
     }
 
-    /// <summary>Comes through the door of the demo's start page, with an English browser and without an account.</summary>
+    /// <summary>Opens Studio from the demo's start page, in an English browser that is not signed in.</summary>
     public static async Task<Engineer> VisitAsync(Browser browser, string url)
     {
         var engineer = new Engineer(new(await browser.NewPageAsync(url, locale: "en-GB")), url);
@@ -90,31 +93,31 @@ internal sealed class Engineer
         await Steps.First.WaitForAsync();
     }
 
-    public Task<JsonElement> DraftAsync(string id) => drawer.DraftAsync(id);
+    public Task<JsonElement> DraftAsync(string id) => designer.DraftAsync(id);
 
-    public Task<IReadOnlyList<string>> LinesOfAsync(string id) => drawer.LinesOfAsync(id);
+    public Task<IReadOnlyList<string>> LinesOfAsync(string id) => designer.LinesOfAsync(id);
 
-    /// <summary>Does something that Studio saves by itself a moment later.</summary>
-    public Task SavedAfterAsync(Func<Task> act) => AnsweredAfterAsync(act, 200);
+    /// <summary>Runs an action and waits for Studio's automatic save.</summary>
+    public Task SavedAfterAsync(Func<Task> action) => RunAndExpectStatusAsync(action, 200);
 
     public Task PublishAsync(bool refused = false) =>
-        AnsweredAfterAsync(
+        RunAndExpectStatusAsync(
             () => Page.Locator("button.mud-icon-button.mud-primary-text").First.ClickAsync(),
             refused ? 400 : 200
         );
 
-    private async Task AnsweredAfterAsync(Func<Task> act, int status)
+    private async Task RunAndExpectStatusAsync(Func<Task> action, int status)
     {
-        var answer = await Page.RunAndWaitForResponseAsync(act, answer =>
-            answer.Request.Method == "POST"
-            && answer.Url.EndsWith("/elsa/api/workflow-definitions", StringComparison.Ordinal)
+        var response = await Page.RunAndWaitForResponseAsync(action, response =>
+            response.Request.Method == "POST"
+            && response.Url.EndsWith("/elsa/api/workflow-definitions", StringComparison.Ordinal)
         );
-        if (answer.Status != status)
+        if (response.Status != status)
             await Sentences.First.WaitForAsync();
-        answer.Status.ShouldBe(status, string.Join(" | ", await Sentences.AllInnerTextsAsync()));
+        response.Status.ShouldBe(status, string.Join(" | ", await Sentences.AllInnerTextsAsync()));
     }
 
-    /// <summary>Drags a kind from the palette to the canvas and gives the id of the new step.</summary>
+    /// <summary>Drags a kind from the palette to the canvas and returns the id of the new step.</summary>
     public async Task<string> DragKindAsync(string category, string kind, float x, float y)
     {
         var before = await IdsAsync();
@@ -139,28 +142,28 @@ internal sealed class Engineer
     public Task ConnectAsync(string from, string port, string to) =>
         SavedAfterAsync(async () =>
         {
-            // what is selected would be moved by its port
+            // deselect first: dragging the port of a selected step moves the step
             await Canvas.ClickAsync(
                 new()
                 {
                     Position = new() { X = 30, Y = 30 },
                 }
             );
-            var source = await MiddleAsync(from, port);
-            var target = await MiddleAsync(to, "In");
+            var source = await PortCentreAsync(from, port);
+            var target = await PortCentreAsync(to, "In");
             await Page.Mouse.MoveAsync(source.X, source.Y);
             await Page.Mouse.DownAsync();
             await Page.Mouse.MoveAsync(target.X, target.Y, new() { Steps = 12 });
             await Page.Mouse.UpAsync();
         });
 
-    private async Task<(float X, float Y)> MiddleAsync(string step, string port)
+    private async Task<(float X, float Y)> PortCentreAsync(string step, string port)
     {
         var box = (await Page.Locator($".x6-node[data-cell-id='{step}'] [port='{port}']").BoundingBoxAsync())!;
         return (box.X + box.Width / 2, box.Y + box.Height / 2);
     }
 
-    /// <summary>Makes the drawing small and selects one of the tasks that are in sight; gives its id.</summary>
+    /// <summary>Zooms out, selects a visible task and returns its id.</summary>
     public async Task<string> SelectTaskInSightAsync()
     {
         await Page.Locator("button.mud-icon-button").Locator("visible=true").First.ClickAsync();
@@ -199,25 +202,27 @@ internal sealed class Engineer
             await Page.Keyboard.PressAsync("Tab");
         });
 
-    /// <summary>Studio draws its fields anew with the answer to an earlier change. So he waits for that, types once, and waits until the draft has the value.</summary>
+    /// <summary>
+    /// Types a value and waits until it is saved. Studio redraws its fields after a save, so it must be idle first.
+    /// </summary>
     private async Task EnterAsync(JsonElement value, Func<Task> type)
     {
         var id = new Uri(Page.Url).Segments[^2].TrimEnd('/');
         async Task<int> TimesInDraftAsync() =>
             ValuesIn(await DraftAsync(id)).Count(found => JsonElement.DeepEquals(found, value));
 
-        await Eventually.TrueAsync(IsAtRestAsync);
+        await Eventually.TrueAsync(IsIdleAsync);
         var before = await TimesInDraftAsync();
         await type();
         await Eventually.TrueAsync(async () => await TimesInDraftAsync() > before, $"{value} is saved");
-        await Eventually.TrueAsync(IsAtRestAsync);
+        await Eventually.TrueAsync(IsIdleAsync);
     }
 
-    private async Task<bool> IsAtRestAsync()
+    private async Task<bool> IsIdleAsync()
     {
-        var answeredBefore = Volatile.Read(ref answered);
+        var finishedBefore = Volatile.Read(ref finishedRequests);
         await Page.EvaluateAsync(LetTimersRun);
-        return Volatile.Read(ref asked) == answeredBefore;
+        return Volatile.Read(ref startedRequests) == finishedBefore;
     }
 
     private static IEnumerable<JsonElement> ValuesIn(JsonElement json) =>
@@ -228,7 +233,7 @@ internal sealed class Engineer
             _ => [json],
         };
 
-    /// <summary>Watches a case.</summary>
+    /// <summary>Opens a case in Studio's instance viewer.</summary>
     public async Task WatchAsync(string @case)
     {
         await Page.GotoAsync($"/studio/workflows/instances/{@case}/view");
@@ -239,13 +244,13 @@ internal sealed class Engineer
     public ILocator JournalOf(string step) =>
         Page.Locator(".mud-timeline-item-content").Filter(new() { Has = Page.GetByText(step, new() { Exact = true }) });
 
-    private void Ours(string address, string url)
+    private void RecordIfExternal(string address, string url)
     {
         if (
             !address.StartsWith(url, StringComparison.Ordinal)
             && !address.StartsWith("data:", StringComparison.Ordinal)
             && !address.StartsWith("blob:", StringComparison.Ordinal)
         )
-            wrong.Enqueue(address);
+            errors.Enqueue(address);
     }
 }

@@ -5,40 +5,40 @@ namespace Procedures.Journeys.Designer;
 /// <summary>The inspector of a shipped procedure and of its steps shows names, and neither ids nor JSON.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnDrafts>]
-public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
+public sealed class InspectorWordsJourney(Browser browser, DemoApp sharedDemo)
 {
     [Fact]
-    public async Task Every_fifth_step_of_a_large_drawing_reads_in_Vietnamese() =>
-        await ReadAsync(await shared.UrlAsync(), ["member-discipline"], every: 5);
+    public async Task The_inspector_shows_only_Vietnamese_for_every_fifth_step_of_a_large_workflow() =>
+        await ShouldShowOnlyVietnameseAsync(await sharedDemo.UrlAsync(), ["member-discipline"], every: 5);
 
     [Fact, Trait("part", "designer")]
-    public async Task The_steps_of_every_drawing_read_in_Vietnamese()
+    public async Task The_inspector_shows_only_Vietnamese_for_every_shipped_step()
     {
         await using var app = await DemoApp.StartAsync();
         var folders = new DirectoryInfo(Repository.Workflows).GetDirectories();
-        await ReadAsync(
+        await ShouldShowOnlyVietnameseAsync(
             app.Url,
             folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name)
         );
     }
 
-    private async Task ReadAsync(string url, IEnumerable<string> procedures, int every = 1)
+    private async Task ShouldShowOnlyVietnameseAsync(string url, IEnumerable<string> procedures, int every = 1)
     {
-        var drawer = await Drawer.AtAsync(browser, url);
-        var steps = drawer.Page.Locator(".outline .step");
-        var foreign = new List<string>();
+        var designer = await Drawer.AtAsync(browser, url);
+        var steps = designer.Page.Locator(".outline .step");
+        var foreignTexts = new List<string>();
         foreach (var id in procedures)
         {
-            await drawer.OpenAsync(id);
-            await drawer.KeysAsync("Control+2");
+            await designer.OpenAsync(id);
+            await designer.KeysAsync("Control+2");
             await steps.First.ClickAsync();
-            await drawer.Inspector.WaitForAsync();
+            await designer.Inspector.WaitForAsync();
             var texts = await steps.EvaluateAllAsync<string[]>(ReadInspectors, every);
             texts.ShouldContain("Thêm trường", id);
             texts.ShouldContain("Thêm tình huống", id);
-            foreign.AddRange(texts.Where(IsForeign).Select(text => $"{id}: {text}"));
+            foreignTexts.AddRange(texts.Where(IsForeign).Select(text => $"{id}: {text}"));
         }
-        foreign.ShouldBeEmpty();
+        foreignTexts.ShouldBeEmpty();
     }
 
     private static bool IsForeign(string text) =>

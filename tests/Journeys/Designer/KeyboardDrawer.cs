@@ -3,20 +3,20 @@ using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>An administrator without a mouse, who draws what a blueprint says with the editors of the properties.</summary>
-internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
+/// <summary>Enters a blueprint in the designer using only the keyboard.</summary>
+internal sealed class KeyboardDrawer(KeyboardHand keyboard, Blueprint blueprint)
 {
     private BlueprintStep? _step;
 
     private static readonly string[] ConditionForms = ["all", "any", "not", "each", "some"];
 
-    /// <summary>What belongs to the procedure before its steps are there: names, papers of the dossier, values that are computed.</summary>
+    /// <summary>Fills in the procedure's properties that do not refer to steps.</summary>
     public async Task BeginProcedureAsync()
     {
         var procedure = blueprint.Procedure;
         await CommandAsync("Thuộc tính của quy trình");
-        await hand.GoAsync("Hiện chữ tiếng Anh");
-        await hand.TickAsync(true);
+        await keyboard.GoAsync("Hiện chữ tiếng Anh");
+        await keyboard.TickAsync(true);
         await FillAsync("Tên quy trình – tiếng Anh", procedure["en"]?["name"]);
         await FillAsync("Mô tả", blueprint.Description);
         await FillAsync("Mô tả – tiếng Anh", procedure["en"]?["description"]);
@@ -27,18 +27,18 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("Tính vào số liệu", procedure["feeds"]?["figure"]);
         await SelectAsync("Nhóm quy trình", procedure["topic"]);
         if (procedure["situations"] is { } situations)
-            await SectionAsync("Tình huống", () => RowsAsync(situations, SituationAsync));
+            await SectionAsync("Tình huống", () => AddRowsAsync(situations, SituationAsync));
         await SectionAsync("Ai bắt đầu", async () =>
         {
-            await WhoIsAsync(procedure["start"]!["who"]);
+            await AddAssigneesAsync(procedure["start"]!["who"]);
             await TickAsync(
                 "Một đối tượng có thể có nhiều hồ sơ cùng lúc",
                 procedure["start"]!["single"]?.GetValue<bool>() == false
             );
         });
-        await SectionAsync("Danh mục giấy tờ", () => RowsAsync(procedure["dossier"]!, async line =>
+        await SectionAsync("Danh mục giấy tờ", () => AddRowsAsync(procedure["dossier"]!, async line =>
             {
-                await PairAsync("Tên giấy tờ", line);
+                await FillBothLanguagesAsync("Tên giấy tờ", line);
                 await FillAsync("Mẫu số", line["code"]);
                 await TickAsync("Phải có", line["required"]);
                 await BasisAsync("Căn cứ", line["basis"]);
@@ -48,73 +48,73 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         {
             foreach (var (name, term) in procedure["terms"]!.AsObject())
             {
-                await hand.ToAsync("Tên giá trị mới");
-                await hand.TypeAsync(Spaced(name));
-                await hand.PressAsync("Enter");
-                await TermAsync(term!, Spaced(name));
+                await keyboard.ToAsync("Tên giá trị mới");
+                await keyboard.TypeAsync(SplitCamelCase(name));
+                await keyboard.PressAsync("Enter");
+                await TermAsync(term!, SplitCamelCase(name));
                 await TextAsync("Tên gọi", procedure["termNames"]![name]);
             }
         });
-        await hand.PressAsync("Escape");
+        await keyboard.PressAsync("Escape");
     }
 
-    /// <summary>What speaks of the steps and of the whole: deadlines over several steps, papers that are printed, what may happen meanwhile.</summary>
+    /// <summary>Fills in the procedure's properties that refer to steps: spans, interrupts and papers.</summary>
     public async Task FinishProcedureAsync()
     {
         var procedure = blueprint.Procedure;
         _step = null;
         await CommandAsync("Thuộc tính của quy trình");
-        // conditions speak of what is filled in at the steps, which are there now
+        // these conditions refer to the steps' fields, which exist now
         await SectionAsync("Danh mục giấy tờ", async () =>
         {
             foreach (var line in procedure["dossier"]!.AsArray().Where(line => line!["when"] is not null))
             {
-                await hand.ToAsync($"{line!["code"]} – {line["vi"]}");
-                await hand.PressAsync("Enter");
+                await keyboard.ToAsync($"{line!["code"]} – {line["vi"]}");
+                await keyboard.PressAsync("Enter");
                 await ConditionAsync("Chỉ đòi khi", line["when"]);
                 await CloseRowAsync();
             }
         });
-        await SectionAsync("Thời hạn nhiều bước", () => RowsAsync(procedure["spans"]!, async span =>
+        await SectionAsync("Thời hạn nhiều bước", () => AddRowsAsync(procedure["spans"]!, async span =>
             {
-                await PairAsync("Tên thời hạn", span);
+                await FillBothLanguagesAsync("Tên thời hạn", span);
                 await RuleAsync("Thời gian", span["rule"]);
-                await hand.ToAsync("Tính từ: cách tính");
+                await keyboard.ToAsync("Tính từ: cách tính");
                 await TermAsync(span["from"]!, "Tính từ");
                 await TermFieldAsync("Hoặc đến ngày đã định", span["due"]);
-                await SeveralAsync("Bắt đầu khi xong bước", span["startsAt"]);
-                await SeveralAsync("Kết thúc khi xong bước", span["until"]);
-                await SeveralAsync("Không tính các bước", span["without"]);
-                await WhoIsAsync(span["who"]);
+                await PickManyAsync("Bắt đầu khi xong bước", span["startsAt"]);
+                await PickManyAsync("Kết thúc khi xong bước", span["until"]);
+                await PickManyAsync("Không tính các bước", span["without"]);
+                await AddAssigneesAsync(span["who"]);
                 await TickAsync("Thời hạn pháp định", span["statutory"]);
                 await TickAsync("Chỉ để nhắc, không tính quá hạn", span["watch"]);
                 await RuleAsync("Mốc nhắc", span["ladder"]);
                 await RuleAsync("Gia hạn theo", span["extension"]);
-                await WhoIsAsync(span["extendedBy"]);
+                await AddAssigneesAsync(span["extendedBy"]);
                 await FillAsync("Trường ghi lý do quá hạn", span["breachReason"]);
                 await FillAsync("Mã", span["id"]);
             }));
         await SectionAsync("Sự việc giữa chừng", async () =>
         {
-            // the withdrawal that every new drawing has
-            await hand.ToAsync("Rút hồ sơ");
-            await hand.PressAsync("Delete");
-            await RowsAsync(procedure["interrupts"]!, InterruptAsync);
+            // delete the withdrawal that every new workflow has
+            await keyboard.ToAsync("Rút hồ sơ");
+            await keyboard.PressAsync("Delete");
+            await AddRowsAsync(procedure["interrupts"]!, InterruptAsync);
         });
-        // printed from steps, and from what happens meanwhile
-        await SectionAsync("Văn bản in ra", () => RowsAsync(procedure["papers"]!, async paper =>
+        // papers refer to steps and interrupts, so they come last
+        await SectionAsync("Văn bản in ra", () => AddRowsAsync(procedure["papers"]!, async paper =>
             {
-                await PairAsync("Tên văn bản", paper);
+                await FillBothLanguagesAsync("Tên văn bản", paper);
                 await FillAsync("Mẫu số", paper["code"]);
-                await SeveralAsync("In từ bước, sự việc", paper["of"]);
-                await ManyAsync(Strings(paper["outcomes"]).Select(outcome => OutcomeName(paper, outcome)));
+                await PickManyAsync("In từ bước, sự việc", paper["of"]);
+                await TickAllAsync(Strings(paper["outcomes"]).Select(outcome => OutcomeName(paper, outcome)));
                 await FillAsync("Ký hiệu", paper["series"]);
                 await SelectAsync("Nơi ban hành", paper["issuer"]);
                 await FillAsync("Số lấy từ trường", paper["numberField"]);
                 await FillAsync("Ngày lấy từ trường", paper["dateField"]);
-                await PrintedAsync(paper);
+                await FillPrintSettingsAsync(paper);
             }));
-        await hand.PressAsync("Escape");
+        await keyboard.PressAsync("Escape");
     }
 
     private string PaperName(string code)
@@ -135,7 +135,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task SituationAsync(JsonObject situation)
     {
-        await PairAsync("Việc xảy ra", situation);
+        await FillBothLanguagesAsync("Việc xảy ra", situation);
         await TextAsync("Điều tiếp theo", situation["follows"]);
         await TextAsync("Cần có sẵn", situation["needs"]);
         await FillAsync("Từ để tìm", situation["words"]);
@@ -146,36 +146,38 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task InterruptAsync(JsonObject interrupt)
     {
-        await PairAsync("Tên sự việc", interrupt);
+        await FillBothLanguagesAsync("Tên sự việc", interrupt);
         await SelectAsync("Loại", interrupt["command"]);
         await TextAsync("Hệ quả, nói với người chọn", interrupt["consequence"]);
-        await WhoIsAsync(interrupt["who"]);
-        await SeveralAsync("Chỉ khi đang ở bước", interrupt["at"]);
-        await SeveralAsync("Sau khi xong bước", interrupt["after"]);
-        await SeveralAsync("Trước khi xong bước", interrupt["before"]);
-        await SeveralAsync("Chuyển đến bước", interrupt["goTo"]);
+        await AddAssigneesAsync(interrupt["who"]);
+        await PickManyAsync("Chỉ khi đang ở bước", interrupt["at"]);
+        await PickManyAsync("Sau khi xong bước", interrupt["after"]);
+        await PickManyAsync("Trước khi xong bước", interrupt["before"]);
+        await PickManyAsync("Chuyển đến bước", interrupt["goTo"]);
         await SelectAsync("Đóng lại", interrupt["scope"]);
-        await ManyAsync(Strings(interrupt["lapse"]).Select(PaperName));
+        await TickAllAsync(Strings(interrupt["lapse"]).Select(PaperName));
         await FillAsync("Mã mẫu văn bản gửi kèm", interrupt["document"]);
-        await RowsInsideAsync("Thêm trường", interrupt["fields"], FieldAsync);
-        await RowsInsideAsync("Thêm thay đổi", interrupt["effects"], EffectAsync);
+        await AddNestedRowsAsync("Thêm trường", interrupt["fields"], FieldAsync);
+        await AddNestedRowsAsync("Thêm thay đổi", interrupt["effects"], EffectAsync);
         await FillAsync("Mã", interrupt["id"]);
-        // it may speak of its own form
+        // the condition may refer to the interrupt's own form
         await ConditionAsync("Chỉ khi", interrupt["when"]);
     }
 
-    /// <summary>A step whose name has the focus: its names, its id and every property, but for those that speak of later steps.</summary>
-    public async Task StepAsync(BlueprintStep step, IReadOnlySet<string> later)
+    /// <summary>
+    /// Fills in a step whose name field has the focus. It skips properties that refer to later steps.
+    /// </summary>
+    public async Task StepAsync(BlueprintStep step, IReadOnlySet<string> laterSteps)
     {
         _step = step;
-        await hand.TypeAsync(step.Name);
+        await keyboard.TypeAsync(step.Name);
         await FillAsync("Tên bước – tiếng Anh", step.English["displayText"]);
-        await hand.GoAsync("Mã bước");
-        await hand.TypeAsync(step.Id);
-        await hand.PressAsync("Escape");
+        await keyboard.GoAsync("Mã bước");
+        await keyboard.TypeAsync(step.Id);
+        await keyboard.PressAsync("Escape");
         if (step.ForNobody is { } who)
             await SectionAsync(who.Label.Vi, () => TickAsync(step.Kind.Unattended!.Vi, true));
-        await PropertiesAsync(step, step.Inputs.Where(each => !SpeaksOf(each.Value, later)));
+        await PropertiesAsync(step, step.Inputs.Where(input => !RefersToAny(input.Value, laterSteps)));
         if (step is { Phase: null, MainWay: null })
             return;
         await SectionAsync("Giai đoạn, lối chính", async () =>
@@ -185,89 +187,93 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         });
     }
 
-    /// <summary>What a step says of steps that were not there yet when it was drawn.</summary>
-    public async Task CompleteAsync(BlueprintStep step, IReadOnlySet<string> later)
+    /// <summary>Fills in the properties that were skipped because they refer to later steps.</summary>
+    public async Task CompleteAsync(BlueprintStep step, IReadOnlySet<string> laterSteps)
     {
-        var left = step.Inputs.Where(each => SpeaksOf(each.Value, later)).ToList();
-        if (left.Count == 0)
+        var deferredInputs = step.Inputs.Where(input => RefersToAny(input.Value, laterSteps)).ToList();
+        if (deferredInputs.Count == 0)
             return;
         await StandOnAsync(step);
-        await hand.PressAsync("Enter");
+        await keyboard.PressAsync("Enter");
         _step = step;
-        await PropertiesAsync(step, left);
+        await PropertiesAsync(step, deferredInputs);
         await BackToDrawingAsync();
     }
 
     private async Task PropertiesAsync(BlueprintStep step, IEnumerable<BlueprintInput> inputs)
     {
-        var plain = inputs.Where(each => each.IsPlain).ToList();
-        var others = inputs.Where(each => !each.IsPlain);
-        // in the order of the properties: nobody jumps back and forth; but the outcomes come first and then the form: the others name them
+        var plain = inputs.Where(input => input.IsPlain).ToList();
+        var sectionInputs = inputs.Where(input => !input.IsPlain);
+        // the outcomes and the form come first because others refer to them; the rest follow in screen order
         foreach (
-            var input in others
-                .OrderBy(each =>
-                    each.Input.Editor is InputEditor.Outcomes ? 0
-                    : each.Input.Editor is InputEditor.Form ? 1
+            var input in sectionInputs
+                .OrderBy(input =>
+                    input.Input.Editor is InputEditor.Outcomes ? 0
+                    : input.Input.Editor is InputEditor.Form ? 1
                     : 2
                 )
-                .ThenBy(each => step.Kind.Inputs.IndexOf(each.Input))
+                .ThenBy(input => step.Kind.Inputs.IndexOf(input.Input))
         )
             await SectionAsync(input.Input.Label.Vi, () => InputAsync(input, step));
         if (plain.Count == 0)
             return;
         await SectionAsync("Chung", async () =>
         {
-            foreach (var input in plain.OrderBy(each => step.Kind.Inputs.IndexOf(each.Input)))
+            foreach (var input in plain.OrderBy(input => step.Kind.Inputs.IndexOf(input.Input)))
                 await InputAsync(input, step);
             await FillAsync("Hướng dẫn – tiếng Anh", step.English["instructions"]);
         });
     }
 
-    /// <summary>Whether a condition in it compares with one of these steps: they are choices only when they are there.</summary>
-    private static bool SpeaksOf(JsonNode? value, IReadOnlySet<string> steps) =>
+    /// <summary>
+    /// Whether a condition in the value refers to one of these steps. Only existing steps can be chosen.
+    /// </summary>
+    private static bool RefersToAny(JsonNode? value, IReadOnlySet<string> steps) =>
         value switch
         {
-            JsonObject condition when condition.ContainsKey("op") => condition["value"] is JsonValue one
-                && steps.Contains(one.ToString()),
-            JsonObject several => several.Any(each => SpeaksOf(each.Value, steps)),
-            JsonArray several => several.Any(each => SpeaksOf(each, steps)),
+            JsonObject condition when condition.ContainsKey("op") => condition["value"] is JsonValue stepId
+                && steps.Contains(stepId.ToString()),
+            JsonObject items => items.Any(property => RefersToAny(property.Value, steps)),
+            JsonArray items => items.Any(item => RefersToAny(item, steps)),
             _ => false,
         };
 
-    /// <summary>With the step chosen in the drawing: the way leads there. The words of the way are asked for where it has more than one.</summary>
+    /// <summary>
+    /// Connects the selected step to a target. The designer asks for the outcome if there are several.
+    /// </summary>
     public async Task ConnectAsync(BlueprintLine line, string to)
     {
-        await hand.PressAsync("c");
-        if ((await hand.HereAsync()).Name != "Nối đến bước")
-            await hand.PickAsync(line.PortWords);
-        await hand.PickAsync(to);
+        await keyboard.PressAsync("c");
+        if ((await keyboard.HereAsync()).Name != "Nối đến bước")
+            await keyboard.PickAsync(line.PortWords);
+        await keyboard.PickAsync(to);
     }
 
-    /// <summary>Stands on a step of the drawing.</summary>
+    /// <summary>Selects a step by searching for its id.</summary>
     public async Task StandOnAsync(BlueprintStep step)
     {
-        await hand.PressAsync("Control+f");
-        await hand.PickAsync(step.Id);
-        (await hand.HereAsync()).Row.ShouldBe(step.Id);
+        await keyboard.PressAsync("Control+f");
+        await keyboard.PickAsync(step.Id);
+        (await keyboard.HereAsync()).Row.ShouldBe(step.Id);
     }
 
     public async Task CommandAsync(string command)
     {
-        await hand.PressAsync("Control+k");
-        await hand.PickAsync(command);
+        await keyboard.PressAsync("Control+k");
+        await keyboard.PickAsync(command);
     }
 
-    /// <summary>Back from the properties to the drawing, out of whatever is open.</summary>
+    /// <summary>Presses Escape until the focus is back in the outline.</summary>
     public async Task BackToDrawingAsync()
     {
-        for (var rooms = 0; rooms < 8; rooms++)
+        for (var presses = 0; presses < 8; presses++)
         {
-            if ((await hand.HereAsync()).Kind == "treeitem")
+            if ((await keyboard.HereAsync()).Kind == "treeitem")
                 return;
-            await hand.PressAsync("Escape");
+            await keyboard.PressAsync("Escape");
         }
         throw new InvalidOperationException(
-            $"Escape does not lead to the drawing, but to “{(await hand.HereAsync()).Name}”."
+            $"Escape does not lead to the drawing, but to “{(await keyboard.HereAsync()).Name}”."
         );
     }
 
@@ -276,50 +282,51 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         var label = input.Input.Label.Vi;
         var value = input.Value;
         if (input.Input.Editor is InputEditor.Rule or InputEditor.Step or InputEditor.Path && !input.IsPlain)
-            await InsideAsync(label);
+            await FocusPropertyAsync(label);
         switch (input.Input.Editor)
         {
             case InputEditor.Who:
                 // a new step comes with a post
-                var near = (await hand.HereAsync()).Ahead.TakeWhile(name => name != "Thêm chức danh");
+                var nextControls = (await keyboard.HereAsync()).Ahead.TakeWhile(name => name != "Thêm chức danh");
                 if (
                     input.Input.Property is "who" or "to"
-                    && near.FirstOrDefault(name => name.StartsWith("Bỏ “", StringComparison.Ordinal)) is { } remove
+                    && nextControls.FirstOrDefault(name => name.StartsWith("Bỏ “", StringComparison.Ordinal))
+                        is { } remove
                 )
                 {
-                    await hand.ToAsync(remove);
-                    await hand.PressAsync("Enter");
+                    await keyboard.ToAsync(remove);
+                    await keyboard.PressAsync("Enter");
                 }
-                await WhoIsAsync(value);
+                await AddAssigneesAsync(value);
                 break;
             case InputEditor.Form:
-                await RowsAsync(value, FieldAsync);
+                await AddRowsAsync(value, FieldAsync);
                 break;
             case InputEditor.Dossier:
-                await RowsAsync(value, async line =>
+                await AddRowsAsync(value, async line =>
                 {
                     await SelectAsync("Giấy tờ", line["code"]);
-                    await ManyAsync(Strings(line["outcomes"]).Select(step.WordsOf));
+                    await TickAllAsync(Strings(line["outcomes"]).Select(step.WordsOf));
                 });
                 break;
             case InputEditor.Outcomes:
                 await OutcomesAsync(value.AsArray(), step);
                 break;
             case InputEditor.Checks:
-                await RowsAsync(value, check => CheckAsync(check, step));
+                await AddRowsAsync(value, check => FillCheckAsync(check, step));
                 break;
             case InputEditor.Deadline:
                 await DeadlineAsync(value.AsObject());
                 break;
             case InputEditor.Reminders:
-                await RowsAsync(value, ReminderAsync);
+                await AddRowsAsync(value, ReminderAsync);
                 break;
             case InputEditor.Effects:
-                await RowsAsync(value, EffectAsync);
+                await AddRowsAsync(value, EffectAsync);
                 break;
             case InputEditor.Body:
-                await hand.NextAsync(label);
-                await hand.SelectAsync((value is JsonObject ? value["kind"] : value)!.ToString());
+                await keyboard.NextAsync(label);
+                await keyboard.SelectAsync((value is JsonObject ? value["kind"] : value)!.ToString());
                 if (value is JsonObject)
                     await SelectAsync("Ở", value["of"]);
                 break;
@@ -328,18 +335,18 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 break;
             case InputEditor.Term:
                 // some steps begin with a value
-                if ((await InsideAsync(label)).Kind == "button")
-                    await hand.PressAsync("Enter");
+                if ((await FocusPropertyAsync(label)).Kind == "button")
+                    await keyboard.PressAsync("Enter");
                 await TermAsync(value, label);
                 break;
             case InputEditor.Condition:
                 // a decision begins with a condition
-                if ((await hand.HereAsync()).Ahead.FirstOrDefault() == "Dạng điều kiện")
-                    await hand.ToAsync("Dạng điều kiện");
+                if ((await keyboard.HereAsync()).Ahead.FirstOrDefault() == "Dạng điều kiện")
+                    await keyboard.ToAsync("Dạng điều kiện");
                 else
                 {
-                    await InsideAsync(label);
-                    await hand.PressAsync("Enter");
+                    await FocusPropertyAsync(label);
+                    await keyboard.PressAsync("Enter");
                 }
                 await ConditionAsync(value.AsObject());
                 break;
@@ -368,7 +375,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await TickAsync(label, value);
                 break;
             case InputEditor.Choice when !input.IsPlain:
-                await hand.SelectAsync(value.ToString(), await InsideAsync(label));
+                await keyboard.SelectAsync(value.ToString(), await FocusPropertyAsync(label));
                 break;
             case InputEditor.Class or InputEditor.Choice or InputEditor.Place or InputEditor.Procedure:
                 await SelectAsync(label, value);
@@ -380,7 +387,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await RuleAsync(label, value);
                 break;
             case InputEditor.Step:
-                await SeveralAsync(label, value);
+                await PickManyAsync(label, value);
                 break;
             case InputEditor.Path:
                 await PathAsync(label, value);
@@ -389,14 +396,14 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await TextAsync(label, value);
                 break;
             case InputEditor.Fields:
-                await ManyAsync(Strings(value.AsArray()).Select(step.FieldName));
+                await TickAllAsync(Strings(value.AsArray()).Select(step.FieldName));
                 break;
             case InputEditor.Given:
                 foreach (var (field, term) in value.AsObject())
                 {
-                    await hand.ToAsync(label);
-                    await hand.ChooseFromListAsync(field);
-                    await TermAsync(term!, (await hand.HereAsync()).Name.Split(": cách tính")[0]);
+                    await keyboard.ToAsync(label);
+                    await keyboard.ChooseFromListAsync(field);
+                    await TermAsync(term!, (await keyboard.HereAsync()).Name.Split(": cách tính")[0]);
                 }
                 break;
             case InputEditor.Json when input.Input.Property is "neutral" or "question":
@@ -409,15 +416,15 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         }
     }
 
-    /// <summary>Rows that the kind describes. The id of a named one follows its words until it is typed.</summary>
+    /// <summary>Adds the rows of a list. A named row derives its id from its name until an id is typed.</summary>
     private async Task ListAsync(BlueprintInput list, BlueprintStep step)
     {
-        await hand.ToAsync("Thêm dòng");
+        await keyboard.ToAsync("Thêm dòng");
         foreach (var row in list.Value.AsArray())
         {
-            await hand.PressAsync("Control+Enter");
+            await keyboard.PressAsync("Control+Enter");
             if (list.Input.IsNamed)
-                await PairAsync("Tên", row!.AsObject());
+                await FillBothLanguagesAsync("Tên", row!.AsObject());
             await PartsAsync(list, row!, step);
             if (list.Input.IsNamed)
                 await FillAsync("Mã", row!["id"]);
@@ -425,19 +432,21 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         }
     }
 
-    private async Task PartsAsync(BlueprintInput owner, JsonNode one, BlueprintStep step)
+    private async Task PartsAsync(BlueprintInput owner, JsonNode item, BlueprintStep step)
     {
-        foreach (var part in owner.PartsOf(one))
+        foreach (var part in owner.PartsOf(item))
             await InputAsync(part, step);
     }
 
-    /// <summary>Comes to a property; the section one stands at may have its name.</summary>
-    private async Task<Stop> InsideAsync(string label) =>
-        (await hand.HereAsync()).Kind == "summary" ? await hand.NextAsync(label) : await hand.ToAsync(label);
+    /// <summary>Focuses a property, skipping a section header that has the same name.</summary>
+    private async Task<Stop> FocusPropertyAsync(string label) =>
+        (await keyboard.HereAsync()).Kind == "summary"
+            ? await keyboard.NextAsync(label)
+            : await keyboard.ToAsync(label);
 
-    private Task WhoIsAsync(JsonNode? who) => RowsInsideAsync("Thêm chức danh", who, OneWhoAsync);
+    private Task AddAssigneesAsync(JsonNode? who) => AddNestedRowsAsync("Thêm chức danh", who, FillAssigneeAsync);
 
-    private async Task OneWhoAsync(JsonObject who)
+    private async Task FillAssigneeAsync(JsonObject who)
     {
         if (who["person"] is { } person)
         {
@@ -448,18 +457,18 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("Chức danh", who["role"]);
         await SelectAsync("Ở", who["of"]);
         if (who["when"] is not null)
-            await MoreAsync("Thêm cho chức danh này");
+            await ExpandAsync("Thêm cho chức danh này");
         await ConditionAsync("Chỉ khi", who["when"]);
     }
 
     private async Task FieldAsync(JsonObject field)
     {
-        await PairAsync("Tên trường", field);
+        await FillBothLanguagesAsync("Tên trường", field);
         await SelectAsync("Kiểu", field["type"]);
         await TickAsync("Bắt buộc", field["required"] ?? false);
-        await RowsInsideAsync("Thêm lựa chọn", field["options"], async option =>
+        await AddNestedRowsAsync("Thêm lựa chọn", field["options"], async option =>
         {
-            await PairAsync("Tên lựa chọn", option);
+            await FillBothLanguagesAsync("Tên lựa chọn", option);
             await FillAsync("Mã", option["id"]);
         });
         await SelectAsync("Lấy danh sách từ", field["optionsFrom"]);
@@ -471,8 +480,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             field["minItems"]
         );
         await FillAsync("Nhiều nhất", field["maxItems"]);
-        await RowsInsideAsync("Thêm cột", field["fields"], FieldAsync);
-        await MoreAsync("Thêm cho trường này");
+        await AddNestedRowsAsync("Thêm cột", field["fields"], FieldAsync);
+        await ExpandAsync("Thêm cho trường này");
         await TickAsync("Điều chính: hiện đầu tiên cho người quyết định", field["key"]);
         await TextAsync("Giải thích dưới tên trường", field["help"]);
         await TickAsync(
@@ -503,8 +512,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         var all = bounds as JsonArray ?? [bounds.DeepClone()];
         for (var index = 0; index < all.Count; index++)
         {
-            await hand.ToAsync($"{label}: thêm giới hạn");
-            await hand.PressAsync("Enter");
+            await keyboard.ToAsync($"{label}: thêm giới hạn");
+            await keyboard.PressAsync("Enter");
             await TermAsync(all[index]!, $"{label} ({index + 1})");
         }
     }
@@ -514,40 +523,40 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         for (var index = 0; index < outcomes.Count; index++)
         {
             var outcome = outcomes[index]!.AsObject();
-            // a new step has the outcomes of its kind; those that are drawn take their place
-            var there = step.Kind.DrawsOutcomes
+            // a new step has default outcomes, which the blueprint's outcomes replace
+            var defaultOutcome = step.Kind.DrawsOutcomes
                 ? step.Kind.Outcomes.ElementAtOrDefault(index)
-                : step.Kind.Outcomes.Single(each => each.Id == outcome["id"]!.GetValue<string>());
-            if (there is null)
-                await hand.PressAsync("Control+Enter");
+                : step.Kind.Outcomes.Single(kindOutcome => kindOutcome.Id == outcome["id"]!.GetValue<string>());
+            if (defaultOutcome is null)
+                await keyboard.PressAsync("Control+Enter");
             else
             {
-                await hand.NextAsync(there.Label.Vi);
-                await hand.PressAsync("Enter");
+                await keyboard.NextAsync(defaultOutcome.Label.Vi);
+                await keyboard.PressAsync("Enter");
             }
-            await OutcomeAsync(outcome, step, there);
+            await OutcomeAsync(outcome, step, defaultOutcome);
             await CloseRowAsync();
         }
         if (!step.Kind.DrawsOutcomes || outcomes.Count >= step.Kind.Outcomes.Length)
             return;
-        await hand.PressAsync("ArrowDown");
-        for (var left = outcomes.Count; left < step.Kind.Outcomes.Length; left++)
-            await hand.PressAsync("Delete");
+        await keyboard.PressAsync("ArrowDown");
+        for (var index = outcomes.Count; index < step.Kind.Outcomes.Length; index++)
+            await keyboard.PressAsync("Delete");
     }
 
-    /// <param name="given">what a new step says in its place: it is taken away where it is not drawn</param>
-    private async Task OutcomeAsync(JsonObject outcome, BlueprintStep step, Outcome? given)
+    /// <param name="defaultOutcome">the outcome being replaced; flags that the blueprint lacks are cleared</param>
+    private async Task OutcomeAsync(JsonObject outcome, BlueprintStep step, Outcome? defaultOutcome)
     {
-        await hand.ToAsync("Tên kết quả");
-        await PairAsync("Tên kết quả", outcome);
+        await keyboard.ToAsync("Tên kết quả");
+        await FillBothLanguagesAsync("Tên kết quả", outcome);
         await TextAsync("Hệ quả, nói với người chọn", outcome["consequence"]);
-        await SeveralAsync("Trả về bước", outcome["returnsTo"]);
-        await TickAsync("Phải ghi ý kiến", Drawn("commentRequired", given?.CommentRequired));
-        await MoreAsync("Thêm cho kết quả này");
-        await TickAsync("Yêu cầu bổ sung, xong quay thẳng về đây", Drawn("supplement", given?.Supplement));
+        await PickManyAsync("Trả về bước", outcome["returnsTo"]);
+        await TickAsync("Phải ghi ý kiến", FlagValue("commentRequired", defaultOutcome?.CommentRequired));
+        await ExpandAsync("Thêm cho kết quả này");
+        await TickAsync("Yêu cầu bổ sung, xong quay thẳng về đây", FlagValue("supplement", defaultOutcome?.Supplement));
         await TickAsync("Không cần điền hết biểu mẫu", outcome["unfinished"]);
         await TickAsync("Hỏi lại một lần trước khi thực hiện", outcome["final"]);
-        await ManyAsync(Strings(outcome["lapse"]).Select(PaperName));
+        await TickAllAsync(Strings(outcome["lapse"]).Select(PaperName));
         await ConditionAsync("Chỉ cho chọn khi", outcome["when"]);
         await TextAsync("Câu nói khi chưa chọn được", outcome["otherwise"]);
         await FillAsync("Mã mẫu văn bản gửi kèm", outcome["document"]);
@@ -561,26 +570,26 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         if (step.Kind.DrawsOutcomes)
             await FillAsync("Mã kết quả", outcome["id"]);
 
-        JsonNode? Drawn(string name, bool? isGiven) =>
-            outcome[name] ?? (step.Kind.DrawsOutcomes && isGiven == true ? JsonValue.Create(false) : null);
+        JsonNode? FlagValue(string name, bool? isOnByDefault) =>
+            outcome[name] ?? (step.Kind.DrawsOutcomes && isOnByDefault == true ? JsonValue.Create(false) : null);
     }
 
-    private async Task CheckAsync(JsonObject check, BlueprintStep step)
+    private async Task FillCheckAsync(JsonObject check, BlueprintStep step)
     {
         var wanted = Strings(check["outcomes"]).ToList();
-        // the first outcome is ticked in a new one
+        // a new check has the first outcome ticked
         foreach (
-            var outcome in step["outcomes"]?.AsArray().Select(each => each!["id"]!.GetValue<string>())
-                ?? step.Kind.Outcomes.Select(each => each.Id)
+            var outcome in step["outcomes"]?.AsArray().Select(option => option!["id"]!.GetValue<string>())
+                ?? step.Kind.Outcomes.Select(option => option.Id)
         )
             if (
                 wanted.Contains(outcome)
                 || outcome == (step["outcomes"]?[0]!["id"]!.GetValue<string>() ?? step.Kind.Outcomes[0].Id)
             )
                 await TickAsync(step.WordsOf(outcome), wanted.Contains(outcome));
-        await hand.ToAsync("Dạng điều kiện");
+        await keyboard.ToAsync("Dạng điều kiện");
         await ConditionAsync(check["that"]!.AsObject());
-        await PairAsync("Câu nói khi không đạt", check);
+        await FillBothLanguagesAsync("Câu nói khi không đạt", check);
         await FillAsync("Hiện ở trường", check["path"]);
         await FillAsync("Mã", check["id"]);
     }
@@ -591,7 +600,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("Thay đổi", effect["kind"]);
         var kind = (await Vocabulary.Value)["effects"]!
             .AsArray()
-            .Single(each => each!["kind"]!.GetValue<string>() == effect["kind"]!.GetValue<string>())!;
+            .Single(effectKind => effectKind!["kind"]!.GetValue<string>() == effect["kind"]!.GetValue<string>())!;
         foreach (var value in kind["values"]!.AsArray())
             await TermFieldAsync(value!["label"]!["vi"]!.GetValue<string>(), effect[value["name"]!.GetValue<string>()]);
         await ConditionAsync("Chỉ khi", effect["when"]);
@@ -599,24 +608,24 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task DeadlineAsync(JsonObject deadline)
     {
-        await hand.ToAsync("Theo quy định hoặc đến một ngày");
-        await hand.PressAsync("Enter");
+        await keyboard.ToAsync("Theo quy định hoặc đến một ngày");
+        await keyboard.PressAsync("Enter");
         if (deadline["due"] is { } due)
         {
-            await hand.SelectAsync("due");
-            await hand.ToAsync("Ngày đến hạn: cách tính");
+            await keyboard.SelectAsync("due");
+            await keyboard.ToAsync("Ngày đến hạn: cách tính");
             await TermAsync(due, "Ngày đến hạn");
         }
         else
         {
             await RuleAsync("Thời gian", deadline["rule"]);
             await TermFieldAsync("Tính từ", deadline["from"]);
-            await RowsInsideAsync("Thêm trường hợp", deadline["when"], async each =>
+            await AddNestedRowsAsync("Thêm trường hợp", deadline["when"], async alternative =>
             {
-                await hand.ToAsync("Dạng điều kiện");
-                await ConditionAsync(each["when"]!.AsObject());
-                await hand.ToAsync("Tính từ: cách tính");
-                await TermAsync(each["from"]!, "Tính từ");
+                await keyboard.ToAsync("Dạng điều kiện");
+                await ConditionAsync(alternative["when"]!.AsObject());
+                await keyboard.ToAsync("Tính từ: cách tính");
+                await TermAsync(alternative["from"]!, "Tính từ");
             });
         }
         await TickAsync("Thời hạn pháp định", deadline["statutory"]);
@@ -633,7 +642,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await PathAsync("Các dòng trả lời của bước này", reminder["answers"]);
         await FillAsync("Trường chỉ dòng được hỏi", reminder["key"]);
         await FillAsync("Đã trả lời khi có trường", reminder["answered"]);
-        await WhoIsAsync(reminder["to"]);
+        await AddAssigneesAsync(reminder["to"]);
         await MailAsync(reminder["mail"]!.AsObject());
         await FillAsync("Mã", reminder["id"]);
     }
@@ -647,28 +656,28 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     private async Task DocumentAsync(JsonObject document)
     {
         await SelectAsync("Soạn văn bản tại đây", "");
-        await PairAsync("Tên văn bản", document);
+        await FillBothLanguagesAsync("Tên văn bản", document);
         await FillAsync("Mẫu số", document["code"]);
         await FillAsync("Ký hiệu", document["series"] ?? "");
         await SelectAsync("Nơi ban hành", document["issuer"]);
         await SelectAsync("Mỗi dòng một văn bản", document["rows"]);
         await SelectAsync("Số lấy từ trường", document["numberField"]);
         await SelectAsync("Ngày lấy từ trường", document["dateField"]);
-        await PrintedAsync(document);
+        await FillPrintSettingsAsync(document);
     }
 
-    private async Task PrintedAsync(JsonObject paper)
+    private async Task FillPrintSettingsAsync(JsonObject paper)
     {
         await SelectAsync("Mẫu trình bày", paper["template"]);
         await SelectAsync("Ký thừa lệnh (T/L)", paper["signs"]);
-        await SeveralAsync("Căn cứ nêu trong văn bản", paper["grounds"]);
+        await PickManyAsync("Căn cứ nêu trong văn bản", paper["grounds"]);
     }
 
-    private Task CasesAsync(JsonArray cases, BlueprintStep step) => RowsAsync(cases, async each =>
+    private Task CasesAsync(JsonArray cases, BlueprintStep step) => AddRowsAsync(cases, async switchCase =>
         {
-            await WayAsync(each["label"]!.GetValue<string>(), step);
-            await hand.ToAsync("Dạng điều kiện");
-            await ConditionAsync(each["condition"]!["value"]!.AsObject());
+            await NameBranchAsync(switchCase["label"]!.GetValue<string>(), step);
+            await keyboard.ToAsync("Dạng điều kiện");
+            await ConditionAsync(switchCase["condition"]!["value"]!.AsObject());
         });
 
     private async Task BranchesAsync(JsonArray branches, BlueprintStep step)
@@ -679,47 +688,47 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         {
             if (index < first.Length)
             {
-                await hand.ToAsync(first[index]);
-                await hand.PressAsync("Enter");
+                await keyboard.ToAsync(first[index]);
+                await keyboard.PressAsync("Enter");
             }
             else
-                await hand.PressAsync("Control+Enter");
-            await WayAsync(branches[index]!.GetValue<string>(), step);
+                await keyboard.PressAsync("Control+Enter");
+            await NameBranchAsync(branches[index]!.GetValue<string>(), step);
             await CloseRowAsync();
         }
     }
 
-    /// <summary>The name of a way on the flowchart, and its id.</summary>
-    private async Task WayAsync(string id, BlueprintStep step)
+    /// <summary>Enters the id and the label of a path.</summary>
+    private async Task NameBranchAsync(string id, BlueprintStep step)
     {
-        await hand.ToAsync("Mã lối đi");
-        await hand.TypeAsync(id);
-        await hand.BackToAsync("Tên trên sơ đồ – tiếng Anh");
-        await hand.TypeAsync(step.Ports[id]?["en"]?.GetValue<string>() ?? "");
-        await hand.BackToAsync("Tên trên sơ đồ");
-        await hand.TypeAsync(step.Ports[id]?["vi"]?.GetValue<string>() ?? "");
+        await keyboard.ToAsync("Mã lối đi");
+        await keyboard.TypeAsync(id);
+        await keyboard.BackToAsync("Tên trên sơ đồ – tiếng Anh");
+        await keyboard.TypeAsync(step.Ports[id]?["en"]?.GetValue<string>() ?? "");
+        await keyboard.BackToAsync("Tên trên sơ đồ");
+        await keyboard.TypeAsync(step.Ports[id]?["vi"]?.GetValue<string>() ?? "");
     }
 
-    // conditions, values that are computed
+    // conditions and terms
 
     private async Task ConditionAsync(string label, JsonNode? condition)
     {
         if (condition is null)
             return;
-        await hand.ToAsync(label);
-        await hand.PressAsync("Enter");
+        await keyboard.ToAsync(label);
+        await keyboard.PressAsync("Enter");
         await ConditionAsync(condition.AsObject());
     }
 
-    /// <summary>Stands on the form of a condition that is empty as yet.</summary>
+    /// <summary>Fills in an empty condition whose type selector has the focus.</summary>
     private async Task ConditionAsync(JsonObject condition)
     {
-        (await hand.HereAsync()).Name.ShouldBe("Dạng điều kiện");
+        (await keyboard.HereAsync()).Name.ShouldBe("Dạng điều kiện");
         var form = ConditionForms.FirstOrDefault(condition.ContainsKey);
-        // what is drawn anew begins with one row
-        await hand.SelectAsync("row");
+        // reset the condition to a single row
+        await keyboard.SelectAsync("row");
         if (form is not null)
-            await hand.SelectAsync(form);
+            await keyboard.SelectAsync(form);
         switch (form)
         {
             case "all" or "any":
@@ -727,20 +736,20 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 for (var index = 0; index < parts.Count; index++)
                 {
                     if (index > 0)
-                        await hand.PressAsync("Enter");
+                        await keyboard.PressAsync("Enter");
                     else
-                        await hand.NextAsync("Dạng điều kiện");
+                        await keyboard.NextAsync("Dạng điều kiện");
                     await ConditionAsync(parts[index]!.AsObject());
-                    await hand.NextAsync("Thêm dòng");
+                    await keyboard.NextAsync("Thêm dòng");
                 }
                 break;
             case "not":
-                await hand.NextAsync("Dạng điều kiện");
+                await keyboard.NextAsync("Dạng điều kiện");
                 await ConditionAsync(condition["not"]!.AsObject());
                 break;
             case "each" or "some":
                 await PathAsync("Danh sách", condition[form]);
-                await hand.NextAsync("Dạng điều kiện");
+                await keyboard.NextAsync("Dạng điều kiện");
                 await ConditionAsync(condition["that"]!.AsObject());
                 break;
             default:
@@ -751,7 +760,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task RowAsync(JsonObject row)
     {
-        await hand.ToAsync("Trường: cách tính");
+        await keyboard.ToAsync("Trường: cách tính");
         await TermAsync(row["field"]!, "Trường");
         await SelectAsync("So sánh", row["op"]);
         switch (row["value"])
@@ -759,57 +768,57 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             case null:
                 break;
             case JsonObject computed:
-                await hand.ToAsync("So với quy định hoặc trường khác");
-                await hand.PressAsync("Enter");
-                await hand.BackToAsync("Giá trị: cách tính");
+                await keyboard.ToAsync("So với quy định hoặc trường khác");
+                await keyboard.PressAsync("Enter");
+                await keyboard.BackToAsync("Giá trị: cách tính");
                 await TermAsync(computed["field"] ?? computed, "Giá trị");
                 break;
-            case JsonArray several:
-                await SeveralAsync(row["field"]!.ToString(), several);
+            case JsonArray items:
+                await PickManyAsync(row["field"]!.ToString(), items);
                 break;
             case var value:
-                await hand.ToAsync("Giá trị");
+                await keyboard.ToAsync("Giá trị");
                 await LiteralAsync(value);
                 break;
         }
     }
 
-    private async Task SeveralAsync(string path, JsonArray values)
+    private async Task PickManyAsync(string path, JsonArray values)
     {
-        const string Typed = "Giá trị, cách nhau bằng dấu phẩy";
-        if ((await hand.HereAsync()).Ahead.Take(2).Contains(Typed))
-            await FillAsync(Typed, Listed(values));
+        const string ListLabel = "Giá trị, cách nhau bằng dấu phẩy";
+        if ((await keyboard.HereAsync()).Ahead.Take(2).Contains(ListLabel))
+            await FillAsync(ListLabel, CommaSeparated(values));
         else
-            await ManyAsync(Strings(values).Select(value => OptionWords(path, value)));
+            await TickAllAsync(Strings(values).Select(value => OptionLabel(path, value)));
     }
 
-    /// <summary>What a condition shows of an option of a field, or of an outcome.</summary>
-    private string OptionWords(string path, string option)
+    /// <summary>The label that a condition shows for a field's option or for an outcome.</summary>
+    private string OptionLabel(string path, string option)
     {
         var (step, field) = path.Split('.') is [var id, var named] ? (blueprint.Step(id), named) : (_step!, path);
         if (field == "outcome")
             return step.WordsOf(option);
-        var options = step["fields"]!.AsArray().Single(each => each!["id"]!.GetValue<string>() == field)![
+        var options = step["fields"]!.AsArray().Single(formField => formField!["id"]!.GetValue<string>() == field)![
             "options"
         ]!.AsArray();
-        return options.Single(each => each!["id"]!.GetValue<string>() == option)!["vi"]!.GetValue<string>();
+        return options.Single(choice => choice!["id"]!.GetValue<string>() == option)!["vi"]!.GetValue<string>();
     }
 
     private async Task TermFieldAsync(string label, JsonNode? term)
     {
         if (term is null)
             return;
-        await hand.ToAsync(label);
-        await hand.PressAsync("Enter");
+        await keyboard.ToAsync(label);
+        await keyboard.PressAsync("Enter");
         await TermAsync(term, label);
     }
 
-    /// <summary>Stands on how a value comes about.</summary>
+    /// <summary>Fills in a term whose operator selector has the focus.</summary>
     private async Task TermAsync(JsonNode term, string label)
     {
-        (await hand.HereAsync()).Name.ShouldBe($"{label}: cách tính");
-        var form = (term as JsonObject)?.Select(each => each.Key).Single();
-        await hand.SelectAsync(form ?? "path");
+        (await keyboard.HereAsync()).Name.ShouldBe($"{label}: cách tính");
+        var form = (term as JsonObject)?.Select(property => property.Key).Single();
+        await keyboard.SelectAsync(form ?? "path");
         var value = form is null ? term : term[form]!;
         switch (form)
         {
@@ -817,7 +826,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await PathAsync(label, term);
                 break;
             case "value":
-                await hand.PressAsync("Tab");
+                await keyboard.PressAsync("Tab");
                 await LiteralAsync(value);
                 break;
             case "rule":
@@ -827,20 +836,20 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await PathAsync(label, value);
                 break;
             case "minus" or "lastWorkingDayOnOrBefore":
-                await hand.PressAsync("Tab");
+                await keyboard.PressAsync("Tab");
                 await TermAsync(value, label);
                 break;
             default:
                 var parts = value.AsArray();
-                var drawn = form.StartsWith("add", StringComparison.Ordinal) || form == "monthsBetween" ? 2 : 1;
+                var initialCount = form.StartsWith("add", StringComparison.Ordinal) || form == "monthsBetween" ? 2 : 1;
                 for (var index = 0; index < parts.Count; index++)
                 {
-                    if (index < drawn)
-                        await hand.ToAsync($"{label}, phần {index + 1}: cách tính");
+                    if (index < initialCount)
+                        await keyboard.ToAsync($"{label}, phần {index + 1}: cách tính");
                     else
                     {
-                        await hand.ToAsync("Thêm phần");
-                        await hand.PressAsync("Enter");
+                        await keyboard.ToAsync("Thêm phần");
+                        await keyboard.PressAsync("Enter");
                     }
                     await TermAsync(parts[index]!, $"{label}, phần {index + 1}");
                 }
@@ -850,10 +859,10 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task LiteralAsync(JsonNode value)
     {
-        if ((await hand.HereAsync()).Kind == "select")
-            await hand.SelectAsync(value.ToString());
+        if ((await keyboard.HereAsync()).Kind == "select")
+            await keyboard.SelectAsync(value.ToString());
         else
-            await hand.TypeAsync(value.ToString());
+            await keyboard.TypeAsync(value.ToString());
     }
 
     // single controls
@@ -862,10 +871,10 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     {
         if (value is null)
             return;
-        await hand.TypeAsync(value.ToString(), await hand.ToAsync(label));
+        await keyboard.TypeAsync(value.ToString(), await keyboard.ToAsync(label));
     }
 
-    private async Task PairAsync(string label, JsonObject words)
+    private async Task FillBothLanguagesAsync(string label, JsonObject words)
     {
         await FillAsync(label, words["vi"]);
         await FillAsync($"{label} – tiếng Anh", words["en"]);
@@ -874,24 +883,24 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     private async Task TextAsync(string label, JsonNode? words)
     {
         if (words is not null)
-            await PairAsync(label, words.AsObject());
+            await FillBothLanguagesAsync(label, words.AsObject());
     }
 
     private async Task SelectAsync(string label, JsonNode? value)
     {
         if (value is null)
             return;
-        await hand.SelectAsync(value.ToString(), await hand.ToAsync(label));
+        await keyboard.SelectAsync(value.ToString(), await keyboard.ToAsync(label));
     }
 
     private async Task TickAsync(string label, JsonNode? value)
     {
         if (value is null)
             return;
-        await hand.TickAsync(value.GetValue<bool>(), await hand.ToAsync(label));
+        await keyboard.TickAsync(value.GetValue<bool>(), await keyboard.ToAsync(label));
     }
 
-    private async Task ManyAsync(IEnumerable<string> labels)
+    private async Task TickAllAsync(IEnumerable<string> labels)
     {
         foreach (var label in labels)
             await TickAsync(label, true);
@@ -901,8 +910,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     {
         if (path is null)
             return;
-        await hand.ToAsync(label);
-        await hand.ChooseFromListAsync(path.ToString());
+        await keyboard.ToAsync(label);
+        await keyboard.ChooseFromListAsync(path.ToString());
     }
 
     private Task RuleAsync(string label, JsonNode? rule) => PathAsync(label, rule);
@@ -919,102 +928,104 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             await FillAsync(label, basis);
             return;
         }
-        await hand.ToAsync("Chọn từ các quy định");
-        await hand.PressAsync("Enter");
-        await hand.BackToAsync(label);
-        await hand.ChooseFromListAsync(basis.ToString());
+        await keyboard.ToAsync("Chọn từ các quy định");
+        await keyboard.PressAsync("Enter");
+        await keyboard.BackToAsync(label);
+        await keyboard.ChooseFromListAsync(basis.ToString());
     }
 
-    /// <summary>One, or several one after another while the list stays.</summary>
-    private async Task SeveralAsync(string label, JsonNode? ids)
+    /// <summary>Picks one or more ids, then closes the list if it is still open.</summary>
+    private async Task PickManyAsync(string label, JsonNode? ids)
     {
         if (ids is null)
             return;
-        await hand.ToAsync(label);
-        await hand.PressAsync("Enter");
-        foreach (var id in ids is JsonArray several ? Strings(several) : [ids.ToString()])
-            await hand.PickAsync(id);
-        if ((await hand.HereAsync()).Kind == "input")
-            await hand.PressAsync("Escape");
+        await keyboard.ToAsync(label);
+        await keyboard.PressAsync("Enter");
+        foreach (var id in ids is JsonArray items ? Strings(items) : [ids.ToString()])
+            await keyboard.PickAsync(id);
+        if ((await keyboard.HereAsync()).Kind == "input")
+            await keyboard.PressAsync("Escape");
     }
 
     // sections and lists
 
     private async Task SectionAsync(string title, Func<Task> fill)
     {
-        var section = await hand.ToAsync(title);
+        var section = await keyboard.ToAsync(title);
         // an open section may hold a field of the same name
         if (section.Kind != "summary")
         {
-            await hand.PressAsync("Escape");
-            section = await hand.HereAsync();
+            await keyboard.PressAsync("Escape");
+            section = await keyboard.HereAsync();
         }
         if (!section.Open)
-            await hand.PressAsync("Enter");
+            await keyboard.PressAsync("Enter");
         await fill();
         for (
-            var rooms = 0;
-            (await hand.HereAsync()) is var here && (here.Kind != "summary" || here.Name != title);
-            rooms++
+            var presses = 0;
+            (await keyboard.HereAsync()) is var focus && (focus.Kind != "summary" || focus.Name != title);
+            presses++
         )
         {
-            rooms.ShouldBeLessThan(8, $"Escape does not lead to “{title}”, but to “{here.Name}”");
-            await hand.PressAsync("Escape");
+            presses.ShouldBeLessThan(8, $"Escape does not lead to “{title}”, but to “{focus.Name}”");
+            await keyboard.PressAsync("Escape");
         }
     }
 
-    private async Task MoreAsync(string title)
+    private async Task ExpandAsync(string title)
     {
-        if (!(await hand.ToAsync(title)).Open)
-            await hand.PressAsync("Enter");
+        if (!(await keyboard.ToAsync(title)).Open)
+            await keyboard.PressAsync("Enter");
     }
 
-    /// <summary>The list of the section one stands at.</summary>
-    private async Task RowsAsync(JsonNode rows, Func<JsonObject, Task> fill)
+    /// <summary>Adds rows to the list in the current section.</summary>
+    private async Task AddRowsAsync(JsonNode rows, Func<JsonObject, Task> fill)
     {
         foreach (var row in rows.AsArray())
         {
-            await hand.PressAsync("Control+Enter");
+            await keyboard.PressAsync("Control+Enter");
             await fill(row!.AsObject());
         }
     }
 
-    /// <summary>A list inside a row of another.</summary>
-    private async Task RowsInsideAsync(string add, JsonNode? rows, Func<JsonObject, Task> fill)
+    /// <summary>Adds rows to a list inside another list's row.</summary>
+    private async Task AddNestedRowsAsync(string add, JsonNode? rows, Func<JsonObject, Task> fill)
     {
         if (rows is null || rows.AsArray().Count == 0)
             return;
-        await hand.ToAsync(add);
-        await hand.PressAsync("Enter");
+        await keyboard.ToAsync(add);
+        await keyboard.PressAsync("Enter");
         var first = true;
         foreach (var row in rows.AsArray())
         {
             if (!first)
-                await hand.PressAsync("Control+Enter");
+                await keyboard.PressAsync("Control+Enter");
             first = false;
             await fill(row!.AsObject());
         }
         await CloseRowAsync();
     }
 
-    /// <summary>Out of whatever is open in a row, to its head.</summary>
+    /// <summary>Presses Escape until the row's header has the focus.</summary>
     private async Task CloseRowAsync()
     {
-        do await hand.PressAsync("Escape");
-        while (!(await hand.HereAsync()).Head);
+        do await keyboard.PressAsync("Escape");
+        while (!(await keyboard.HereAsync()).Head);
     }
 
     private Lazy<Task<JsonNode>> Vocabulary { get; } =
         new(async () =>
-            JsonNode.Parse(await (await hand.Page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).TextAsync())!
+            JsonNode.Parse(
+                await (await keyboard.Page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).TextAsync()
+            )!
         );
 
     private static IEnumerable<string> Strings(JsonNode? value) =>
-        value is null ? [] : value.AsArray().Select(each => each!.GetValue<string>());
+        value is null ? [] : value.AsArray().Select(item => item!.GetValue<string>());
 
-    private static JsonNode? Listed(JsonNode? value) =>
+    private static JsonNode? CommaSeparated(JsonNode? value) =>
         value is null ? null : JsonValue.Create(string.Join(", ", Strings(value)));
 
-    private static string Spaced(string camel) =>
+    private static string SplitCamelCase(string camel) =>
         string.Concat(camel.Select(letter => char.IsUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : $"{letter}"));
 }

@@ -4,16 +4,16 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Designer;
 
 /// <summary>
-/// A person without a mouse: keys, and what a screen reader says of where he stands. Nothing is focused, filled or clicked by script; scripts only listen.
+/// A user with a keyboard and a screen reader. Scripts only read the page: they never focus, fill or click.
 /// </summary>
 internal sealed class KeyboardHand(IPage page)
 {
-    /// <summary>Further than this one asks for the place by name (Ctrl+G) instead of pressing Tab.</summary>
+    /// <summary>A control that is further away is reached with Ctrl+G instead of Tab.</summary>
     private const int TabsAhead = 9,
         TabsBack = 5;
 
-    /// <summary>What has the focus, and what Tab would come to, ahead and behind, as a screen reader names it.</summary>
-    private const string Listen = """
+    /// <summary>Describes the focused control and its neighbours in tab order, by their accessible names.</summary>
+    private const string DescribeFocusScript = """
         () => {
           const words = element => element?.textContent.trim().replace(/\s+/g, ' ') ?? '';
           const called = control => control.getAttribute('aria-label') ?? (words(control.querySelector('.section-title, .item-words > span:first-child') ?? control.labels?.[0]) || words(control));
@@ -33,7 +33,7 @@ internal sealed class KeyboardHand(IPage page)
     public IPage Page => page;
 
     public async Task<Stop> HereAsync() =>
-        (await page.EvaluateAsync<JsonElement>(Listen)).Deserialize<Stop>(JsonSerializerOptions.Web)!;
+        (await page.EvaluateAsync<JsonElement>(DescribeFocusScript)).Deserialize<Stop>(JsonSerializerOptions.Web)!;
 
     public async Task PressAsync(params string[] keys)
     {
@@ -41,53 +41,53 @@ internal sealed class KeyboardHand(IPage page)
             await page.Keyboard.PressAsync(key);
     }
 
-    /// <summary>Words into the field that has the focus, in place of what stands there.</summary>
-    public async Task TypeAsync(string words, Stop? at = null)
+    /// <summary>Replaces the text of the focused field.</summary>
+    public async Task TypeAsync(string text, Stop? knownFocus = null)
     {
-        var here = at ?? await HereAsync();
-        here.Kind.ShouldBeOneOf("input", "textarea");
-        if (here.Value == words)
+        var focus = knownFocus ?? await HereAsync();
+        focus.Kind.ShouldBeOneOf("input", "textarea");
+        if (focus.Value == text)
             return;
-        if (here.Type == "date")
+        if (focus.Type == "date")
         {
-            await TypeDateAsync(words);
+            await TypeDateAsync(text);
             return;
         }
-        if (here.Value != "")
+        if (focus.Value != "")
             await PressAsync("Control+a");
-        await page.Keyboard.InsertTextAsync(words);
+        await page.Keyboard.InsertTextAsync(text);
     }
 
-    /// <summary>A day into its three parts, in the order of the browser's language.</summary>
-    private async Task TypeDateAsync(string day)
+    /// <summary>Types a date in the order that the browser's locale expects.</summary>
+    private async Task TypeDateAsync(string isoDate)
     {
-        var year = day[..4];
-        var month = day[5..7];
-        var date = day[8..];
-        await page.Keyboard.TypeAsync(month + date + year);
-        if ((await HereAsync()).Value == day)
+        var year = isoDate[..4];
+        var month = isoDate[5..7];
+        var day = isoDate[8..];
+        await page.Keyboard.TypeAsync(month + day + year);
+        if ((await HereAsync()).Value == isoDate)
             return;
         await PressAsync("Shift+Tab", "Shift+Tab");
-        await page.Keyboard.TypeAsync(date + month + year);
-        (await HereAsync()).Value.ShouldBe(day);
+        await page.Keyboard.TypeAsync(day + month + year);
+        (await HereAsync()).Value.ShouldBe(isoDate);
     }
 
-    /// <summary>Comes to a control by its name: with Tab where it is near, else by asking for it.</summary>
+    /// <summary>Focuses a control by name: with Tab if it is near, otherwise with Ctrl+G.</summary>
     public async Task<Stop> ToAsync(string name)
     {
-        var here = await HereAsync();
-        return here.Name == name || (here.Kind == "button" && Named(here.Name, name))
-            ? here
-            : await NextAsync(name, here);
+        var focus = await HereAsync();
+        return focus.Name == name || (focus.Kind == "button" && MatchesName(focus.Name, name))
+            ? focus
+            : await NextAsync(name, focus);
     }
 
-    /// <summary>Comes to the next control of that name, where the one that has the focus has it too.</summary>
+    /// <summary>Focuses the next control with this name, even if the current one has it too.</summary>
     public async Task<Stop> NextAsync(string name) => await NextAsync(name, await HereAsync());
 
-    private async Task<Stop> NextAsync(string name, Stop here)
+    private async Task<Stop> NextAsync(string name, Stop focus)
     {
-        var ahead = here.Ahead.FindIndex(each => Named(each, name));
-        var behind = here.Behind.FindIndex(each => Named(each, name));
+        var ahead = focus.Ahead.FindIndex(label => MatchesName(label, name));
+        var behind = focus.Behind.FindIndex(label => MatchesName(label, name));
         if (ahead >= 0 && ahead < TabsAhead)
             return await TabAsync("Tab", ahead + 1, name);
         if (ahead < 0 && behind >= 0 && behind < TabsBack)
@@ -95,78 +95,78 @@ internal sealed class KeyboardHand(IPage page)
         return await GoAsync(name);
     }
 
-    /// <summary>With Tab alone, however far it is, to what begins so: pages that know no names to ask for.</summary>
+    /// <summary>Presses Tab until a control's name starts with this text. Use it on pages without Ctrl+G.</summary>
     public async Task<Stop> TabToAsync(string name)
     {
         for (var stop = 0; stop < 80; stop++)
         {
             // a page may open with the focus on a group of buttons, whose text begins like its first button
-            if (await HereAsync() is { Kind: not "div" } here && here.Name.StartsWith(name, StringComparison.Ordinal))
-                return here;
+            if (await HereAsync() is { Kind: not "div" } focus && focus.Name.StartsWith(name, StringComparison.Ordinal))
+                return focus;
             await PressAsync("Tab");
         }
         throw new InvalidOperationException($"Tab does not come to “{name}”.");
     }
 
-    /// <summary>Back to a control one has passed.</summary>
+    /// <summary>Returns to an earlier control with Shift+Tab.</summary>
     public async Task<Stop> BackToAsync(string name)
     {
-        var here = await HereAsync();
-        var behind = here.Behind.FindIndex(each => Named(each, name));
+        var focus = await HereAsync();
+        var behind = focus.Behind.FindIndex(label => MatchesName(label, name));
         behind.ShouldBeGreaterThanOrEqualTo(
             0,
-            $"“{name}” is not behind “{here.Name}”, but {string.Join(" | ", here.Behind)}"
+            $"“{name}” is not behind “{focus.Name}”, but {string.Join(" | ", focus.Behind)}"
         );
         return await TabAsync("Shift+Tab", behind + 1, name);
     }
 
-    /// <summary>Asks for a part of the properties by its name.</summary>
+    /// <summary>Jumps to a property with Ctrl+G.</summary>
     public async Task<Stop> GoAsync(string name)
     {
         await PressAsync("Control+g");
         await PickAsync(name);
-        return AtName(await HereAsync(), name);
+        return ShouldHaveName(await HereAsync(), name);
     }
 
-    /// <summary>In a list to choose from: types and takes what comes first.</summary>
-    public async Task PickAsync(string words)
+    /// <summary>Searches the open picker and chooses the first match.</summary>
+    public async Task PickAsync(string text)
     {
         (await HereAsync()).Name.ShouldNotBe("", "no list to choose from has opened");
-        await page.Keyboard.InsertTextAsync(words);
+        await page.Keyboard.InsertTextAsync(text);
         await PressAsync("Enter");
     }
 
-    /// <summary>The list behind the control that has the focus: opens it, types and takes what comes first.</summary>
-    public async Task ChooseFromListAsync(string words)
+    /// <summary>Opens the picker of the focused button and chooses the first match.</summary>
+    public async Task ChooseFromListAsync(string text)
     {
         (await HereAsync()).Kind.ShouldBe("button");
         await PressAsync("Enter");
-        await PickAsync(words);
+        await PickAsync(text);
     }
 
-    /// <summary>One of the choices of the select that has the focus.</summary>
-    public async Task SelectAsync(string choice, Stop? at = null)
+    /// <summary>Chooses an option of the focused select.</summary>
+    public async Task SelectAsync(string choice, Stop? knownFocus = null)
     {
-        var here = at ?? await HereAsync();
-        here.Kind.ShouldBe("select", here.Name);
-        var wanted = here.Options.IndexOf(choice);
-        wanted.ShouldBeGreaterThanOrEqualTo(
+        var focus = knownFocus ?? await HereAsync();
+        focus.Kind.ShouldBe("select", focus.Name);
+        var targetIndex = focus.Options.IndexOf(choice);
+        targetIndex.ShouldBeGreaterThanOrEqualTo(
             0,
-            $"“{choice}” is not among the choices of “{here.Name}”: {string.Join(" | ", here.Options)}"
+            $"“{choice}” is not among the choices of “{focus.Name}”: {string.Join(" | ", focus.Options)}"
         );
-        if (wanted == here.Chosen)
+        if (targetIndex == focus.Chosen)
             return;
-        // the list is opened, so that passing a choice does not take it
+        // open the list first, or each arrow key would change the value
         await PressAsync("Space");
-        for (var step = here.Chosen; step != wanted; step += Math.Sign(wanted - here.Chosen))
-            await PressAsync(wanted > here.Chosen ? "ArrowDown" : "ArrowUp");
+        for (var step = focus.Chosen; step != targetIndex; step += Math.Sign(targetIndex - focus.Chosen))
+            await PressAsync(targetIndex > focus.Chosen ? "ArrowDown" : "ArrowUp");
         await PressAsync("Enter");
-        (await HereAsync()).Value.ShouldBe(choice, here.Name);
+        (await HereAsync()).Value.ShouldBe(choice, focus.Name);
     }
 
-    public async Task TickAsync(bool on, Stop? at = null)
+    public async Task TickAsync(bool on, Stop? knownFocus = null)
     {
-        if ((at ?? await HereAsync()).On != on)
+        if ((knownFocus ?? await HereAsync()).On != on)
             await PressAsync("Space");
     }
 
@@ -175,27 +175,34 @@ internal sealed class KeyboardHand(IPage page)
         for (var stop = 0; stop < times; stop++)
             await PressAsync(key);
         // a date is three stops: day, month, year
-        var here = await HereAsync();
-        for (var more = 0; more < 6 && !Named(here.Name, name); more++, here = await HereAsync())
+        var focus = await HereAsync();
+        for (
+            var extraPresses = 0;
+            extraPresses < 6 && !MatchesName(focus.Name, name);
+            extraPresses++, focus = await HereAsync()
+        )
             await PressAsync(key);
-        return AtName(here, name);
+        return ShouldHaveName(focus, name);
     }
 
-    private static Stop AtName(Stop here, string name)
+    private static Stop ShouldHaveName(Stop focus, string name)
     {
-        Named(here.Name, name)
+        MatchesName(focus.Name, name)
             .ShouldBeTrue(
-                $"stands at “{here.Name}”, not at “{name}”; ahead: {string.Join(" | ", here.Ahead)}; behind: {string.Join(" | ", here.Behind)}"
+                $"stands at “{focus.Name}”, not at “{name}”; ahead: {string.Join(" | ", focus.Ahead)}; behind: {string.Join(" | ", focus.Behind)}"
             );
-        return here;
+        return focus;
     }
 
-    // a button says what it holds: "Rule: 10 working days"
-    private static bool Named(string called, string name) =>
-        called == name || called.StartsWith(name + ": ", StringComparison.Ordinal);
+    // a button's name includes its value: "Rule: 10 working days"
+    private static bool MatchesName(string label, string name) =>
+        label == name || label.StartsWith(name + ": ", StringComparison.Ordinal);
 }
 
-/// <summary>What has the focus, as a screen reader says it. <c>Head</c>: the head of a row of a list.</summary>
+/// <summary>
+/// The focused control. <c>Head</c> marks a list row's header, and <c>On</c> a ticked box. <c>Ahead</c> and
+/// <c>Behind</c> name its neighbours in tab order.
+/// </summary>
 internal sealed record Stop(
     string Name,
     string Kind,

@@ -7,15 +7,15 @@ namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
 [StartsFirst]
-public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClassFixture<DemoApp>
 {
     [Fact, Trait("part", "designer")]
     public async Task Every_kind_of_step_is_drawn_published_and_begun_with_the_keyboard_alone()
     {
-        var url = await shared.UrlAsync();
-        var small = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng bàn phím" };
-        await DrawAsync(url, small);
-        await BeginCaseAsync(url, small, "request", "opinion");
+        var url = await sharedDemo.UrlAsync();
+        var blueprint = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng bàn phím" };
+        await DrawAsync(url, blueprint);
+        await StartCaseAsync(url, blueprint, "request", "opinion");
     }
 
     [Fact, Trait("part", "drawing")]
@@ -25,148 +25,150 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFix
         await using var app = await DemoApp.StartAsync();
         var admission = Blueprint.Of("admission") with { Name = "Kết nạp, vẽ bằng bàn phím" };
         await DrawAsync(app.Url, admission);
-        await BeginCaseAsync(app.Url, admission, "open-dossier", "application");
+        await StartCaseAsync(app.Url, admission, "open-dossier", "application");
         Console.WriteLine(
             $"the admission drawn and published with the keyboard alone: {watch.Elapsed.TotalSeconds:0} s"
         );
     }
 
-    /// <summary>From the list of procedures to the published version.</summary>
+    /// <summary>Creates, draws and publishes the procedure.</summary>
     private async Task DrawAsync(string url, Blueprint blueprint)
     {
-        var hand = await SignInAsync(url, Accounts.Administrator);
-        var drawer = new Drawer(hand.Page);
-        var keyboard = new KeyboardDrawer(hand, blueprint);
+        var keyboard = await SignInAsync(url, Accounts.Administrator);
+        var designer = new Drawer(keyboard.Page);
+        var builder = new KeyboardDrawer(keyboard, blueprint);
 
-        var id = await BeginAsync(hand, blueprint);
-        await hand.PressAsync("Control+2");
-        await keyboard.BeginProcedureAsync();
-        var drawn = await DrawStepsAsync(hand, keyboard, blueprint);
+        var id = await CreateProcedureAsync(keyboard, blueprint);
+        await keyboard.PressAsync("Control+2");
+        await builder.BeginProcedureAsync();
+        var drawnLines = await DrawStepsAsync(keyboard, builder, blueprint);
         foreach (var step in blueprint.Steps)
         {
-            var left = blueprint.Lines.Where(line => line.From == step.Id && !drawn.Contains(line)).ToList();
-            if (left.Count == 0)
+            var missingLines = blueprint
+                .Lines.Where(line => line.From == step.Id && !drawnLines.Contains(line))
+                .ToList();
+            if (missingLines.Count == 0)
                 continue;
-            await keyboard.StandOnAsync(step);
-            foreach (var line in left)
+            await builder.StandOnAsync(step);
+            foreach (var line in missingLines)
             {
-                await keyboard.ConnectAsync(line, line.To);
-                await SaysAsync(drawer.Page, $"Đã nối {step.Name} đến {blueprint.Step(line.To).Name}");
+                await builder.ConnectAsync(line, line.To);
+                await ShouldAnnounceAsync(designer.Page, $"Đã nối {step.Name} đến {blueprint.Step(line.To).Name}");
             }
         }
-        await keyboard.FinishProcedureAsync();
-        await keyboard.BackToDrawingAsync();
-        await keyboard.CommandAsync("Xếp lại vị trí cho Elsa Studio và BPMN");
-        await Assertions.Expect(drawer.Page.Locator(".designer > [aria-live]")).ToHaveTextAsync("Đã xếp lại vị trí");
-        await drawer.SavedAsync();
-        blueprint.Differences(await drawer.DraftAsync(id)).ShouldBeEmpty();
-        await hand.PressAsync("Control+m");
-        await Assertions.Expect(drawer.Page.Locator(".problems-bar")).Not.ToContainTextAsync("phải sửa");
-        await Assertions.Expect(drawer.Page.Locator(".problems-bar")).Not.ToContainTextAsync("Đang kiểm tra");
+        await builder.FinishProcedureAsync();
+        await builder.BackToDrawingAsync();
+        await builder.CommandAsync("Xếp lại vị trí cho Elsa Studio và BPMN");
+        await Assertions.Expect(designer.Page.Locator(".designer > [aria-live]")).ToHaveTextAsync("Đã xếp lại vị trí");
+        await designer.SavedAsync();
+        blueprint.Differences(await designer.DraftAsync(id)).ShouldBeEmpty();
+        await keyboard.PressAsync("Control+m");
+        await Assertions.Expect(designer.Page.Locator(".problems-bar")).Not.ToContainTextAsync("phải sửa");
+        await Assertions.Expect(designer.Page.Locator(".problems-bar")).Not.ToContainTextAsync("Đang kiểm tra");
 
-        await keyboard.CommandAsync("Công bố");
-        await Assertions.Expect(drawer.Page).ToHaveURLAsync(new Regex("/publish$"));
-        await Assertions.Expect(drawer.Page.GetByLabel("Lý do")).ToBeVisibleAsync();
-        await hand.TabToAsync("Lý do");
-        await hand.TypeAsync("Vẽ lại bằng bàn phím");
-        await hand.PressAsync("Tab", "Space", "Tab");
-        (await hand.HereAsync()).Name.ShouldBe("Công bố");
-        await hand.PressAsync("Enter");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
-        var published = await drawer.DraftAsync(id, "Published");
+        await builder.CommandAsync("Công bố");
+        await Assertions.Expect(designer.Page).ToHaveURLAsync(new Regex("/publish$"));
+        await Assertions.Expect(designer.Page.GetByLabel("Lý do")).ToBeVisibleAsync();
+        await keyboard.TabToAsync("Lý do");
+        await keyboard.TypeAsync("Vẽ lại bằng bàn phím");
+        await keyboard.PressAsync("Tab", "Space", "Tab");
+        (await keyboard.HereAsync()).Name.ShouldBe("Công bố");
+        await keyboard.PressAsync("Enter");
+        await Assertions.Expect(designer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
+        var published = await designer.DraftAsync(id, "Published");
         published.GetProperty("isPublished").GetBoolean().ShouldBeTrue();
         blueprint.Differences(published).ShouldBeEmpty();
     }
 
     private async Task<KeyboardHand> SignInAsync(string url, string user)
     {
-        var hand = new KeyboardHand(await browser.NewPageAsync(url));
-        await hand.Page.GotoAsync("/sign-in");
-        await hand.TypeAsync(user, await hand.TabToAsync("Tên đăng nhập"));
-        await hand.TypeAsync("demo", await hand.TabToAsync("Mật khẩu"));
-        await hand.PressAsync("Enter");
-        await Assertions.Expect(hand.Page).ToHaveURLAsync(new Regex("/(work|my-cell)$"));
-        return hand;
+        var keyboard = new KeyboardHand(await browser.NewPageAsync(url));
+        await keyboard.Page.GotoAsync("/sign-in");
+        await keyboard.TypeAsync(user, await keyboard.TabToAsync("Tên đăng nhập"));
+        await keyboard.TypeAsync("demo", await keyboard.TabToAsync("Mật khẩu"));
+        await keyboard.PressAsync("Enter");
+        await Assertions.Expect(keyboard.Page).ToHaveURLAsync(new Regex("/(work|my-cell)$"));
+        return keyboard;
     }
 
-    /// <summary>A cell's secretary opens a case of what was drawn and does its first step, without a mouse as well.</summary>
-    private async Task BeginCaseAsync(string url, Blueprint blueprint, string first, string next)
+    /// <summary>A cell secretary starts a case and completes its first step, also without a mouse.</summary>
+    private async Task StartCaseAsync(string url, Blueprint blueprint, string first, string next)
     {
-        var hand = await SignInAsync(url, Accounts.CellSecretary);
-        await FollowAsync(hand, "Có việc gì xảy ra?");
-        await hand.TabToAsync("Xem cả");
-        await hand.PressAsync("Enter");
-        await FollowAsync(hand, blueprint.Name);
-        await hand.TypeAsync("Người xin vào Đảng 118", await hand.TabToAsync("Họ và tên người xin vào Đảng"));
-        await hand.TypeAsync("10/03/1998", await hand.TabToAsync("Ngày sinh"));
-        await FollowAsync(hand, "Lập hồ sơ");
-        await FollowAsync(hand, "Điền mẫu");
-        await FollowAsync(hand, blueprint.Step(first).WordsOf("accept"));
+        var keyboard = await SignInAsync(url, Accounts.CellSecretary);
+        await FollowAsync(keyboard, "Có việc gì xảy ra?");
+        await keyboard.TabToAsync("Xem cả");
+        await keyboard.PressAsync("Enter");
+        await FollowAsync(keyboard, blueprint.Name);
+        await keyboard.TypeAsync("Người xin vào Đảng 118", await keyboard.TabToAsync("Họ và tên người xin vào Đảng"));
+        await keyboard.TypeAsync("10/03/1998", await keyboard.TabToAsync("Ngày sinh"));
+        await FollowAsync(keyboard, "Lập hồ sơ");
+        await FollowAsync(keyboard, "Điền mẫu");
+        await FollowAsync(keyboard, blueprint.Step(first).WordsOf("accept"));
         await Assertions
-            .Expect(hand.Page.GetByRole(AriaRole.Heading, new() { Name = blueprint.Step(next).Name }))
+            .Expect(keyboard.Page.GetByRole(AriaRole.Heading, new() { Name = blueprint.Step(next).Name }))
             .ToBeVisibleAsync();
     }
 
     /// <summary>Presses a link or a button and waits for the page it leads to.</summary>
-    private static async Task FollowAsync(KeyboardHand hand, string name)
+    private static async Task FollowAsync(KeyboardHand keyboard, string name)
     {
-        await hand.TabToAsync(name);
+        await keyboard.TabToAsync(name);
         var arrived = new TaskCompletionSource();
         void Arrive(object? _, IFrame frame)
         {
-            if (frame == hand.Page.MainFrame)
+            if (frame == keyboard.Page.MainFrame)
                 arrived.TrySetResult();
         }
-        hand.Page.FrameNavigated += Arrive;
-        await hand.PressAsync("Enter");
+        keyboard.Page.FrameNavigated += Arrive;
+        await keyboard.PressAsync("Enter");
         await arrived.Task.WaitAsync(TimeSpan.FromMinutes(1));
-        hand.Page.FrameNavigated -= Arrive;
-        await hand.Page.LoadedAsync();
+        keyboard.Page.FrameNavigated -= Arrive;
+        await keyboard.Page.LoadedAsync();
     }
 
-    /// <summary>From the list of procedures to the empty canvas; gives the procedure's id.</summary>
-    private static async Task<string> BeginAsync(KeyboardHand hand, Blueprint blueprint)
+    /// <summary>Creates an empty procedure and returns its id.</summary>
+    private static async Task<string> CreateProcedureAsync(KeyboardHand keyboard, Blueprint blueprint)
     {
-        await hand.Page.GotoAsync("/designer");
-        await hand.Page.Locator(".procedures").WaitForAsync();
-        await hand.TabToAsync("Quy trình mới");
-        await hand.PressAsync("Enter");
-        await hand.TypeAsync(blueprint.Name);
-        await hand.PressAsync("Enter");
-        await hand.Page.Locator(".designer").WaitForAsync();
-        return new Uri(hand.Page.Url).Segments[^1];
+        await keyboard.Page.GotoAsync("/designer");
+        await keyboard.Page.Locator(".procedures").WaitForAsync();
+        await keyboard.TabToAsync("Quy trình mới");
+        await keyboard.PressAsync("Enter");
+        await keyboard.TypeAsync(blueprint.Name);
+        await keyboard.PressAsync("Enter");
+        await keyboard.Page.Locator(".designer").WaitForAsync();
+        return new Uri(keyboard.Page.Url).Segments[^1];
     }
 
-    /// <summary>Step after step, each along the first way that leads to it; gives the lines drawn so.</summary>
+    /// <summary>Adds each step through its first incoming line, and returns those lines.</summary>
     private static async Task<HashSet<BlueprintLine>> DrawStepsAsync(
-        KeyboardHand hand,
-        KeyboardDrawer keyboard,
+        KeyboardHand keyboard,
+        KeyboardDrawer builder,
         Blueprint blueprint
     )
     {
-        var drawn = new HashSet<BlueprintLine>();
-        var there = new HashSet<string> { blueprint.Steps[0].Id };
+        var drawnLines = new HashSet<BlueprintLine>();
+        var drawnSteps = new HashSet<string> { blueprint.Steps[0].Id };
         foreach (var step in blueprint.Steps.Skip(1))
         {
-            var later = Later(blueprint, step);
-            var line = blueprint.Lines.First(each => each.To == step.Id && there.Contains(each.From));
-            await keyboard.StandOnAsync(blueprint.Step(line.From));
-            await keyboard.ConnectAsync(line, $"Bước mới: {step.Kind.Name.Vi}");
-            await SaysAsync(hand.Page, $"Đã thêm bước {step.Kind.Name.Vi}");
-            await keyboard.StepAsync(step, later);
-            await keyboard.BackToDrawingAsync();
-            drawn.Add(line);
-            there.Add(step.Id);
+            var laterSteps = StepIdsAfter(blueprint, step);
+            var line = blueprint.Lines.First(incoming => incoming.To == step.Id && drawnSteps.Contains(incoming.From));
+            await builder.StandOnAsync(blueprint.Step(line.From));
+            await builder.ConnectAsync(line, $"Bước mới: {step.Kind.Name.Vi}");
+            await ShouldAnnounceAsync(keyboard.Page, $"Đã thêm bước {step.Kind.Name.Vi}");
+            await builder.StepAsync(step, laterSteps);
+            await builder.BackToDrawingAsync();
+            drawnLines.Add(line);
+            drawnSteps.Add(step.Id);
         }
         foreach (var step in blueprint.Steps)
-            await keyboard.CompleteAsync(step, Later(blueprint, step));
-        return drawn;
+            await builder.CompleteAsync(step, StepIdsAfter(blueprint, step));
+        return drawnLines;
     }
 
-    private static HashSet<string> Later(Blueprint blueprint, BlueprintStep step) =>
-        [.. blueprint.Steps.SkipWhile(each => each != step).Skip(1).Select(each => each.Id)];
+    private static HashSet<string> StepIdsAfter(Blueprint blueprint, BlueprintStep step) =>
+        [.. blueprint.Steps.SkipWhile(candidate => candidate != step).Skip(1).Select(candidate => candidate.Id)];
 
-    /// <summary>What is spoken to who does not see the drawing.</summary>
-    private static async Task SaysAsync(IPage page, string words) =>
+    /// <summary>Checks the latest announcement for screen readers.</summary>
+    private static async Task ShouldAnnounceAsync(IPage page, string words) =>
         (await page.Locator(".designer > [aria-live]").TextContentAsync())!.TrimEnd('\u200b').ShouldBe(words);
 }

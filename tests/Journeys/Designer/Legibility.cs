@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Designer;
 /// <summary>Measures what the browser has drawn.</summary>
 internal static class Legibility
 {
-    /// <summary>The words that reach out of their card or chip, in the widest common font or in the tallest.</summary>
+    /// <summary>The labels that overflow their card or chip, in the widest common font or in the tallest.</summary>
     public static async Task<string[]> CutLabelsAsync(this IPage page)
     {
         var inWideFont = await OverflowingAsync(page);

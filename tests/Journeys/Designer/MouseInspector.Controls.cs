@@ -6,39 +6,39 @@ namespace Procedures.Journeys.Designer;
 // The simple controls. Each leaves its control alone if the blueprint has no value for it.
 internal sealed partial class MouseInspector
 {
-    private async Task TextAsync(string path, JsonNode? value)
+    private async Task FillTextAsync(string path, JsonNode? value)
     {
         if (value is not null)
-            await At(path).Locator("> :is(input, textarea)").FillAsync(Text(value));
+            await Control(path).Locator("> :is(input, textarea)").FillAsync(Text(value));
     }
 
     private async Task SelectAsync(string path, JsonNode? value)
     {
         if (value is not null)
-            await At(path).Locator("> select").SelectOptionAsync(Text(value));
+            await Control(path).Locator("> select").SelectOptionAsync(Text(value));
     }
 
-    private async Task CheckAsync(string path, JsonNode? value)
+    private async Task SetCheckedAsync(string path, JsonNode? value)
     {
         if (value is not null)
-            await At(path).Locator("input[type=checkbox]").SetCheckedAsync(value.GetValue<bool>());
+            await Control(path).Locator("input[type=checkbox]").SetCheckedAsync(value.GetValue<bool>());
     }
 
-    /// <summary>Words that stand as `vi` and `en` beside other properties.</summary>
-    private async Task PairAsync(string path, JsonObject words)
+    /// <summary>Fills in a text whose <c>vi</c> and <c>en</c> are among an object's other properties.</summary>
+    private async Task FillBothLanguagesAsync(string path, JsonObject words)
     {
-        await TextAsync($"{path}.vi", words["vi"]);
-        await TextAsync($"{path}.en", words["en"]);
+        await FillTextAsync($"{path}.vi", words["vi"]);
+        await FillTextAsync($"{path}.en", words["en"]);
     }
 
-    /// <summary>Words in an object of their own.</summary>
-    private async Task WordsAsync(string path, JsonNode? words)
+    /// <summary>Fills in a text that is its own <c>{vi, en}</c> object.</summary>
+    private async Task FillTextObjectAsync(string path, JsonNode? words)
     {
-        await TextAsync(path, words?["vi"]);
-        await TextAsync($"{path}.en", words?["en"]);
+        await FillTextAsync(path, words?["vi"]);
+        await FillTextAsync($"{path}.en", words?["en"]);
     }
 
-    private Task ManyAsync(string path, JsonNode? ids) => TickAsync(At(path), ids);
+    private Task TickAllAsync(string path, JsonNode? ids) => TickAsync(Control(path), ids);
 
     private static async Task TickAsync(ILocator group, JsonNode? ids)
     {
@@ -50,10 +50,10 @@ internal sealed partial class MouseInspector
     {
         if (!rules.Contains(Text(value)))
         {
-            await TextAsync(path, value);
+            await FillTextAsync(path, value);
             return;
         }
-        await At(path).Locator("xpath=following-sibling::button[1]").ClickAsync();
+        await Control(path).Locator("xpath=following-sibling::button[1]").ClickAsync();
         await RuleAsync(path, value);
     }
 
@@ -62,15 +62,15 @@ internal sealed partial class MouseInspector
     private async Task PathAsync(string path, JsonNode? value)
     {
         if (value is not null)
-            await PickPathAsync(At(path).Locator("> .row > button.pick"), Text(value));
+            await PickPathAsync(Control(path).Locator("> .row > button.pick"), Text(value));
     }
 
     private async Task PathsAsync(string path, JsonNode? values)
     {
         foreach (var (index, value) in (values?.AsArray() ?? []).Index())
         {
-            if (await At($"{path}[{index}]").CountAsync() == 0)
-                await At(path).Locator("> button.pick").ClickAsync();
+            if (await Control($"{path}[{index}]").CountAsync() == 0)
+                await Control(path).Locator("> button.pick").ClickAsync();
             await PathAsync($"{path}[{index}]", value);
         }
     }
@@ -78,15 +78,15 @@ internal sealed partial class MouseInspector
     private async Task StepAsync(string path, JsonNode? id)
     {
         if (id is not null)
-            await PickPathAsync(At(path).Locator("> .chips > button.pick"), Text(id));
+            await PickPathAsync(Control(path).Locator("> .chips > button.pick"), Text(id));
     }
 
-    /// <summary>One after another; the list stays until it is closed.</summary>
+    /// <summary>Picks several steps, then closes the picker.</summary>
     private async Task StepsAsync(string path, JsonNode? ids)
     {
         if (ids is null)
             return;
-        await At(path).Locator("> .chips > button.pick").ClickAsync();
+        await Control(path).Locator("> .chips > button.pick").ClickAsync();
         foreach (var id in ids as JsonArray ?? [ids.DeepClone()])
             await PickAsync(Text(id));
         await Picker.GetByRole(AriaRole.Button, new() { Name = "Đóng" }).ClickAsync();
@@ -98,13 +98,13 @@ internal sealed partial class MouseInspector
         await PickAsync(path);
     }
 
-    /// <summary>A known id stands first in the list. One that is not drawn yet is taken as it is typed.</summary>
+    /// <summary>Picks an existing id, or enters one that does not exist yet.</summary>
     private async Task PickAsync(string id)
     {
         await Picker.Locator("input").FillAsync(id);
-        var typed = Picker.GetByText("Dùng đúng như đã gõ");
-        if (await typed.CountAsync() > 0)
-            await typed.ClickAsync();
+        var useAsTyped = Picker.GetByText("Dùng đúng như đã gõ");
+        if (await useAsTyped.CountAsync() > 0)
+            await useAsTyped.ClickAsync();
         else
             await page.Keyboard.PressAsync("Enter");
     }

@@ -3,16 +3,16 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Designer;
 
-// What belongs to the procedure as a whole.
+// The procedure's own properties.
 internal sealed partial class MouseInspector
 {
     public async Task ProcedureAsync()
     {
         var procedure = blueprint.Procedure;
-        await TextAsync("description", blueprint.Description);
+        await FillTextAsync("description", blueprint.Description);
         foreach (var (name, words) in procedure["en"]!.AsObject())
-            await TextAsync($"en.{name}", words);
-        await TextAsync("prefix", procedure["prefix"]);
+            await FillTextAsync($"en.{name}", words);
+        await FillTextAsync("prefix", procedure["prefix"]);
         await SelectAsync("subject", procedure["subject"]);
         await SelectAsync("class", procedure["class"]);
         await SelectAsync("matter", procedure["matter"]);
@@ -21,10 +21,10 @@ internal sealed partial class MouseInspector
         await SelectAsync("topic", procedure["topic"]);
         await OpenAsync("details.section[data-path=\"start\"]");
         var start = procedure["start"]!;
-        await CheckAsync("start.single", start["single"]?.GetValue<bool>() == false);
-        await WhoAsync("start.who", start["who"]);
-        await ManyAsync("start.for", start["for"]);
-        await CheckAsync("start.byOrder", start["byOrder"]);
+        await SetCheckedAsync("start.single", start["single"]?.GetValue<bool>() == false);
+        await AddAssigneesAsync("start.who", start["who"]);
+        await TickAllAsync("start.for", start["for"]);
+        await SetCheckedAsync("start.byOrder", start["byOrder"]);
         await SelectAsync("start.every", start["every"]);
         foreach (var (path, opening) in Items("start.openings", start["openings"]))
             await OpeningAsync(path, opening);
@@ -32,9 +32,9 @@ internal sealed partial class MouseInspector
         foreach (var (path, line) in Items("dossier", procedure["dossier"]))
         {
             await AddAsync("dossier");
-            await PairAsync(path, line);
-            await TextAsync($"{path}.code", line["code"]);
-            await CheckAsync($"{path}.required", line["required"]);
+            await FillBothLanguagesAsync(path, line);
+            await FillTextAsync($"{path}.code", line["code"]);
+            await SetCheckedAsync($"{path}.required", line["required"]);
             if (line["basis"] is { } basis)
                 await BasisAsync($"{path}.basis", basis);
             await SelectAsync($"{path}.class", line["class"]);
@@ -42,19 +42,19 @@ internal sealed partial class MouseInspector
         }
     }
 
-    /// <summary>What of the procedure speaks of its steps.</summary>
+    /// <summary>Fills in the procedure's properties that refer to steps.</summary>
     public async Task ProcedureOfStepsAsync()
     {
         var procedure = blueprint.Procedure;
-        // what a new drawing says by itself: what names its cases, and how one is withdrawn
-        if (procedure["title"] is null && await At("title").Locator("button.quiet").CountAsync() > 0)
-            await At("title").Locator("button.quiet").ClickAsync();
+        // a new workflow has a default case title and a withdrawal, which are removed here
+        if (procedure["title"] is null && await Control("title").Locator("button.quiet").CountAsync() > 0)
+            await Control("title").Locator("button.quiet").ClickAsync();
         await PathAsync("matterAt", procedure["matterAt"]);
         await PathAsync("title", procedure["title"]);
         await OpenAsync("details.section[data-path=\"situations\"]");
         foreach (var (path, situation) in Items("situations", procedure["situations"]))
             await SituationAsync(path, situation);
-        await CircleAsync(procedure["circle"]);
+        await FillAccessAsync(procedure["circle"]);
         await OpenAsync("details.section[data-path=\"related\"]");
         foreach (var (path, related) in Items("related", procedure["related"]))
             await RelatedAsync(path, related);
@@ -81,7 +81,7 @@ internal sealed partial class MouseInspector
             if (interrupt["lapse"] is { } lapse)
             {
                 await UnfoldAsync(path);
-                await ManyAsync($"{path}.lapse", lapse);
+                await TickAllAsync($"{path}.lapse", lapse);
                 await FoldAsync(path);
             }
         await OpenAsync("details.section[data-path=\"terms\"]");
@@ -89,12 +89,12 @@ internal sealed partial class MouseInspector
         {
             await Panel.GetByLabel("Tên giá trị mới").FillAsync(name);
             await Panel.GetByRole(AriaRole.Button, new() { Name = "Thêm", Exact = true }).ClickAsync();
-            var own = At($"terms.{name}");
-            if (!await own.EvaluateAsync<bool>("term => term.open"))
-                await own.Locator("summary").ClickAsync();
-            await TermAsync(own.Locator("> .term"), $"terms.{name}", term!);
-            await WordsAsync($"termNames.{name}", procedure["termNames"]![name]);
-            await own.Locator("> summary").ClickAsync();
+            var section = Control($"terms.{name}");
+            if (!await section.EvaluateAsync<bool>("term => term.open"))
+                await section.Locator("summary").ClickAsync();
+            await TermAsync(section.Locator("> .term"), $"terms.{name}", term!);
+            await FillTextObjectAsync($"termNames.{name}", procedure["termNames"]![name]);
+            await section.Locator("> summary").ClickAsync();
         }
     }
 
@@ -108,37 +108,37 @@ internal sealed partial class MouseInspector
         if (scope != "records")
         {
             // a new opening is a monthly one for cells
-            await At($"{path}.{scope}").GetByLabel("Bỏ điều kiện này").ClickAsync();
-            await At($"{path}.closes").Locator("> .row > button.quiet").ClickAsync();
+            await Control($"{path}.{scope}").GetByLabel("Bỏ điều kiện này").ClickAsync();
+            await Control($"{path}.closes").Locator("> .row > button.quiet").ClickAsync();
             var rounds = opening["every"] as JsonObject;
             await SelectAsync($"{path}.every", rounds is null ? Text(opening["every"]) : "rounds");
             await RuleAsync($"{path}.every.rule", rounds?["rule"]);
         }
         await ConditionFieldAsync($"{path}.members", opening["members"]);
         await ConditionFieldAsync($"{path}.organisations", opening["organisations"]);
-        foreach (var day in (string[])["planned", "on", "closes"])
-            await TermFieldAsync($"{path}.{day}", opening[day]);
+        foreach (var dateProperty in (string[])["planned", "on", "closes"])
+            await TermFieldAsync($"{path}.{dateProperty}", opening[dateProperty]);
         await TermsAsync($"{path}.once", opening["once"]);
         await RuleAsync($"{path}.minDays", opening["minDays"]);
         if (opening["suggest"] is JsonObject suggestion)
         {
-            await CheckAsync($"{path}.suggest", true);
-            await PairAsync($"{path}.suggest", suggestion);
-            await WhoAsync($"{path}.suggest.to", suggestion["to"]);
-            await GivenAsync($"{path}.suggest.data", suggestion["data"]);
+            await SetCheckedAsync($"{path}.suggest", true);
+            await FillBothLanguagesAsync($"{path}.suggest", suggestion);
+            await AddAssigneesAsync($"{path}.suggest.to", suggestion["to"]);
+            await FillTermMapAsync($"{path}.suggest.data", suggestion["data"]);
         }
         await FoldAsync(path);
     }
 
-    private async Task CircleAsync(JsonNode? circle)
+    private async Task FillAccessAsync(JsonNode? circle)
     {
         if (circle is null)
             return;
         await OpenAsync("details.section[data-path=\"circle\"]");
-        await CheckAsync("circle.personnel", circle["personnel"]);
+        await SetCheckedAsync("circle.personnel", circle["personnel"]);
         await PathsAsync("circle.never", circle["never"]);
-        await KeyedAsync("circle.knows", circle["knows"], PathsAsync);
-        await KeyedAsync("circle.sees", circle["sees"], StepsAsync);
+        await FillMapAsync("circle.knows", circle["knows"], PathsAsync);
+        await FillMapAsync("circle.sees", circle["sees"], StepsAsync);
         await RuleAsync("circle.afterClose", circle["afterClose"]);
     }
 
@@ -149,18 +149,18 @@ internal sealed partial class MouseInspector
         await SelectAsync($"{path}.of", related["of"]);
         await Assertions.Expect(Panel.Locator("[aria-busy=true]")).ToHaveCountAsync(0);
         await ConditionFieldAsync($"{path}.when", related["when"]);
-        await TextAsync($"{path}.id", related["id"]);
+        await FillTextAsync($"{path}.id", related["id"]);
         await FoldAsync(path);
     }
 
     private async Task SituationAsync(string path, JsonObject situation)
     {
         await AddAsync("situations");
-        await PairAsync(path, situation);
-        await WordsAsync($"{path}.follows", situation["follows"]);
-        await WordsAsync($"{path}.needs", situation["needs"]);
+        await FillBothLanguagesAsync(path, situation);
+        await FillTextObjectAsync($"{path}.follows", situation["follows"]);
+        await FillTextObjectAsync($"{path}.needs", situation["needs"]);
         foreach (var name in (string[])["words", "order", "id"])
-            await TextAsync($"{path}.{name}", situation[name]);
+            await FillTextAsync($"{path}.{name}", situation[name]);
         await SelectAsync($"{path}.icon", situation["icon"]);
         foreach (var (field, answer) in situation["data"]?.AsObject() ?? [])
             await SelectAsync($"{path}.data.{field}", answer);
@@ -170,54 +170,54 @@ internal sealed partial class MouseInspector
     private async Task PaperAsync(string path, JsonObject paper)
     {
         await AddAsync("papers");
-        await PairAsync(path, paper);
-        await TextAsync($"{path}.code", paper["code"]);
+        await FillBothLanguagesAsync(path, paper);
+        await FillTextAsync($"{path}.code", paper["code"]);
         await StepsAsync($"{path}.of", paper["of"]);
-        await ManyAsync($"{path}.outcomes", paper["outcomes"]);
-        await TextAsync($"{path}.series", paper["series"]);
+        await TickAllAsync($"{path}.outcomes", paper["outcomes"]);
+        await FillTextAsync($"{path}.series", paper["series"]);
         await SelectAsync($"{path}.issuer", paper["issuer"]);
-        await TextAsync($"{path}.numberField", paper["numberField"]);
-        await TextAsync($"{path}.dateField", paper["dateField"]);
-        await PrintedAsync(path, paper);
+        await FillTextAsync($"{path}.numberField", paper["numberField"]);
+        await FillTextAsync($"{path}.dateField", paper["dateField"]);
+        await FillPrintSettingsAsync(path, paper);
         await FoldAsync(path);
     }
 
     private async Task SpanAsync(string path, JsonObject span)
     {
         await AddAsync("spans");
-        await PairAsync(path, span);
+        await FillBothLanguagesAsync(path, span);
         await RuleAsync($"{path}.rule", span["rule"]);
         await TermFieldAsync($"{path}.from", span["from"]);
         await TermFieldAsync($"{path}.due", span["due"]);
-        await CheckAsync($"{path}.watch", span["watch"]);
+        await SetCheckedAsync($"{path}.watch", span["watch"]);
         await StepAsync($"{path}.startsAt", span["startsAt"]);
         await StepsAsync($"{path}.until", span["until"]);
         await StepsAsync($"{path}.without", span["without"]);
-        await WhoAsync($"{path}.who", span["who"]);
-        await CheckAsync($"{path}.statutory", span["statutory"]);
+        await AddAssigneesAsync($"{path}.who", span["who"]);
+        await SetCheckedAsync($"{path}.statutory", span["statutory"]);
         if (Text(span["ladder"]) != "ladder.statutory")
             await RuleAsync($"{path}.ladder", span["ladder"]);
         await RuleAsync($"{path}.extension", span["extension"]);
-        await WhoAsync($"{path}.extendedBy", span["extendedBy"]);
-        await TextAsync($"{path}.breachReason", span["breachReason"]);
-        await TextAsync($"{path}.id", span["id"]);
+        await AddAssigneesAsync($"{path}.extendedBy", span["extendedBy"]);
+        await FillTextAsync($"{path}.breachReason", span["breachReason"]);
+        await FillTextAsync($"{path}.id", span["id"]);
     }
 
     private async Task InterruptAsync(string path, JsonObject interrupt)
     {
         await AddAsync("interrupts");
-        await PairAsync(path, interrupt);
-        await TextAsync($"{path}.id", interrupt["id"]);
+        await FillBothLanguagesAsync(path, interrupt);
+        await FillTextAsync($"{path}.id", interrupt["id"]);
         await SelectAsync($"{path}.command", interrupt["command"]);
-        await WordsAsync($"{path}.consequence", interrupt["consequence"]);
-        await WhoAsync($"{path}.who", interrupt["who"]);
+        await FillTextObjectAsync($"{path}.consequence", interrupt["consequence"]);
+        await AddAssigneesAsync($"{path}.who", interrupt["who"]);
         await StepsAsync($"{path}.at", interrupt["at"]);
         await StepAsync($"{path}.after", interrupt["after"]);
         await StepAsync($"{path}.before", interrupt["before"]);
         await ConditionFieldAsync($"{path}.when", interrupt["when"]);
         await StepAsync($"{path}.goTo", interrupt["goTo"]);
         await SelectAsync($"{path}.scope", interrupt["scope"]);
-        await TextAsync($"{path}.document", interrupt["document"]);
+        await FillTextAsync($"{path}.document", interrupt["document"]);
         if (interrupt["fields"] is { } fields)
             await FieldsAsync($"{path}.fields", fields);
         if (interrupt["effects"] is { } effects)

@@ -13,7 +13,7 @@ internal sealed partial class MouseInspector
     {
         foreach (var (index, term) in (terms?.AsArray() ?? []).Index())
         {
-            await At(path).Locator("> button.pick").ClickAsync();
+            await Control(path).Locator("> button.pick").ClickAsync();
             await TermFieldAsync($"{path}[{index}]", term);
         }
     }
@@ -22,14 +22,14 @@ internal sealed partial class MouseInspector
     {
         if (term is null)
             return;
-        var own = At(path).Locator("> .row > .term");
-        if (await own.CountAsync() == 0)
-            await At(path).Locator("> button.pick").ClickAsync();
-        await TermAsync(own, path, term);
+        var editor = Control(path).Locator("> .row > .term");
+        if (await editor.CountAsync() == 0)
+            await Control(path).Locator("> button.pick").ClickAsync();
+        await TermAsync(editor, path, term);
     }
 
-    /// <summary>How a value comes about, and of what. The operator stands first in a blueprint's term.</summary>
-    private async Task TermAsync(ILocator at, string path, JsonNode term)
+    /// <summary>Fills in a term's operator and operands. The operator is the term's first property.</summary>
+    private async Task TermAsync(ILocator editor, string path, JsonNode term)
     {
         var (form, operand) = term switch
         {
@@ -39,19 +39,19 @@ internal sealed partial class MouseInspector
         };
         if (form == "value")
         {
-            await FixedAsync(at, path, operand!);
+            await FillConstantAsync(editor, path, operand!);
             return;
         }
-        await at.Locator("> select").First.SelectOptionAsync(form);
-        await OperandAsync(at, $"{path}.{form}", form, operand!);
+        await editor.Locator("> select").First.SelectOptionAsync(form);
+        await OperandAsync(editor, $"{path}.{form}", form, operand!);
         foreach (var (name, part) in (term as JsonObject ?? []).Skip(1))
         {
             Func<string, JsonNode?, Task> fill = (form, name) switch
             {
                 (_, "that") => ConditionFieldAsync,
-                (_, "with" or "where") => GivenAsync,
-                ("values", "of") or ("run", "by") => TextAsync,
-                ("cases", "ended") => ManyAsync,
+                (_, "with" or "where") => FillTermMapAsync,
+                ("values", "of") or ("run", "by") => FillTextAsync,
+                ("cases", "ended") => TickAllAsync,
                 (_, "give") => SelectAsync,
                 _ => TermFieldAsync,
             };
@@ -59,30 +59,30 @@ internal sealed partial class MouseInspector
         }
     }
 
-    private Task OperandAsync(ILocator at, string path, string form, JsonNode operand) =>
+    private Task OperandAsync(ILocator editor, string path, string form, JsonNode operand) =>
         form switch
         {
             "path" or "count" or "figures" or "values" or "run" => PickPathAsync(
-                at.Locator("> button.pick"),
+                editor.Locator("> button.pick"),
                 Text(operand)
             ),
             "rule" or "cap" or "needed" or "reached" or "rank" => RuleAsync(path, operand),
             "holds" or "members" => ConditionFieldAsync(path, operand),
             "records" or "cases" => SelectAsync(path, operand),
             "first" => AlternativesAsync(path, operand),
-            _ when operand is JsonArray parts => OperandsAsync(at, path, parts),
-            _ => TermAsync(at.Locator("> .term"), path, operand),
+            _ when operand is JsonArray parts => OperandsAsync(editor, path, parts),
+            _ => TermAsync(editor.Locator("> .term"), path, operand),
         };
 
-    private async Task OperandsAsync(ILocator at, string path, JsonArray parts)
+    private async Task OperandsAsync(ILocator editor, string path, JsonArray parts)
     {
-        var shown = at.Locator("> .parts > .row > .term");
-        var given = await shown.CountAsync();
+        var partEditors = editor.Locator("> .parts > .row > .term");
+        var initialCount = await partEditors.CountAsync();
         foreach (var (index, part) in parts.Index())
         {
-            if (index >= given)
-                await at.Locator("> .parts > button.pick").ClickAsync();
-            await TermAsync(shown.Nth(index), $"{path}[{index}]", part!);
+            if (index >= initialCount)
+                await editor.Locator("> .parts > button.pick").ClickAsync();
+            await TermAsync(partEditors.Nth(index), $"{path}[{index}]", part!);
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed partial class MouseInspector
         }
     }
 
-    private async Task FixedAsync(ILocator at, string path, JsonNode value)
+    private async Task FillConstantAsync(ILocator editor, string path, JsonNode value)
     {
         var form = value switch
         {
@@ -104,30 +104,30 @@ internal sealed partial class MouseInspector
             JsonArray => "several",
             _ => IsYesOrNo(value) ? "yesNo" : "value",
         };
-        await at.Locator("> select").First.SelectOptionAsync(form);
+        await editor.Locator("> select").First.SelectOptionAsync(form);
         if (form != "fixedRows")
         {
-            await LiteralAsync(at, value);
+            await LiteralAsync(editor, value);
             return;
         }
         foreach (var (index, (item, row)) in Items($"{path}.value", value).Index())
         {
             await (index == 0 ? UnfoldAsync(item) : AddAsync($"{path}.value"));
             foreach (var (column, cell) in row)
-                await LiteralAsync(At($"{item}.{column}"), cell!);
+                await LiteralAsync(Control($"{item}.{column}"), cell!);
         }
     }
 
     /// <summary>A fixed value, in whichever control the designer offers for it.</summary>
-    private static async Task LiteralAsync(ILocator at, JsonNode value)
+    private static async Task LiteralAsync(ILocator editor, JsonNode value)
     {
-        var input = at.Locator("> input");
+        var input = editor.Locator("> input");
         if (await input.CountAsync() > 0)
-            await input.FillAsync(value is JsonArray several ? string.Join(", ", several.Select(Text)) : Text(value));
+            await input.FillAsync(value is JsonArray items ? string.Join(", ", items.Select(Text)) : Text(value));
         else if (value is JsonArray)
-            await TickAsync(at, value);
+            await TickAsync(editor, value);
         else
-            await at.Locator("> select").Last.SelectOptionAsync(Text(value));
+            await editor.Locator("> select").Last.SelectOptionAsync(Text(value));
     }
 
     private static bool IsYesOrNo(JsonNode value) => value.GetValueKind() is JsonValueKind.True or JsonValueKind.False;
@@ -136,37 +136,37 @@ internal sealed partial class MouseInspector
     {
         if (condition is null)
             return;
-        var own = At(path).Locator("> .condition-box > .condition");
-        if (await own.CountAsync() == 0)
-            await At(path).Locator("> button.pick").ClickAsync();
-        await ConditionAsync(own, path, condition);
+        var editor = Control(path).Locator("> .condition-box > .condition");
+        if (await editor.CountAsync() == 0)
+            await Control(path).Locator("> button.pick").ClickAsync();
+        await ConditionAsync(editor, path, condition);
     }
 
-    private async Task ConditionAsync(ILocator at, string path, JsonNode condition)
+    private async Task ConditionAsync(ILocator editor, string path, JsonNode condition)
     {
-        var form = ConditionForms.FirstOrDefault(each => condition[each] is not null) ?? "row";
-        await at.Locator("> .condition-head > select").SelectOptionAsync(form);
+        var form = ConditionForms.FirstOrDefault(name => condition[name] is not null) ?? "row";
+        await editor.Locator("> .condition-head > select").SelectOptionAsync(form);
         switch (form)
         {
             case "all" or "any":
-                var shown = at.Locator("> .condition-parts > li > .condition");
-                var given = await shown.CountAsync();
+                var partEditors = editor.Locator("> .condition-parts > li > .condition");
+                var initialCount = await partEditors.CountAsync();
                 foreach (var (index, part) in condition[form]!.AsArray().Index())
                 {
-                    if (index >= given)
-                        await at.Locator("> button.pick").ClickAsync();
-                    await ConditionAsync(shown.Nth(index), $"{path}.{form}[{index}]", part!);
+                    if (index >= initialCount)
+                        await editor.Locator("> button.pick").ClickAsync();
+                    await ConditionAsync(partEditors.Nth(index), $"{path}.{form}[{index}]", part!);
                 }
                 break;
             case "not":
-                await ConditionAsync(at.Locator("> .condition"), $"{path}.not", condition["not"]!);
+                await ConditionAsync(editor.Locator("> .condition"), $"{path}.not", condition["not"]!);
                 break;
             case "each" or "some":
-                await PickPathAsync(at.Locator("> button.pick"), Text(condition[form]));
-                await ConditionAsync(at.Locator("> .condition"), $"{path}.that", condition["that"]!);
+                await PickPathAsync(editor.Locator("> button.pick"), Text(condition[form]));
+                await ConditionAsync(editor.Locator("> .condition"), $"{path}.that", condition["that"]!);
                 break;
             default:
-                await ComparisonAsync(at.Locator("> .condition-row"), path, condition);
+                await ComparisonAsync(editor.Locator("> .condition-row"), path, condition);
                 break;
         }
     }

@@ -6,23 +6,25 @@ using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>The inspector, filled in with the mouse and by typing: each property in the editor it has. A place is named as the checks name it: <c>fields[2].help</c>.</summary>
+/// <summary>
+/// Fills in the inspector with the mouse. Controls are found by their validation path, such as <c>fields[2].help</c>.
+/// </summary>
 internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IReadOnlySet<string> rules)
 {
     private ILocator Panel => page.Locator(".inspector");
     private ILocator Picker => page.Locator("dialog[open] .picker");
 
-    private ILocator At(string path) => Panel.Locator($"[data-path=\"{path}\"]");
+    private ILocator Control(string path) => Panel.Locator($"[data-path=\"{path}\"]");
 
-    /// <summary>Everything that a chosen step holds beside its names and its id.</summary>
+    /// <summary>Fills in the selected step's properties, except its name and id.</summary>
     public async Task FillAsync(BlueprintStep step)
     {
         // outcomes, body and form first: the other properties depend on them
         foreach (
             var input in step
-                .Inputs.Where(each => !each.IsPlain)
-                .OrderBy(each =>
-                    each.Input.Editor switch
+                .Inputs.Where(property => !property.IsPlain)
+                .OrderBy(property =>
+                    property.Input.Editor switch
                     {
                         InputEditor.Outcomes or InputEditor.Body => 0,
                         InputEditor.Form => 1,
@@ -37,29 +39,29 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         if (step.ForNobody is { } who)
         {
             await OpenAsync($"details.section[data-path=\"{who.Property}\"]");
-            await CheckAsync($"{who.Property}.none", true);
+            await SetCheckedAsync($"{who.Property}.none", true);
         }
         await PhaseAsync(step);
-        var plain = step.Inputs.Where(each => each.IsPlain).ToList();
+        var plain = step.Inputs.Where(property => property.IsPlain).ToList();
         if (plain.Count == 0)
             return;
-        await OpenAsync(Titled("Chung"));
+        await OpenAsync(SectionSelector("Chung"));
         foreach (var input in plain)
         {
             await EditAsync(input, input.Input.Property, step);
             if (input.Input.Editor is InputEditor.LongText && step.English[input.Input.Property] is { } english)
-                await TextAsync($"en.{input.Input.Property}", english);
+                await FillTextAsync($"en.{input.Input.Property}", english);
         }
     }
 
-    /// <summary>A property in its editor, wherever it stands: at the step, in an object or in a row of a list.</summary>
-    private async Task EditAsync(BlueprintInput edited, string path, BlueprintStep step)
+    /// <summary>Fills in a property of a step, of an object or of a list row.</summary>
+    private async Task EditAsync(BlueprintInput property, string path, BlueprintStep step)
     {
-        var (input, value) = edited;
+        var (input, value) = property;
         switch (input.Editor)
         {
             case InputEditor.Who:
-                await WhoAsync(path, value);
+                await AddAssigneesAsync(path, value);
                 break;
             case InputEditor.Form:
                 await FieldsAsync(path, value);
@@ -104,30 +106,30 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                 await TermFieldAsync(path, value);
                 break;
             case InputEditor.List:
-                await ListAsync(edited, path, step);
+                await ListAsync(property, path, step);
                 break;
             case InputEditor.Object:
-                await PartsAsync(edited, path, value, step);
+                await PartsAsync(property, path, value, step);
                 break;
             case InputEditor.Given:
-                await GivenAsync(path, value);
+                await FillTermMapAsync(path, value);
                 break;
             case InputEditor.Fields:
-                await ManyAsync(path, value);
+                await TickAllAsync(path, value);
                 break;
             case InputEditor.Words:
-                await WordsAsync(path, value);
+                await FillTextObjectAsync(path, value);
                 break;
             case InputEditor.Path:
                 await PathAsync(path, value);
                 break;
             case InputEditor.Number:
-                await TextAsync(path, Number(value));
+                await FillTextAsync(path, Number(value));
                 break;
             case InputEditor.YesNo:
-                await CheckAsync(path, value);
+                await SetCheckedAsync(path, value);
                 break;
-            case InputEditor.Step when blueprint.Steps.All(other => other.Id != Text(value)):
+            case InputEditor.Step when blueprint.Steps.All(candidate => candidate.Id != Text(value)):
                 await StepsAsync(path, value);
                 break; // of another procedure
             case InputEditor.Step:
@@ -152,45 +154,45 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                 await RuleAsync(path, value);
                 break;
             case InputEditor.Text or InputEditor.LongText:
-                await TextAsync(path, value);
+                await FillTextAsync(path, value);
                 break;
             case InputEditor.Json when input.Property is "neutral" or "question":
-                await WordsAsync(path, value);
+                await FillTextObjectAsync(path, value);
                 break;
             default:
                 throw new InvalidOperationException($"{step.Id}: “{path}” has no editor but its JSON.");
         }
     }
 
-    /// <summary>Rows that the kind describes. The id of a named one follows its words until it is typed.</summary>
+    /// <summary>Adds the rows of a list. A named row derives its id from its name until an id is typed.</summary>
     private async Task ListAsync(BlueprintInput list, string path, BlueprintStep step)
     {
         foreach (var (item, row) in Items(path, list.Value))
         {
             await AddAsync(path);
             if (list.Input.IsNamed)
-                await PairAsync(item, row);
+                await FillBothLanguagesAsync(item, row);
             await PartsAsync(list, item, row, step);
             if (list.Input.IsNamed)
-                await TextAsync($"{item}.id", row["id"]);
+                await FillTextAsync($"{item}.id", row["id"]);
             await FoldAsync(item);
         }
     }
 
-    private async Task PartsAsync(BlueprintInput owner, string path, JsonNode one, BlueprintStep step)
+    private async Task PartsAsync(BlueprintInput owner, string path, JsonNode item, BlueprintStep step)
     {
-        foreach (var part in owner.PartsOf(one))
+        foreach (var part in owner.PartsOf(item))
             await EditAsync(part, $"{path}.{part.Input.Property}", step);
     }
 
     /// <summary>Fields or columns, each with a term.</summary>
-    private Task GivenAsync(string path, JsonNode? terms) => KeyedAsync(path, terms, TermFieldAsync);
+    private Task FillTermMapAsync(string path, JsonNode? terms) => FillMapAsync(path, terms, TermFieldAsync);
 
-    private async Task KeyedAsync(string path, JsonNode? entries, Func<string, JsonNode?, Task> fill)
+    private async Task FillMapAsync(string path, JsonNode? entries, Func<string, JsonNode?, Task> fill)
     {
         foreach (var (key, value) in entries?.AsObject() ?? [])
         {
-            await PickPathAsync(At(path).Locator("> button.pick"), key);
+            await PickPathAsync(Control(path).Locator("> button.pick"), key);
             await fill($"{path}.{key}", value);
         }
     }
@@ -198,33 +200,33 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
     /// <summary>The name of the step in both languages, and its id.</summary>
     public async Task NameAsync(BlueprintStep step)
     {
-        await TextAsync("name", step.Name);
-        await TextAsync("en.displayText", step.English["displayText"]);
-        await OpenAsync(Titled("Chung"));
-        await TextAsync("id", step.Id);
-        await LeaveAsync();
+        await FillTextAsync("name", step.Name);
+        await FillTextAsync("en.displayText", step.English["displayText"]);
+        await OpenAsync(SectionSelector("Chung"));
+        await FillTextAsync("id", step.Id);
+        await BlurAsync();
     }
 
     // the properties of a step
 
-    private async Task WhoAsync(string path, JsonNode? value)
+    private async Task AddAssigneesAsync(string path, JsonNode? value)
     {
         // a new step comes with a post
-        if (path is "who" or "to" && await At($"{path}[0]").CountAsync() > 0)
-            await At($"{path}[0]").Locator("> .item-head > button").Last.ClickAsync();
+        if (path is "who" or "to" && await Control($"{path}[0]").CountAsync() > 0)
+            await Control($"{path}[0]").Locator("> .item-head > button").Last.ClickAsync();
         foreach (var (item, who) in Items(path, value))
         {
             await AddAsync(path);
             if (who["person"] is { } person)
             {
-                await At(item).GetByLabel("Là người được nêu trong hồ sơ").CheckAsync();
+                await Control(item).GetByLabel("Là người được nêu trong hồ sơ").CheckAsync();
                 await PathAsync($"{item}.person", person);
                 await SelectAsync($"{item}.orElse.role", who["orElse"]?["role"]);
                 await SelectAsync($"{item}.orElse.of", who["orElse"]?["of"]);
             }
             if (who.ContainsKey("own") || who.ContainsKey("when"))
-                await MoreAsync(item);
-            await CheckAsync($"{item}.own", who["own"]);
+                await ExpandMoreAsync(item);
+            await SetCheckedAsync($"{item}.own", who["own"]);
             await SelectAsync($"{item}.role", who["role"]);
             await SelectAsync($"{item}.of", who["of"]);
             await ConditionFieldAsync($"{item}.when", who["when"]);
@@ -236,21 +238,21 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         foreach (var (item, field) in Items(path, value))
         {
             await AddAsync(path);
-            await PairAsync(item, field);
+            await FillBothLanguagesAsync(item, field);
             if (Text(field["type"]) != "text")
                 await SelectAsync($"{item}.type", field["type"]);
-            await MoreAsync(item);
+            await ExpandMoreAsync(item);
             if (field["required"] is null)
-                await CheckAsync($"{item}.required", false);
+                await SetCheckedAsync($"{item}.required", false);
             if (Text(field["type"]) == "date" && field["future"] is null)
-                await CheckAsync($"{item}.future", false);
-            await TextAsync($"{item}.id", field["id"]);
-            await WordsAsync($"{item}.help", field["help"]);
+                await SetCheckedAsync($"{item}.future", false);
+            await FillTextAsync($"{item}.id", field["id"]);
+            await FillTextObjectAsync($"{item}.help", field["help"]);
             foreach (var (option, words) in Items($"{item}.options", field["options"]))
             {
                 await AddAsync($"{item}.options");
-                await PairAsync(option, words);
-                await TextAsync($"{option}.id", words["id"]);
+                await FillBothLanguagesAsync(option, words);
+                await FillTextAsync($"{option}.id", words["id"]);
             }
             if (field["fields"] is { } columns)
                 await FieldsAsync($"{item}.fields", columns);
@@ -265,16 +267,16 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                     or "readOnly"
                     or "whole"
                     or "unique":
-                        await CheckAsync($"{item}.{name}", property);
+                        await SetCheckedAsync($"{item}.{name}", property);
                         break;
                     case "for":
-                        await ManyAsync($"{item}.for", property);
+                        await TickAllAsync($"{item}.for", property);
                         break;
                     case "optionsFrom":
                         await SelectAsync($"{item}.{name}", property);
                         break;
                     case "min" or "max" or "minItems" or "maxItems":
-                        await TextAsync($"{item}.{name}", Number(property!));
+                        await FillTextAsync($"{item}.{name}", Number(property!));
                         break;
                     case "notBefore" or "notAfter":
                         await TermsAsync($"{item}.{name}", property);
@@ -283,7 +285,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                         await ConditionFieldAsync($"{item}.{name}", property);
                         break;
                     case "example" when property is JsonObject example && example["rows"] is { } rows:
-                        await TextAsync($"{item}.example", Number(rows));
+                        await FillTextAsync($"{item}.example", Number(rows));
                         break;
                     case "prefill" or "example":
                         await TermFieldAsync($"{item}.{name}", property);
@@ -299,58 +301,58 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
 
     private async Task OutcomesAsync(BlueprintStep step, JsonArray value)
     {
-        var given = step.Kind.Outcomes.Length;
-        for (var index = given - 1; step.Kind.DrawsOutcomes && index >= value.Count; index--)
-            await At($"outcomes[{index}]").Locator("> .item-head > button").Last.ClickAsync();
+        var defaultCount = step.Kind.Outcomes.Length;
+        for (var index = defaultCount - 1; step.Kind.DrawsOutcomes && index >= value.Count; index--)
+            await Control($"outcomes[{index}]").Locator("> .item-head > button").Last.ClickAsync();
         var fixedIds = step.Kind.Outcomes.Select(outcome => outcome.Id).ToList();
         foreach (var (index, outcome) in value.OfType<JsonObject>().Index())
         {
             var number = step.Kind.DrawsOutcomes ? index : fixedIds.IndexOf(Text(outcome["id"]));
             var item = $"outcomes[{number}]";
-            if (number < given)
+            if (number < defaultCount)
             {
                 await UnfoldAsync(item);
-                await MoreAsync(item);
-                // what a new step says in its place
+                await ExpandMoreAsync(item);
+                // clear the default outcome's flags that the blueprint lacks
                 if (
                     step.Kind.DrawsOutcomes
                     && step.Kind.Outcomes[number].CommentRequired
                     && !outcome.ContainsKey("commentRequired")
                 )
-                    await CheckAsync($"{item}.commentRequired", false);
+                    await SetCheckedAsync($"{item}.commentRequired", false);
                 if (
                     step.Kind.DrawsOutcomes
                     && step.Kind.Outcomes[number].Supplement
                     && !outcome.ContainsKey("supplement")
                 )
-                    await CheckAsync($"{item}.supplement", false);
+                    await SetCheckedAsync($"{item}.supplement", false);
             }
             else
                 await AddAsync("outcomes");
-            await PairAsync(item, outcome);
-            await MoreAsync(item);
+            await FillBothLanguagesAsync(item, outcome);
+            await ExpandMoreAsync(item);
             if (step.Kind.DrawsOutcomes)
-                await TextAsync($"{item}.id", outcome["id"]);
+                await FillTextAsync($"{item}.id", outcome["id"]);
             foreach (var (name, property) in outcome)
                 switch (name)
                 {
                     case "consequence" or "otherwise" or "neutral":
-                        await WordsAsync($"{item}.{name}", property);
+                        await FillTextObjectAsync($"{item}.{name}", property);
                         break;
                     case "commentRequired" or "supplement" or "unfinished" or "final" or "closesHost":
-                        await CheckAsync($"{item}.{name}", property);
+                        await SetCheckedAsync($"{item}.{name}", property);
                         break;
                     case "returnsTo":
                         await StepsAsync($"{item}.{name}", property);
                         break;
                     case "lapse":
-                        await ManyAsync($"{item}.{name}", property);
+                        await TickAllAsync($"{item}.{name}", property);
                         break;
                     case "when":
                         await ConditionFieldAsync($"{item}.{name}", property);
                         break;
                     case "document":
-                        await TextAsync($"{item}.{name}", property);
+                        await FillTextAsync($"{item}.{name}", property);
                         break;
                     case "opens":
                         await SequelsAsync($"{item}.opens", property);
@@ -382,7 +384,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             await PathAsync($"{item}.each", sequel["each"]);
             await ConditionFieldAsync($"{item}.when", sequel["when"]);
             await TermFieldAsync($"{item}.of", sequel["of"]);
-            await GivenAsync($"{item}.data", sequel["data"]);
+            await FillTermMapAsync($"{item}.data", sequel["data"]);
         }
     }
 
@@ -392,7 +394,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         {
             await AddAsync("dossier");
             await SelectAsync($"{item}.code", line["code"]);
-            await ManyAsync($"{item}.outcomes", line["outcomes"]);
+            await TickAllAsync($"{item}.outcomes", line["outcomes"]);
             await FoldAsync(item);
         }
     }
@@ -402,15 +404,15 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         foreach (var (item, check) in Items("checks", value))
         {
             await AddAsync("checks");
-            await TextAsync($"{item}.id", check["id"]);
-            // a new check stands before the first outcome already
-            await At($"{item}.outcomes").Locator("input").First.UncheckAsync();
-            await ManyAsync($"{item}.outcomes", check["outcomes"]);
+            await FillTextAsync($"{item}.id", check["id"]);
+            // a new check has the first outcome ticked
+            await Control($"{item}.outcomes").Locator("input").First.UncheckAsync();
+            await TickAllAsync($"{item}.outcomes", check["outcomes"]);
             await ConditionFieldAsync($"{item}.that", check["that"]);
-            await CheckAsync($"{item}.warns", check["warns"]);
-            await TextAsync($"{item}.vi", check["vi"]);
-            await TextAsync($"{item}.en", check["en"]);
-            await TextAsync($"{item}.path", check["path"]);
+            await SetCheckedAsync($"{item}.warns", check["warns"]);
+            await FillTextAsync($"{item}.vi", check["vi"]);
+            await FillTextAsync($"{item}.en", check["en"]);
+            await FillTextAsync($"{item}.path", check["path"]);
             await FoldAsync(item);
         }
     }
@@ -419,8 +421,8 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
     {
         if (deadline["lasts"] is { } lasts)
         {
-            await At("deadline").Locator(".pair > input").FillAsync(Text(lasts["amount"]));
-            await At("deadline.lasts").Locator(".pair > select").SelectOptionAsync(Text(lasts["unit"]));
+            await Control("deadline").Locator(".pair > input").FillAsync(Text(lasts["amount"]));
+            await Control("deadline.lasts").Locator(".pair > select").SelectOptionAsync(Text(lasts["unit"]));
         }
         else
             await Panel.Locator("details[data-path=deadline] .section-body > button.add").ClickAsync();
@@ -432,13 +434,13 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         await OpenAsync("[data-path=deadline] details.more");
         await RuleAsync("deadline.rule", deadline["rule"]);
         await TermFieldAsync("deadline.from", deadline["from"]);
-        foreach (var (item, each) in Items("deadline.when", deadline["when"]))
+        foreach (var (item, alternative) in Items("deadline.when", deadline["when"]))
         {
             await AddAsync("deadline.when");
-            await ConditionFieldAsync($"{item}.when", each["when"]);
-            await TermFieldAsync($"{item}.from", each["from"]);
+            await ConditionFieldAsync($"{item}.when", alternative["when"]);
+            await TermFieldAsync($"{item}.from", alternative["from"]);
         }
-        await CheckAsync("deadline.statutory", deadline["statutory"]);
+        await SetCheckedAsync("deadline.statutory", deadline["statutory"]);
         if (Text(deadline["ladder"]) != "ladder.internal")
             await RuleAsync("deadline.ladder", deadline["ladder"]);
         await SelectAsync("deadline.breachReason", deadline["breachReason"]);
@@ -450,14 +452,14 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         {
             await AddAsync("reminders");
             await PathAsync($"{item}.rows", reminder["rows"]);
-            await TextAsync($"{item}.from", reminder["from"]);
+            await FillTextAsync($"{item}.from", reminder["from"]);
             await RuleAsync($"{item}.rule", reminder["rule"]);
             await PathAsync($"{item}.answers", reminder["answers"]);
-            await TextAsync($"{item}.key", reminder["key"]);
-            await TextAsync($"{item}.answered", reminder["answered"]);
-            await WhoAsync($"{item}.to", reminder["to"]);
+            await FillTextAsync($"{item}.key", reminder["key"]);
+            await FillTextAsync($"{item}.answered", reminder["answered"]);
+            await AddAssigneesAsync($"{item}.to", reminder["to"]);
             await MailAsync($"{item}.mail", reminder["mail"]!);
-            await TextAsync($"{item}.id", reminder["id"]);
+            await FillTextAsync($"{item}.id", reminder["id"]);
         }
     }
 
@@ -498,26 +500,26 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         {
             await SelectAsync("document.wording.pattern", wording["pattern"]);
             foreach (var part in (string[])["about", "text", "to"])
-                await TextAsync($"document.wording.{part}", wording[part]);
+                await FillTextAsync($"document.wording.{part}", wording[part]);
         }
         else
             await SelectAsync("document.wording.pattern", "");
-        await PairAsync("document", document.AsObject());
-        await TextAsync("document.code", document["code"]);
-        await TextAsync("document.series", document["series"] ?? "");
+        await FillBothLanguagesAsync("document", document.AsObject());
+        await FillTextAsync("document.code", document["code"]);
+        await FillTextAsync("document.series", document["series"] ?? "");
         foreach (var name in new[] { "issuer", "rows", "numberField", "dateField" })
             await SelectAsync($"document.{name}", document[name]);
-        await PrintedAsync("document", document.AsObject());
+        await FillPrintSettingsAsync("document", document.AsObject());
     }
 
-    private async Task PrintedAsync(string path, JsonObject paper)
+    private async Task FillPrintSettingsAsync(string path, JsonObject paper)
     {
         await SelectAsync($"{path}.template", paper["template"]);
-        await CheckAsync($"{path}.list", paper["list"]);
+        await SetCheckedAsync($"{path}.list", paper["list"]);
         await SelectAsync($"{path}.signs", paper["signs"]);
         if (paper["grounds"] is not { } grounds)
             return;
-        await At($"{path}.grounds").Locator("> button.pick").ClickAsync();
+        await Control($"{path}.grounds").Locator("> button.pick").ClickAsync();
         foreach (var id in grounds.AsArray())
             await PickAsync(Text(id)); // rules of the same words are told apart by their ids
         await Picker.GetByRole(AriaRole.Button, new() { Name = "Đóng" }).ClickAsync();
@@ -525,11 +527,11 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
 
     private async Task CasesAsync(BlueprintStep step, JsonArray value)
     {
-        foreach (var (item, each) in Items("cases", value))
+        foreach (var (item, switchCase) in Items("cases", value))
         {
             await AddAsync("cases");
-            await WayAsync(item, Text(each["label"]), step);
-            await ConditionFieldAsync($"{item}.condition", each["condition"]!["value"]);
+            await NameBranchAsync(item, Text(switchCase["label"]), step);
+            await ConditionFieldAsync($"{item}.condition", switchCase["condition"]!["value"]);
         }
     }
 
@@ -541,53 +543,53 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                 await UnfoldAsync($"branches[{index}]");
             else
                 await AddAsync("branches");
-            await WayAsync($"branches[{index}]", Text(value[index]), step);
+            await NameBranchAsync($"branches[{index}]", Text(value[index]), step);
         }
     }
 
-    /// <summary>A way of a switch or a fork: its id, and its words on the card.</summary>
-    private async Task WayAsync(string item, string id, BlueprintStep step)
+    /// <summary>Enters the id and the label of a switch's or fork's path.</summary>
+    private async Task NameBranchAsync(string item, string id, BlueprintStep step)
     {
-        await At(item).GetByLabel("Mã lối đi").FillAsync(id);
-        await LeaveAsync();
+        await Control(item).GetByLabel("Mã lối đi").FillAsync(id);
+        await BlurAsync();
         foreach (var (language, words) in step.Ports[id]!.AsObject())
-            await TextAsync($"metadata.ports.{id}.{language}", words);
+            await FillTextAsync($"metadata.ports.{id}.{language}", words);
     }
 
     private async Task PhaseAsync(BlueprintStep step)
     {
         if (step is { Phase: null, MainWay: null })
             return;
-        await OpenAsync(Titled("Giai đoạn"));
+        await OpenAsync(SectionSelector("Giai đoạn"));
         if (step.Phase is not null)
-            await WordsAsync("metadata.phase", step.Phase);
+            await FillTextObjectAsync("metadata.phase", step.Phase);
         if (step.MainWay is not null)
             await SelectAsync("metadata.mainWay", step.MainWay);
     }
 
     private async Task MailAsync(string path, JsonNode mail)
     {
-        await WordsAsync($"{path}.subject", mail["subject"]);
-        await WordsAsync($"{path}.text", mail["text"]);
+        await FillTextObjectAsync($"{path}.subject", mail["subject"]);
+        await FillTextObjectAsync($"{path}.text", mail["text"]);
     }
 
     // lists and sections
 
-    /// <summary>Ids are taken when their field is left: a click beside it.</summary>
-    private Task LeaveAsync() => Panel.Locator(".kind-line").ClickAsync();
+    /// <summary>Clicks outside the field, because an id is applied when its field loses the focus.</summary>
+    private Task BlurAsync() => Panel.Locator(".kind-line").ClickAsync();
 
     private Task AddAsync(string path) =>
         Panel.Locator($".list-editor[data-path=\"{path}\"] > button.add").ClickAsync();
 
-    private Task UnfoldAsync(string item) => At(item).Locator("> .item-head > .item-open").ClickAsync();
+    private Task UnfoldAsync(string item) => Control(item).Locator("> .item-head > .item-open").ClickAsync();
 
-    /// <summary>What is done is folded away, as one does to see the rest.</summary>
+    /// <summary>Collapses a finished row. The same button expands it.</summary>
     private Task FoldAsync(string item) => UnfoldAsync(item);
 
-    private async Task MoreAsync(string item)
+    private async Task ExpandMoreAsync(string item)
     {
-        var more = At(item).Locator("> .item-body > details.more");
-        // what was just chosen above may move it away under the mouse: then one clicks again
+        var more = Control(item).Locator("> .item-body > details.more");
+        // an earlier edit may shift the layout during the click, so retry
         for (var clicks = 0; clicks < 5 && !await more.EvaluateAsync<bool>("more => more.open"); clicks++)
         {
             await more.Locator("> summary").ClickAsync();
@@ -597,7 +599,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         }
     }
 
-    private static string Titled(string title) =>
+    private static string SectionSelector(string title) =>
         $"details.section:has(> summary > .section-title:text-matches(\"^{title}\"))";
 
     /// <summary>Opens a section, and first the one that holds it.</summary>

@@ -2,55 +2,57 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>How much somebody had to do: what was pressed, and what was typed, chosen from a list or attached.</summary>
+/// <summary>Counts a user's clicks and entries. An entry is a typed value, a list choice or an attachment.</summary>
 internal sealed class Effort
 {
     public int Clicks { get; set; }
     public int Entries { get; set; }
 
-    /// <summary>How long it takes somebody who is used to it, as the monthly meeting is counted: 3 seconds a tap, 60 to say or type something, 40 to read a form.</summary>
+    /// <summary>
+    /// Estimates the time: 3 seconds for a tap, 60 to dictate or type an entry, and 40 to read a form.
+    /// </summary>
     public int Seconds(int forms) => 3 * (Clicks + Entries) + 60 * Entries + 40 * forms;
 }
 
-/// <summary>Somebody at a page who reads only what stands on the screen. He presses what he reads and fills in what has a label; each of it counts.</summary>
+/// <summary>A user who finds controls by their visible labels, and counts each click and entry.</summary>
 internal sealed class Newcomer(IPage page, Effort effort)
 {
     public IPage Page => page;
 
-    /// <summary>A button or a link by its words.</summary>
-    public Task PressAsync(string words, ILocator? within = null) =>
+    /// <summary>Clicks the button or link with this text.</summary>
+    public Task PressAsync(string text, ILocator? within = null) =>
         PressAsync(
             Within(within)
-                .GetByRole(AriaRole.Button, new() { Name = words, Exact = true })
-                .Or(Within(within).GetByRole(AriaRole.Link, new() { Name = words, Exact = true }))
+                .GetByRole(AriaRole.Button, new() { Name = text, Exact = true })
+                .Or(Within(within).GetByRole(AriaRole.Link, new() { Name = text, Exact = true }))
         );
 
-    public async Task PressAsync(ILocator what)
+    public async Task PressAsync(ILocator target)
     {
         effort.Clicks++;
-        await what.ClickAsync();
+        await target.ClickAsync();
     }
 
-    /// <summary>A box, or one of several answers.</summary>
+    /// <summary>Ticks a checkbox or a radio button.</summary>
     public async Task TickAsync(string label, ILocator? within = null)
     {
         effort.Clicks++;
         await Within(within).GetByLabel(label).CheckAsync();
     }
 
-    public async Task FillAsync(string label, string words, ILocator? within = null)
+    public async Task FillAsync(string label, string text, ILocator? within = null)
     {
         effort.Entries++;
-        await Within(within).GetByLabel(label, new() { Exact = true }).FillAsync(words);
+        await Within(within).GetByLabel(label, new() { Exact = true }).FillAsync(text);
     }
 
-    /// <summary>Out of a list, by the words of the line.</summary>
-    public async Task ChooseAsync(string label, string line, ILocator? within = null)
+    /// <summary>Chooses an option of a list by its label.</summary>
+    public async Task ChooseAsync(string label, string option, ILocator? within = null)
     {
         effort.Entries++;
         await Within(within)
             .GetByLabel(label, new() { Exact = true })
-            .SelectOptionAsync(new SelectOptionValue { Label = line });
+            .SelectOptionAsync(new SelectOptionValue { Label = option });
     }
 
     public async Task AttachAsync(string label, FilePayload file)

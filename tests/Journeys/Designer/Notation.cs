@@ -3,10 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>The format can say one thing in several ways. This brings a drawing into one of them.</summary>
+/// <summary>The format has several notations for the same value. This converts a workflow to one of them.</summary>
 internal static class Notation
 {
-    /// <summary>An empty property is left out, and a fixed number, yes or no stands without <c>value</c>.</summary>
+    /// <summary>Removes empty properties, and unwraps constant numbers and booleans from <c>value</c>.</summary>
     public static JsonNode? Plain(JsonNode? node) =>
         node switch
         {

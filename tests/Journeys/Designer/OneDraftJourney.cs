@@ -3,53 +3,53 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>An administrator sees the admission as a whole, tries it, and changes it together with its decision.</summary>
+/// <summary>An administrator views and simulates the admission, and edits a form and its paper in one draft.</summary>
 [Trait("needs", "browser")]
 public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixture<DemoApp>
 {
     [Fact]
-    public async Task A_field_is_added_printed_published_and_taken_back_in_twenty_clicks()
+    public async Task A_field_is_added_to_a_form_and_its_paper_then_published_and_unpublished_in_20_clicks()
     {
-        var drawer = await Drawer.AtAsync(browser, await demo.UrlAsync());
-        var page = drawer.Page;
+        var designer = await Drawer.AtAsync(browser, await demo.UrlAsync());
+        var page = designer.Page;
         var effort = new Effort();
-        var hand = new Newcomer(page, effort);
+        var user = new Newcomer(page, effort);
         await page.GotoAsync("/designer/admission");
 
-        await hand.PressAsync(drawer.Step("decision"));
-        await hand.PressAsync(page.Locator(".section-title").GetByText("Biểu mẫu", new() { Exact = true }));
-        await hand.PressAsync("Thêm trường");
-        await hand.FillAsync("Tên trường", "Nơi làm lễ");
-        await hand.PressAsync(page.GetByLabel("Bắt buộc", new() { Exact = true }));
+        await user.PressAsync(designer.Step("decision"));
+        await user.PressAsync(page.Locator(".section-title").GetByText("Biểu mẫu", new() { Exact = true }));
+        await user.PressAsync("Thêm trường");
+        await user.FillAsync("Tên trường", "Nơi làm lễ");
+        await user.PressAsync(page.GetByLabel("Bắt buộc", new() { Exact = true }));
         await Assertions.Expect(page.Locator(".official-page")).ToContainTextAsync("Nơi làm lễ (không bắt buộc)");
-        await hand.PressAsync(page.Locator(".paper-button").First);
-        await hand.PressAsync(page.Locator(".passages textarea", new() { HasText = "Điều 2." }));
+        await user.PressAsync(page.Locator(".paper-button").First);
+        await user.PressAsync(page.Locator(".passages textarea", new() { HasText = "Điều 2." }));
         await page.Keyboard.PressAsync("Control+End");
         await page.Keyboard.TypeAsync(" Lễ tại [Nơi]");
         await Assertions.Expect(page.Locator(".paper-side")).ToContainTextAsync("không có trường [Nơi]");
-        await drawer.KeysAsync([.. Enumerable.Repeat("Backspace", "[Nơi]".Length)]);
-        await hand.PressAsync("Chèn trường", page.Locator(".passage-tools"));
+        await designer.KeysAsync([.. Enumerable.Repeat("Backspace", "[Nơi]".Length)]);
+        await user.PressAsync("Chèn trường", page.Locator(".passage-tools"));
         await page.Keyboard.TypeAsync("nơi làm lễ");
-        await hand.PressAsync(page.Locator("dialog dialog").GetByText("Nơi làm lễ"));
+        await user.PressAsync(page.Locator("dialog dialog").GetByText("Nơi làm lễ"));
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("Điều lệ Đảng. Lễ tại [Nơi làm lễ]");
         await page.ShouldSuitBothWidthsAsync();
-        await hand.PressAsync("Xong", page.Locator("dialog"));
-        await drawer.SavedAsync();
+        await user.PressAsync("Xong", page.Locator("dialog"));
+        await designer.SavedAsync();
 
-        await hand.PressAsync("Công bố");
+        await user.PressAsync("Công bố");
         await Assertions.Expect(page.Locator(".changes").First).ToContainTextAsync("Lễ tại [Nơi làm lễ]");
-        await hand.FillAsync("Lý do", "Ghi nơi làm lễ");
-        await hand.TickAsync("Tôi đã xem thay đổi");
-        await hand.PressAsync(page.Locator("form button[type=submit]"));
+        await user.FillAsync("Lý do", "Ghi nơi làm lễ");
+        await user.TickAsync("Tôi đã xem thay đổi");
+        await user.PressAsync(page.Locator("form button[type=submit]"));
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố");
-        (await InForceAsync()).ShouldContain("\"html\"");
-        await hand.PressAsync("Thu hồi công bố");
+        (await PublishedJsonAsync()).ShouldContain("\"html\"");
+        await user.PressAsync("Thu hồi công bố");
         await Assertions.Expect(page.Locator(".changes").First).ToContainTextAsync("Lễ tại [Nơi làm lễ]");
 
-        (await InForceAsync()).ShouldNotContain("\"html\"");
+        (await PublishedJsonAsync()).ShouldNotContain("\"html\"");
         (effort.Clicks + effort.Entries).ShouldBeLessThanOrEqualTo(20);
 
-        async Task<string> InForceAsync()
+        async Task<string> PublishedJsonAsync()
         {
             const string Published =
                 "/elsa/api/workflow-definitions/by-definition-id/admission?versionOptions=Published";
@@ -58,11 +58,11 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
     }
 
     [Fact]
-    public async Task The_largest_drawing_fits_one_screen_and_a_trial_runs_to_a_chosen_step()
+    public async Task The_largest_diagram_fits_one_screen_and_the_simulator_runs_to_a_chosen_step()
     {
-        var drawer = await Drawer.AtAsync(browser, await demo.UrlAsync());
-        var page = drawer.Page;
-        var hand = new Newcomer(page, new());
+        var designer = await Drawer.AtAsync(browser, await demo.UrlAsync());
+        var page = designer.Page;
+        var user = new Newcomer(page, new());
         await page.SetViewportSizeAsync(1280, 800);
         // the journeys' own font is far wider than that of Windows, Android or a Mac
         await page.AddInitScriptAsync(
@@ -70,16 +70,18 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         );
         foreach (var language in new[] { "en", "vi" })
         {
-            await drawer.OpenAsync($"admission?lang={language}");
+            await designer.OpenAsync($"admission?lang={language}");
             await Assertions.Expect(page.Locator("html")).ToHaveAttributeAsync("lang", language);
-            await Assertions.Expect(drawer.Step("admitted").Locator(".card-name")).ToHaveCSSAsync("font-size", "12px");
+            await Assertions
+                .Expect(designer.Step("admitted").Locator(".card-name"))
+                .ToHaveCSSAsync("font-size", "12px");
             await Assertions.Expect(page.Locator(".canvas-sheet")).ToBeInViewportAsync(new() { Ratio = 1 });
-            (await drawer.Arrows.CountAsync()).ShouldBeGreaterThanOrEqualTo(await drawer.Cards.CountAsync() - 1);
+            (await designer.Arrows.CountAsync()).ShouldBeGreaterThanOrEqualTo(await designer.Cards.CountAsync() - 1);
         }
 
-        await hand.PressAsync("Chạy thử");
+        await user.PressAsync("Chạy thử");
         await page.GetByLabel("Bước cần đến").SelectOptionAsync("ceremony");
-        await hand.PressAsync("Chạy đến bước này");
+        await user.PressAsync("Chạy đến bước này");
         await Assertions
             .Expect(page.Locator(".work").First)
             .ToContainTextAsync("lễ kết nạp", new() { IgnoreCase = true });

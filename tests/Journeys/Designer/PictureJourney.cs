@@ -6,7 +6,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>The flowchart leaves the designer: as a picture, as a file, on paper.</summary>
+/// <summary>Exports a diagram as an image, and a procedure's description as a Word or PDF file.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnDrawings>]
 public sealed class PictureJourney(Browser browser, DemoApp app)
@@ -16,16 +16,18 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_flowchart_is_saved_as_svg_with_every_step_and_as_png()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        await drawer.OpenAsync("admission");
-        var steps = (await drawer.DraftAsync("admission", "Published"))
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        await designer.OpenAsync("admission");
+        var steps = (await designer.DraftAsync("admission", "Published"))
             .GetProperty("root")
             .GetProperty("activities")
             .EnumerateArray()
             .Select(step => step.GetProperty("id").GetString()!)
             .ToArray();
 
-        var svg = XDocument.Parse(Encoding.UTF8.GetString(await SavedAsync(drawer, "Lưu sơ đồ thành ảnh SVG", "svg")));
+        var svg = XDocument.Parse(
+            Encoding.UTF8.GetString(await DownloadAsync(designer, "Lưu sơ đồ thành ảnh SVG", "svg"))
+        );
         svg.Root!.Name.ShouldBe(Svg + "svg");
         svg.Root.Element(Svg + "title")!.Value.ShouldBe("Kết nạp đảng viên");
         svg.Descendants(Svg + "g")
@@ -37,7 +39,7 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
             .ShouldContain("biểu quyết từng người một");
         svg.Descendants().Where(element => element.Name.LocalName is "script" or "foreignObject").ShouldBeEmpty();
 
-        var png = await SavedAsync(drawer, "Lưu sơ đồ thành ảnh PNG", "png");
+        var png = await DownloadAsync(designer, "Lưu sơ đồ thành ảnh PNG", "png");
         png[..8].ShouldBe([0x89, (byte)'P', (byte)'N', (byte)'G', 0x0D, 0x0A, 0x1A, 0x0A]);
         BinaryPrimitives
             .ReadInt32BigEndian(png.AsSpan(20))
@@ -51,30 +53,30 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Printing_leads_to_the_description_and_its_files()
     {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var page = drawer.Page;
-        await drawer.OpenAsync("recognition");
+        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var page = designer.Page;
+        await designer.OpenAsync("recognition");
         await page.GetByRole(AriaRole.Button, new() { Name = "Bản in", Exact = true }).ClickAsync();
         await Assertions.Expect(page.Locator("#by-phase")).ToContainTextAsync("II. Chi bộ xem xét");
-        foreach (var (link, ending) in new[] { ("Tải về Word", "docx"), ("Tải về PDF", "pdf") })
+        foreach (var (link, extension) in new[] { ("Tải về Word", "docx"), ("Tải về PDF", "pdf") })
         {
             var file = await page.RunAndWaitForDownloadAsync(() => page.GetByText(link).ClickAsync());
-            file.SuggestedFilename.ShouldBe($"quy-trinh-cong-nhan-dang-vien-chinh-thuc.{ending}");
+            file.SuggestedFilename.ShouldBe($"quy-trinh-cong-nhan-dang-vien-chinh-thuc.{extension}");
         }
     }
 
-    private static async Task CommandAsync(Drawer drawer, string command)
+    private static async Task CommandAsync(Drawer designer, string command)
     {
-        await drawer.Page.Keyboard.PressAsync("Control+k");
-        await drawer.Page.GetByRole(AriaRole.Combobox, new() { Name = "Lệnh" }).FillAsync(command);
-        await drawer.Page.Keyboard.PressAsync("Enter");
+        await designer.Page.Keyboard.PressAsync("Control+k");
+        await designer.Page.GetByRole(AriaRole.Combobox, new() { Name = "Lệnh" }).FillAsync(command);
+        await designer.Page.Keyboard.PressAsync("Enter");
     }
 
-    private static async Task<byte[]> SavedAsync(Drawer drawer, string command, string ending)
+    private static async Task<byte[]> DownloadAsync(Drawer designer, string command, string extension)
     {
-        var download = await drawer.Page.RunAndWaitForDownloadAsync(() => CommandAsync(drawer, command));
+        var download = await designer.Page.RunAndWaitForDownloadAsync(() => CommandAsync(designer, command));
         download.SuggestedFilename.ShouldStartWith("admission-");
-        download.SuggestedFilename.ShouldEndWith($".{ending}");
+        download.SuggestedFilename.ShouldEndWith($".{extension}");
         return await File.ReadAllBytesAsync((await download.PathAsync()).ShouldNotBeNull());
     }
 }

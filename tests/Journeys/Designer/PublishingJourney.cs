@@ -6,58 +6,63 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>A version comes into force, with running cases or beside them. The demo begins on Monday 5-1-2026; Saturday 10-1 is worked.</summary>
+/// <summary>
+/// Publishes a version and moves running cases to it. The demo starts on Monday 5 January 2026, and Saturday 10 January
+/// is a working day.
+/// </summary>
 [Trait("needs", "browser")]
 public sealed class PublishingJourney(Browser browser)
 {
     private const string Statements = "sponsor-statements";
 
     [Fact, Trait("part", "designer")]
-    public async Task A_shorter_deadline_is_published_with_the_running_cases_and_shows_in_their_deadlines_mails_and_history()
+    public async Task Publishing_a_shorter_deadline_updates_the_due_dates_emails_and_history_of_moved_cases()
     {
         await using var app = await DemoApp.StartAsync();
         var official = await Official.AtAsync(browser, app.Url);
         var page = official.Page;
-        var early = await WaitingForStatementsAsync(official, app.Url, "Người xin vào Đảng 201");
+        var early = await AdvanceToStatementsAsync(official, app.Url, "Người xin vào Đảng 201");
         await MoveClockAsync(official, "13/01/2026");
-        var late = await WaitingForStatementsAsync(official, app.Url, "Người xin vào Đảng 202");
+        var late = await AdvanceToStatementsAsync(official, app.Url, "Người xin vào Đảng 202");
         await official.SignInAsync(Accounts.CellSecretary);
-        var stays = await official.StartAdmissionAsync("Người xin vào Đảng 203");
+        var unmovedCase = await official.StartAdmissionAsync("Người xin vào Đảng 203");
         (await DueAsync(app.Url, early)).ShouldBe("2026-01-16");
         (await DueAsync(app.Url, late)).ShouldBe("2026-01-27");
-        var others = await OthersAsync(app.Url, early);
+        var otherDeadlines = await OtherDeadlinesAsync(app.Url, early);
 
         // ten working days become five: another rule is chosen, and its real dates are shown
-        var drawer = await Drawer.AtAsync(browser, app.Url);
-        await drawer.OpenAsync("admission");
-        await drawer.Page.Keyboard.PressAsync("Control+2");
-        await drawer.Page.Locator($"[data-row={Statements}]").DblClickAsync();
-        await drawer.Inspector.Locator("[data-path=deadline] > summary").ClickAsync();
+        var designer = await Drawer.AtAsync(browser, app.Url);
+        await designer.OpenAsync("admission");
+        await designer.Page.Keyboard.PressAsync("Control+2");
+        await designer.Page.Locator($"[data-row={Statements}]").DblClickAsync();
+        await designer.Inspector.Locator("[data-path=deadline] > summary").ClickAsync();
         await Assertions
-            .Expect(drawer.Inspector.Locator("[data-path=deadline] .section-summary"))
+            .Expect(designer.Inspector.Locator("[data-path=deadline] .section-summary"))
             .ToHaveTextAsync("10 ngày làm việc");
-        await drawer.Inspector.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Thời gian:") }).ClickAsync();
-        await drawer
+        await designer
+            .Inspector.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^Thời gian:") })
+            .ClickAsync();
+        await designer
             .Page.GetByRole(AriaRole.Combobox, new() { Name = "Chọn quy định" })
             .FillAsync("chứng nhận lý lịch");
-        await drawer.Page.Keyboard.PressAsync("Enter");
+        await designer.Page.Keyboard.PressAsync("Enter");
         await Assertions
-            .Expect(drawer.Inspector.Locator("[data-path=deadline] .section-summary"))
+            .Expect(designer.Inspector.Locator("[data-path=deadline] .section-summary"))
             .ToHaveTextAsync("5 ngày làm việc");
-        await Assertions.Expect(drawer.Inspector.Locator(".real-dates")).ToContainTextAsync("20/01/2026");
-        await drawer.SavedAsync();
+        await Assertions.Expect(designer.Inspector.Locator(".real-dates")).ToContainTextAsync("20/01/2026");
+        await designer.SavedAsync();
 
-        // what changes, which cases come along, and what that does to them
-        await PublishPageAsync(drawer, "admission");
+        // the preview shows the changes, the cases to move and the effect on them
+        await OpenPublishPageAsync(designer, "admission");
         await Assertions
-            .Expect(drawer.Page.Locator(".changes li"))
+            .Expect(designer.Page.Locator(".changes li"))
             .ToHaveTextAsync(new Regex("“Giấy giới thiệu của đảng viên”: hạn 5 thay vì 10 ngày làm việc"));
-        var group = drawer
+        var group = designer
             .Page.GetByRole(AriaRole.Row)
             .Filter(
                 new()
                 {
-                    Has = drawer.Page.GetByRole(
+                    Has = designer.Page.GetByRole(
                         AriaRole.Checkbox,
                         new() { NameRegex = new Regex("^Chuyển 2 hồ sơ ở bước") }
                     ),
@@ -65,36 +70,38 @@ public sealed class PublishingJourney(Browser browser)
             );
         await Assertions.Expect(group).ToContainTextAsync("1 hồ sơ thành quá hạn");
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") }))
+            .Expect(
+                designer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") })
+            )
             .ToHaveCountAsync(1);
-        await LookAsync(drawer);
+        await ShouldSuitBothWidthsAsync(designer);
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
         await Assertions
-            .Expect(drawer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn"))
+            .Expect(designer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn"))
             .ToBeVisibleAsync();
-        await PublishAsync(drawer, "Thử rút ngắn");
+        await PublishAsync(designer, "Thử rút ngắn");
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Status))
+            .Expect(designer.Page.GetByRole(AriaRole.Status))
             .ToContainTextAsync("2 hồ sơ đã chuyển sang bản mới");
         (await DueAsync(app.Url, early)).ShouldBe("2026-01-10");
 
-        // taken back while nobody has acted: the cases are as they were, and the drawing is a draft again
-        await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" }).ClickAsync();
+        // unpublishing before anybody acts restores the cases and the draft
+        await designer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" }).ClickAsync();
         await Assertions
-            .Expect(drawer.Page.Locator(".changes li"))
+            .Expect(designer.Page.Locator(".changes li"))
             .ToHaveTextAsync(new Regex("hạn 5 thay vì 10 ngày làm việc"));
         (await DueAsync(app.Url, early)).ShouldBe("2026-01-16");
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
-        await PublishAsync(drawer, "Rút ngắn để kịp đợt kết nạp 3/2");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản");
+        await PublishAsync(designer, "Rút ngắn để kịp đợt kết nạp 3/2");
+        await Assertions.Expect(designer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản");
 
-        // the deadlines: on the case, in the list of deadlines; what was not changed is as it was
+        // the case and the deadline list show the new date; other deadlines are unchanged
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/cases/{early}");
         var deadline = page.Locator(".tasks li").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
         await Assertions.Expect(deadline).ToContainTextAsync("Hạn 10/01/2026");
         await Assertions.Expect(deadline).ToContainTextAsync("Quá hạn");
-        (await OthersAsync(app.Url, early)).ShouldBe(others);
+        (await OtherDeadlinesAsync(app.Url, early)).ShouldBe(otherDeadlines);
         await page.GotoAsync($"/cases/{late}");
         await Assertions
             .Expect(page.Locator(".tasks li").Filter(new() { HasText = "Giấy giới thiệu của đảng viên" }))
@@ -108,7 +115,7 @@ public sealed class PublishingJourney(Browser browser)
             )
             .ToContainTextAsync("10/01/2026");
 
-        // the history of a case that moved, in sentences; one that stayed has none
+        // only a moved case has the change in its history
         await page.GotoAsync($"/cases/{early}?tab=history");
         var history = page.Locator(".history");
         await Assertions
@@ -121,10 +128,10 @@ public sealed class PublishingJourney(Browser browser)
             .ToContainTextAsync(
                 "Hạn của “Giấy giới thiệu của đảng viên” nay là 10/01/2026 (5 ngày làm việc kể từ 05/01/2026"
             );
-        await page.GotoAsync($"/cases/{stays}?tab=history");
+        await page.GotoAsync($"/cases/{unmovedCase}?tab=history");
         await Assertions.Expect(history).Not.ToContainTextAsync("Chuyển hồ sơ sang phiên bản");
 
-        // the mails: told at once, and reminded by the new day
+        // the assignee is notified at once, and reminders use the new date
         await official.SignInAsync(Accounts.Administrator);
         await ReadMailAsync(page, "Thông báo", early);
         await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("nay là 10/01/2026 thay vì 16/01/2026");
@@ -138,47 +145,49 @@ public sealed class PublishingJourney(Browser browser)
         await official.PressAsync("Kiểm tra mọi dấu niêm");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Nguyên vẹn");
 
-        // somebody acts under the new version: from then on it stays
+        // once somebody has acted under the new version, it cannot be unpublished
         await official.SignInAsync(Accounts.CellSecretary);
         await official.DoAsync(await ItemAsync(app.Url, early));
-        await drawer.Page.ReloadAsync();
+        await designer.Page.ReloadAsync();
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Heading, new() { NameRegex = new Regex("^ ?Đã công bố phiên bản") }))
+            .Expect(
+                designer.Page.GetByRole(AriaRole.Heading, new() { NameRegex = new Regex("^ ?Đã công bố phiên bản") })
+            )
             .ToBeVisibleAsync();
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" }))
+            .Expect(designer.Page.GetByRole(AriaRole.Button, new() { Name = "Thu hồi công bố" }))
             .ToHaveCountAsync(0);
-        await drawer.Page.GetByRole(AriaRole.Link, new() { Name = "Xem các phiên bản" }).ClickAsync();
+        await designer.Page.GetByRole(AriaRole.Link, new() { Name = "Xem các phiên bản" }).ClickAsync();
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Rút ngắn để kịp đợt kết nạp 3/2" }))
+            .Expect(designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Rút ngắn để kịp đợt kết nạp 3/2" }))
             .ToContainTextAsync("Đang dùng");
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" }))
+            .Expect(designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" }))
             .ToContainTextAsync("Đã thu hồi");
-        await LookAsync(drawer);
+        await ShouldSuitBothWidthsAsync(designer);
 
-        // how long the steps of the version took, on the same drawing and in a table
-        await drawer
+        // the step durations appear on the diagram and in a table
+        await designer
             .Page.GetByRole(AriaRole.Row)
             .Filter(new() { HasText = "Đang dùng" })
             .GetByRole(AriaRole.Link, new() { NameRegex = new Regex("^Thời gian xử lý theo phiên bản") })
             .ClickAsync();
-        await Assertions.Expect(drawer.Page.Locator("main")).ToContainTextAsync("Tính trên 2 hồ sơ");
-        var row = drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
+        await Assertions.Expect(designer.Page.Locator("main")).ToContainTextAsync("Tính trên 2 hồ sơ");
+        var row = designer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
         await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["2", "1"]);
-        await Assertions.Expect(drawer.Page.Locator(".chart .often").First).ToContainTextAsync("50 % trễ");
-        await Assertions.Expect(drawer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
-        await LookAsync(drawer);
+        await Assertions.Expect(designer.Page.Locator(".chart .often").First).ToContainTextAsync("50 % trễ");
+        await Assertions.Expect(designer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
+        await ShouldSuitBothWidthsAsync(designer);
     }
 
     [Fact]
     public async Task A_case_whose_step_vanished_moves_to_the_step_that_is_chosen_for_it()
     {
         await using var app = await DemoApp.StartAsync();
-        var drawer = await Drawer.AtAsync(browser, app.Url);
-        await drawer.Page.GotoAsync("/designer");
-        await drawer.Page.Locator(".procedures").WaitForAsync();
-        await drawer
+        var designer = await Drawer.AtAsync(browser, app.Url);
+        await designer.Page.GotoAsync("/designer");
+        await designer.Page.Locator(".procedures").WaitForAsync();
+        await designer
             .Page.Locator("[data-import]")
             .SetInputFilesAsync(
                 new FilePayload
@@ -188,12 +197,12 @@ public sealed class PublishingJourney(Browser browser)
                     Buffer = Encoding.UTF8.GetBytes(Request),
                 }
             );
-        await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
-        await drawer.Page.GetByRole(AriaRole.Status).WaitForAsync();
-        await PublishPageAsync(drawer, "request");
-        await Assertions.Expect(drawer.Page.Locator("main")).ToContainTextAsync("chưa có phiên bản nào được công bố");
-        await PublishAsync(drawer, "Bản đầu tiên");
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
+        await designer.Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
+        await designer.Page.GetByRole(AriaRole.Status).WaitForAsync();
+        await OpenPublishPageAsync(designer, "request");
+        await Assertions.Expect(designer.Page.Locator("main")).ToContainTextAsync("chưa có phiên bản nào được công bố");
+        await PublishAsync(designer, "Bản đầu tiên");
+        await Assertions.Expect(designer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
 
         var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync("/cases/start/request");
@@ -202,35 +211,37 @@ public sealed class PublishingJourney(Browser browser)
         await official.PressAsync("Lập hồ sơ");
         var id = await official.Page.StartedCaseAsync();
 
-        // the step gets another id: for a case that waits there it is gone
-        await drawer.OpenAsync("request");
-        await drawer.Page.Keyboard.PressAsync("Control+2");
-        await drawer.Page.Locator("[data-row=take]").DblClickAsync();
-        await drawer.NameAsync("Tiếp nhận đơn và vào sổ");
-        await drawer.Inspector.GetByText("Thiết lập khác").ClickAsync();
-        await drawer
+        // a new id makes it a different step for the case that waits there
+        await designer.OpenAsync("request");
+        await designer.Page.Keyboard.PressAsync("Control+2");
+        await designer.Page.Locator("[data-row=take]").DblClickAsync();
+        await designer.NameAsync("Tiếp nhận đơn và vào sổ");
+        await designer.Inspector.GetByText("Thiết lập khác").ClickAsync();
+        await designer
             .Inspector.Locator(".section > summary")
             .Filter(new() { HasTextRegex = new(@"^\s*Chung") })
             .ClickAsync();
-        await drawer.Inspector.GetByLabel("Mã bước").FillAsync("enter");
-        await drawer.Page.Keyboard.PressAsync("Tab");
-        await drawer.Page.Locator("[data-row=enter]").WaitForAsync();
-        await drawer.SavedAsync();
-        await PublishPageAsync(drawer, "request");
-        await Assertions.Expect(drawer.Page.Locator(".changes")).ToContainTextAsync("Bỏ bước “Nhận đơn”");
-        await drawer.Page.GetByRole(AriaRole.Checkbox, new() { Name = "Chuyển 1 hồ sơ ở bước Nhận đơn" }).CheckAsync();
-        await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Đề nghị chọn bước mới");
-        await drawer.Page.GetByLabel("Lý do").FillAsync("Vào sổ ngay khi nhận");
-        await drawer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
-        var button = drawer.Page.Locator("form button[type=submit]");
+        await designer.Inspector.GetByLabel("Mã bước").FillAsync("enter");
+        await designer.Page.Keyboard.PressAsync("Tab");
+        await designer.Page.Locator("[data-row=enter]").WaitForAsync();
+        await designer.SavedAsync();
+        await OpenPublishPageAsync(designer, "request");
+        await Assertions.Expect(designer.Page.Locator(".changes")).ToContainTextAsync("Bỏ bước “Nhận đơn”");
+        await designer
+            .Page.GetByRole(AriaRole.Checkbox, new() { Name = "Chuyển 1 hồ sơ ở bước Nhận đơn" })
+            .CheckAsync();
+        await Assertions.Expect(designer.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Đề nghị chọn bước mới");
+        await designer.Page.GetByLabel("Lý do").FillAsync("Vào sổ ngay khi nhận");
+        await designer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
+        var button = designer.Page.Locator("form button[type=submit]");
         await Assertions.Expect(button).ToBeDisabledAsync();
-        await LookAsync(drawer);
-        await drawer
+        await ShouldSuitBothWidthsAsync(designer);
+        await designer
             .Page.GetByLabel("Bước này không còn; chuyển đến")
             .SelectOptionAsync(new SelectOptionValue { Value = "enter" });
         await button.ClickAsync();
         await Assertions
-            .Expect(drawer.Page.GetByRole(AriaRole.Status))
+            .Expect(designer.Page.GetByRole(AriaRole.Status))
             .ToContainTextAsync("1 hồ sơ đã chuyển sang bản mới");
 
         await official.CarryAsync(id);
@@ -240,38 +251,40 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions.Expect(official.Page.Locator(".history")).ToContainTextAsync("Tiếp nhận đơn và vào sổ");
     }
 
-    private static async Task PublishPageAsync(Drawer drawer, string id)
+    private static async Task OpenPublishPageAsync(Drawer designer, string id)
     {
-        await drawer.Page.GotoAsync($"/designer/{id}/publish");
-        await drawer.Page.GetByRole(AriaRole.Heading, new() { Name = "Thay đổi so với bản đang dùng" }).WaitForAsync();
+        await designer.Page.GotoAsync($"/designer/{id}/publish");
+        await designer
+            .Page.GetByRole(AriaRole.Heading, new() { Name = "Thay đổi so với bản đang dùng" })
+            .WaitForAsync();
     }
 
-    private static async Task PublishAsync(Drawer drawer, string reason)
+    private static async Task PublishAsync(Drawer designer, string reason)
     {
-        await drawer.Page.GetByLabel("Lý do").FillAsync(reason);
-        await drawer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
-        await drawer.Page.Locator("form button[type=submit]").ClickAsync();
+        await designer.Page.GetByLabel("Lý do").FillAsync(reason);
+        await designer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
+        await designer.Page.Locator("form button[type=submit]").ClickAsync();
     }
 
-    private static async Task LookAsync(Drawer drawer)
+    private static async Task ShouldSuitBothWidthsAsync(Drawer designer)
     {
         foreach (var width in (int[])[360, 1280])
         {
-            await drawer.Page.SetViewportSizeAsync(width, 800);
-            await drawer.Page.ShouldBeAccessibleAsync();
-            await drawer.Page.ShouldFitItsWidthAsync();
+            await designer.Page.SetViewportSizeAsync(width, 800);
+            await designer.Page.ShouldBeAccessibleAsync();
+            await designer.Page.ShouldFitItsWidthAsync();
         }
     }
 
-    /// <summary>An admission of which the statements of the sponsors are asked for, among others.</summary>
-    private static async Task<string> WaitingForStatementsAsync(Official official, string url, string applicant)
+    /// <summary>Starts an admission and advances it until the sponsors' statements are due.</summary>
+    private static async Task<string> AdvanceToStatementsAsync(Official official, string url, string applicant)
     {
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync(applicant);
-        using var onlooker = new Onlooker(url);
-        while (Open(await onlooker.CaseAsync(id), Statements) is null)
+        using var api = new Onlooker(url);
+        while (FindOpenTask(await api.CaseAsync(id), Statements) is null)
         {
-            var next = (await onlooker.NextAsync(id)).ShouldNotBeNull();
+            var next = (await api.NextAsync(id)).ShouldNotBeNull();
             await official.SignInAsync(next.User);
             await official.DoAsync(next.Item);
         }
@@ -300,7 +313,7 @@ public sealed class PublishingJourney(Browser browser)
         await page.Locator(".mailbody").WaitForAsync();
     }
 
-    private static JsonElement? Open(JsonElement @case, string step) =>
+    private static JsonElement? FindOpenTask(JsonElement @case, string step) =>
         @case
             .GetProperty("openWorkItems")
             .EnumerateArray()
@@ -310,8 +323,8 @@ public sealed class PublishingJourney(Browser browser)
 
     private static async Task<string?> DueAsync(string url, string id)
     {
-        using var onlooker = new Onlooker(url);
-        return Open(await onlooker.CaseAsync(id), Statements)
+        using var api = new Onlooker(url);
+        return FindOpenTask(await api.CaseAsync(id), Statements)
             .ShouldNotBeNull()
             .GetProperty("deadline")
             .GetProperty("due")
@@ -320,21 +333,21 @@ public sealed class PublishingJourney(Browser browser)
 
     private static async Task<string> ItemAsync(string url, string id)
     {
-        using var onlooker = new Onlooker(url);
-        return Open(await onlooker.CaseAsync(id), Statements).ShouldNotBeNull().GetProperty("id").GetString()!;
+        using var api = new Onlooker(url);
+        return FindOpenTask(await api.CaseAsync(id), Statements).ShouldNotBeNull().GetProperty("id").GetString()!;
     }
 
-    /// <summary>The case's deadlines but the one that changes.</summary>
-    private static async Task<string[]> OthersAsync(string url, string id)
+    /// <summary>The case's deadlines, except the one that the test changes.</summary>
+    private static async Task<string[]> OtherDeadlinesAsync(string url, string id)
     {
-        using var onlooker = new Onlooker(url);
+        using var api = new Onlooker(url);
         return
         [
-            .. (await onlooker.CaseAsync(id))
+            .. (await api.CaseAsync(id))
                 .GetProperty("deadlines")
                 .EnumerateArray()
-                .Where(each => each.GetProperty("of").GetString() != Statements)
-                .Select(each => $"{each.GetProperty("name")} {each.GetProperty("due")}")
+                .Where(deadline => deadline.GetProperty("of").GetString() != Statements)
+                .Select(deadline => $"{deadline.GetProperty("name")} {deadline.GetProperty("due")}")
                 .Order(StringComparer.Ordinal),
         ];
     }

@@ -3,32 +3,32 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>A shipped drawing opens with nothing to mend, reads in Vietnamese, and is drawn by another BPMN tool.</summary>
+/// <summary>A shipped workflow opens without errors, shows only Vietnamese, and renders in another BPMN tool.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnDrawings>]
-public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
+public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
 {
     [Fact]
-    public async Task A_large_drawing_is_read_and_exported() =>
-        await ReadAndExportAsync(await shared.UrlAsync(), ["member-discipline"]);
+    public async Task A_large_workflow_is_legible_and_exports_valid_BPMN() =>
+        await ReadAndExportAsync(await sharedDemo.UrlAsync(), ["member-discipline"]);
 
     [Fact, Trait("part", "designer")]
-    public async Task Every_drawing_is_read_and_exported()
+    public async Task Every_workflow_is_legible_and_passes_its_scenarios_after_a_BPMN_round_trip()
     {
         await using var app = await DemoApp.StartAsync();
         var folders = new DirectoryInfo(Repository.Workflows).GetDirectories();
         await ReadAndExportAsync(
             app.Url,
             folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name),
-            comesBack: true
+            reimport: true
         );
     }
 
     [Fact]
     public async Task BPMN_from_elsewhere_becomes_a_draft_with_a_report()
     {
-        var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync());
-        var page = drawer.Page;
+        var designer = await Drawer.AtAsync(browser, await sharedDemo.UrlAsync());
+        var page = designer.Page;
         await page.GotoAsync("/designer");
         await page.Locator(".procedures").WaitForAsync();
         await page.Locator("[data-import]")
@@ -38,14 +38,14 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
             .ToContainTextAsync("Không nhập phần của “Đơn vị mượn”");
         await page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Mở quy trình" }).ClickAsync();
-        await Assertions.Expect(drawer.Card("1. Xem lịch")).ToContainTextAsync("3 ngày");
+        await Assertions.Expect(designer.Card("1. Xem lịch")).ToContainTextAsync("3 ngày");
     }
 
-    /// <param name="comesBack">whether each file is imported again, which overwrites the draft</param>
-    private async Task ReadAndExportAsync(string url, IEnumerable<string> procedures, bool comesBack = false)
+    /// <param name="reimport">whether each file is imported again, which overwrites the draft</param>
+    private async Task ReadAndExportAsync(string url, IEnumerable<string> procedures, bool reimport = false)
     {
-        var drawer = await Drawer.AtAsync(browser, url);
-        var page = drawer.Page;
+        var designer = await Drawer.AtAsync(browser, url);
+        var page = designer.Page;
         var viewer = await browser.NewPageAsync(url, 1280);
         await viewer.AddScriptTagAsync(
             new()
@@ -61,16 +61,16 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
         );
         foreach (var id in procedures)
         {
-            await drawer.OpenAsync(id);
+            await designer.OpenAsync(id);
             await Assertions.Expect(page.Locator(".problems-bar")).ToHaveTextAsync("Không có lỗi");
-            await drawer.KeysAsync("Control+1");
-            await drawer.UnfoldAllAsync();
-            await ReadAsync(page, id);
+            await designer.KeysAsync("Control+1");
+            await designer.UnfoldAllAsync();
+            await ShouldBeLegibleAsync(page, id);
             (await page.CrossingLinesAsync()).ShouldBeEmpty(id);
-            await drawer.KeysAsync("Control+2");
-            await ReadAsync(page, id);
+            await designer.KeysAsync("Control+2");
+            await ShouldBeLegibleAsync(page, id);
 
-            await drawer.KeysAsync("Control+k");
+            await designer.KeysAsync("Control+k");
             var file = await page.RunAndWaitForDownloadAsync(() =>
                 page.GetByText("Lưu quy trình thành tệp BPMN").ClickAsync()
             );
@@ -79,9 +79,9 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
                 await File.ReadAllTextAsync(await file.PathAsync())
             );
             warnings.ShouldBeEmpty(id);
-            var steps = (await drawer.DraftAsync(id)).GetProperty("root").GetProperty("activities").GetArrayLength();
+            var steps = (await designer.DraftAsync(id)).GetProperty("root").GetProperty("activities").GetArrayLength();
             await Assertions.Expect(viewer.Locator($"[data-element-id=Step_{steps - 1}]")).ToHaveCountAsync(1);
-            if (comesBack)
+            if (reimport)
                 await ImportAndRunScenariosAsync(page, id, await file.PathAsync());
         }
     }
@@ -102,7 +102,7 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
             .ToContainTextAsync("kịch bản đều đúng với bản nháp");
     }
 
-    private static async Task ReadAsync(IPage page, string id)
+    private static async Task ShouldBeLegibleAsync(IPage page, string id)
     {
         Spelling.ForeignWordsIn(await page.Locator("main").InnerTextAsync()).ShouldBeEmpty(id);
         (await page.CutLabelsAsync()).ShouldBeEmpty(id);

@@ -11,7 +11,7 @@ internal static partial class Spelling
     [GeneratedRegex(@"\b[A-Za-z][a-z][A-Za-z]*\b")]
     private static partial Regex AsciiWord();
 
-    /// <summary>What Vietnamese can spell without any mark. An English id seldom fits.</summary>
+    /// <summary>Matches a Vietnamese syllable without diacritics. An English id seldom matches.</summary>
     [GeneratedRegex(
         "^(ch|gh|kh|ngh?|nh|ph|qu|th|tr|[bcdghklmnprstvx])?[aeiouy]{1,3}(ng|nh|[mn])?$",
         RegexOptions.IgnoreCase

@@ -5,14 +5,14 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>Two administrators at the same procedure: who comes second looks on, until he takes it over.</summary>
+/// <summary>Two administrators open the same procedure. Only one can edit it at a time.</summary>
 [Trait("needs", "browser")]
 public sealed class TwoPeopleJourney(Browser browser)
 {
     private const string Officer = "tochuc.xa01";
 
     [Fact]
-    public async Task Who_comes_second_sees_who_is_editing_takes_it_over_and_the_first_looks_on()
+    public async Task A_second_editor_can_only_read_until_they_take_over_and_lock_out_the_first()
     {
         await using var app = await DemoApp.StartAsync();
         await MakeAdministratorAsync(app.Url);
@@ -23,8 +23,8 @@ public sealed class TwoPeopleJourney(Browser browser)
         await first.NameAsync("Việc của người thứ nhất");
         await first.SavedAsync();
 
-        var other = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Officer);
-        var second = new Drawer(other.Page);
+        var officer = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Officer);
+        var second = new Drawer(officer.Page);
         await second.OpenAsync(id);
         var banner = second.Page.GetByRole(AriaRole.Alert);
         await Assertions.Expect(banner).ToContainTextAsync("đang sửa quy trình này. Đồng chí chỉ xem được.");
@@ -50,7 +50,7 @@ public sealed class TwoPeopleJourney(Browser browser)
         await second.NameAsync("Việc của người thứ hai");
         await second.SavedAsync();
 
-        // the first learns it when his hold would be renewed, and cannot draw over the other
+        // the first editor finds out when their lock is due for renewal
         await first.Page.Clock.FastForwardAsync(31_000);
         await Assertions.Expect(first.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("đang sửa quy trình này");
         await Assertions.Expect(first.Inspector.GetByLabel("Tên bước", new() { Exact = true })).Not.ToBeEditableAsync();
@@ -62,7 +62,7 @@ public sealed class TwoPeopleJourney(Browser browser)
             .ShouldContain("Việc của người thứ hai");
     }
 
-    /// <summary>The administrator makes the commune's organisation officer a second one.</summary>
+    /// <summary>Makes the commune's organisation officer a second administrator.</summary>
     private static async Task MakeAdministratorAsync(string url)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
@@ -96,9 +96,9 @@ public sealed class TwoPeopleJourney(Browser browser)
         );
     }
 
-    private static async Task<JsonElement> ReadAsync(HttpResponseMessage answer)
+    private static async Task<JsonElement> ReadAsync(HttpResponseMessage response)
     {
-        answer.IsSuccessStatusCode.ShouldBeTrue(await answer.Content.ReadAsStringAsync());
-        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+        response.IsSuccessStatusCode.ShouldBeTrue(await response.Content.ReadAsStringAsync());
+        return await response.Content.ReadFromJsonAsync<JsonElement>();
     }
 }

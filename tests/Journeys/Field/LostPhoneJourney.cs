@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Procedures.Journeys.Field;
 
-/// <summary>What somebody else finds on a phone.</summary>
+/// <summary>Tests what a stranger could find on a lost phone.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnCases>]
 public sealed class LostPhoneJourney(Browser browser, DemoApp app)
@@ -18,11 +18,11 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         const string secretary = "bithu.o23";
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Restricted));
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.WithPrivateField));
-        using var village = new Village(await app.UrlAsync(), secretary);
-        var restricted = await village.StartAsync(FieldProcedure.Restricted, "Người xin vào Đảng 831");
-        var withPrivate = await village.StartAsync(FieldProcedure.WithPrivateField, "Người xin vào Đảng 832");
-        var sentEarlier = await village.StartAsync(FieldProcedure.WithPrivateField, "Người xin vào Đảng 833");
-        await village.Api.DoAsync(sentEarlier, secretary, new { card = Private });
+        using var server = new Village(await app.UrlAsync(), secretary);
+        var restricted = await server.StartAsync(FieldProcedure.Restricted, "Người xin vào Đảng 831");
+        var withPrivate = await server.StartAsync(FieldProcedure.WithPrivateField, "Người xin vào Đảng 832");
+        var sentEarlier = await server.StartAsync(FieldProcedure.WithPrivateField, "Người xin vào Đảng 833");
+        await server.Api.DoAsync(sentEarlier, secretary, new { card = Private });
         await using var phone = new Phone(browser, await app.UrlAsync());
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
@@ -55,7 +55,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         (await DeclineToSignOutAsync(phone)).ShouldContain("Người xin vào Đảng 832");
         phone.Signal.Become(Reception.Good);
         await Expect(phone.Unsent).ToContainTextAsync("Chưa xong");
-        (await village.ValueAsync(withPrivate, "card")).GetString().ShouldBe(Private, "a draft without it keeps it");
+        (await server.ValueAsync(withPrivate, "card")).GetString().ShouldBe(Private, "a draft without it keeps it");
         await phone.PressAsync("Đăng xuất");
         await page.GetByLabel("Mật khẩu").WaitForAsync();
         (await phone.StorageAsync()).ShouldBeEmpty();
@@ -65,9 +65,9 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
     [Fact, Trait("part", "field")]
     public async Task Unsent_work_is_neither_shown_to_nor_sent_as_the_next_person()
     {
-        using var village = new Village(await app.UrlAsync(), "bithu.o24");
+        using var server = new Village(await app.UrlAsync(), "bithu.o24");
         await using var phone = new Phone(browser, await app.UrlAsync());
-        var item = await LeaveUnsentWorkAsync(phone, village, "bithu.o24");
+        var item = await LeaveUnsentWorkAsync(phone, server, "bithu.o24");
 
         await phone.SignInAsync("bithu.o25");
         var posts = new List<string>();
@@ -81,17 +81,17 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         await phone.SignInAsync("bithu.o24");
         await phone.Page.ReloadAsync();
         await Expect(phone.Unsent).ToContainTextAsync("Chưa xong");
-        (await village.ValueAsync(item, "note")).GetString().ShouldBe(Ordinary);
+        (await server.ValueAsync(item, "note")).GetString().ShouldBe(Ordinary);
     }
 
     [Fact, Trait("part", "field")]
     public async Task The_phone_of_a_closed_account_is_cleared_at_its_next_contact()
     {
-        using var village = new Village(await app.UrlAsync(), "bithu.o27");
+        using var server = new Village(await app.UrlAsync(), "bithu.o27");
         await using var phone = new Phone(browser, await app.UrlAsync());
-        await LeaveUnsentWorkAsync(phone, village, "bithu.o27");
-        var person = (await village.Api.ReadAsync("/api/me")).GetProperty("person");
-        await village.Api.AskAsync(
+        await LeaveUnsentWorkAsync(phone, server, "bithu.o27");
+        var person = (await server.Api.ReadAsync("/api/me")).GetProperty("person");
+        await server.Api.AskAsync(
             Accounts.Administrator,
             HttpMethod.Post,
             $"/api/users/{person}/disable",
@@ -109,12 +109,12 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         await using var demo = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Offline:Enabled"] = "false" }
         );
-        using var village = new Village(demo.Url, Accounts.CellSecretary);
+        using var server = new Village(demo.Url, Accounts.CellSecretary);
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Accounts.CellSecretary);
         await phone.Page.GotoAsync("/device");
         await Expect(phone.Page.Locator("main")).ToContainTextAsync("không cho lưu việc trên máy");
-        await phone.Page.GotoAsync($"/work-items/{await village.MeetingAsync()}");
+        await phone.Page.GotoAsync($"/work-items/{await server.MeetingAsync()}");
 
         phone.Signal.Become(Reception.Cut);
         await phone.Page.Locator("[data-all]").ClickAsync();
@@ -126,10 +126,10 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
     }
 
     /// <summary>Afterwards the phone has a signal, and nobody is signed in.</summary>
-    private async Task<string> LeaveUnsentWorkAsync(Phone phone, Village village, string secretary)
+    private async Task<string> LeaveUnsentWorkAsync(Phone phone, Village server, string secretary)
     {
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        var item = await village.StartAsync(FieldProcedure.Ordinary, $"Người xin vào Đảng 8{secretary[^2..]}");
+        var item = await server.StartAsync(FieldProcedure.Ordinary, $"Người xin vào Đảng 8{secretary[^2..]}");
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
         await phone.Page.GotoAsync($"/work-items/{item}");

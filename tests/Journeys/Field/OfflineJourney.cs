@@ -17,8 +17,8 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     {
         const string secretary = "bithu.o23";
         const string conclusion = "Sửa cầu treo trước mùa mưa";
-        using var village = new Village(await app.UrlAsync(), secretary);
-        var meeting = await village.MeetingAsync();
+        using var server = new Village(await app.UrlAsync(), secretary);
+        var meeting = await server.MeetingAsync();
         await using var phone = new Phone(browser, await app.UrlAsync());
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
@@ -43,47 +43,47 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await phone.SignInAsync(secretary);
         await ConfirmAsync(phone);
 
-        (await village.IsDoneAsync(meeting)).ShouldBeTrue();
-        (await village.ValueAsync(meeting, "conclusion")).GetString().ShouldBe(conclusion);
-        (await village.ValueAsync(meeting, "meetingPhotos")).GetArrayLength().ShouldBe(1);
+        (await server.IsDoneAsync(meeting)).ShouldBeTrue();
+        (await server.ValueAsync(meeting, "conclusion")).GetString().ShouldBe(conclusion);
+        (await server.ValueAsync(meeting, "meetingPhotos")).GetArrayLength().ShouldBe(1);
         phone.ScriptErrors.ShouldBeEmpty();
     }
 
     [Fact]
     public async Task A_first_visit_to_a_step_loads_at_most_80_kB_compressed()
     {
-        using var village = new Village(await app.UrlAsync(), "bithu.o24");
+        using var server = new Village(await app.UrlAsync(), "bithu.o24");
         var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
         await official.BecomeAsync("bithu.o24");
         var responses = new List<IResponse>();
         official.Page.Response += (_, response) => responses.Add(response);
 
         await official.Page.GotoAsync(
-            $"/work-items/{await village.MeetingAsync()}",
+            $"/work-items/{await server.MeetingAsync()}",
             new() { WaitUntil = WaitUntilState.NetworkIdle }
         );
 
         var bytes = 0L;
         foreach (var response in responses)
         {
-            using var packed = new MemoryStream();
-            await using (var gzip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+            using var compressed = new MemoryStream();
+            await using (var gzip = new GZipStream(compressed, CompressionLevel.Optimal, leaveOpen: true))
                 await gzip.WriteAsync(await response.BodyAsync());
-            log.WriteLine($"{packed.Length} bytes: {response.Url}");
-            bytes += packed.Length;
+            log.WriteLine($"{compressed.Length} bytes: {response.Url}");
+            bytes += compressed.Length;
         }
         responses.ShouldContain(response => response.Request.ResourceType == "script");
         bytes.ShouldBeLessThanOrEqualTo(MostBytesOfStepPage);
     }
 
     [Fact, Trait("part", "field")]
-    public async Task A_meeting_keeps_the_day_on_which_it_was_typed_not_that_of_its_copy_or_its_arrival()
+    public async Task An_offline_meeting_keeps_the_date_on_which_it_was_typed()
     {
         await using var demo = await DemoApp.StartAsync();
-        using var village = new Village(demo.Url, Accounts.CellSecretary);
-        await village.Api.HoldMeetingAsync(new { });
-        await village.Api.MoveToAsync("2026-02-02T09:00");
-        var meeting = await village.MeetingAsync();
+        using var server = new Village(demo.Url, Accounts.CellSecretary);
+        await server.Api.HoldMeetingAsync(new { });
+        await server.Api.MoveToAsync("2026-02-02T09:00");
+        var meeting = await server.MeetingAsync();
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Accounts.CellSecretary);
         await phone.MarkAsOwnAsync();
@@ -96,37 +96,37 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await phone.PressSendAsync();
         await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
         await phone.Page.GotoAsync("/device");
-        await village.Api.MoveToAsync("2026-02-05");
+        await server.Api.MoveToAsync("2026-02-05");
         phone.Signal.Become(Reception.Good);
         await ConfirmAsync(phone);
 
-        (await village.ValueAsync(meeting, "meetingDate")).GetString().ShouldBe("2026-02-03");
+        (await server.ValueAsync(meeting, "meetingDate")).GetString().ShouldBe("2026-02-03");
     }
 
     [Fact, Trait("part", "field")]
-    public async Task A_draft_from_another_device_is_shown_beside_the_phones_and_holds_up_no_other_step()
+    public async Task A_conflicting_draft_is_shown_for_comparison_and_does_not_block_other_steps()
     {
         const string secretary = "bithu.o25";
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        using var village = new Village(await app.UrlAsync(), secretary);
-        var disputed = await village.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 821");
-        var other = await village.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 822");
+        using var server = new Village(await app.UrlAsync(), secretary);
+        var disputed = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 821");
+        var undisputed = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 822");
         await using var phone = new Phone(browser, await app.UrlAsync());
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
         phone.Signal.Become(Reception.Cut);
-        foreach (var item in new[] { disputed, other })
+        foreach (var item in new[] { disputed, undisputed })
         {
             await phone.Page.GotoAsync($"/work-items/{item}");
             await phone.Page.GetByLabel("Ghi chú").FillAsync("Gõ ở thôn");
             await phone.PressSendAsync();
             await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
-            // an input that changes nothing does not cancel the press
+            // an input event that changes nothing does not cancel the queued submission
             await phone.Page.GetByLabel("Ghi chú").DispatchEventAsync("input");
         }
         await phone.Page.GotoAsync("/device");
         var atDesk = new { data = new { note = "Gõ ở xã" } };
-        await village.Api.AskAsync(secretary, HttpMethod.Put, $"/api/work-items/{disputed}/draft", atDesk);
+        await server.Api.AskAsync(secretary, HttpMethod.Put, $"/api/work-items/{disputed}/draft", atDesk);
 
         phone.Signal.Become(Reception.Good);
 
@@ -137,7 +137,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await phone.Page.ShouldBeAccessibleAsync();
         await phone.PressAsync("Dùng nội dung trên máy");
         await Expect(phone.Page.GetByLabel("Ghi chú")).ToHaveValueAsync("Gõ ở thôn");
-        (await village.IsDoneAsync(disputed)).ShouldBeFalse();
+        (await server.IsDoneAsync(disputed)).ShouldBeFalse();
     }
 
     [Fact, Trait("part", "field")]
@@ -146,9 +146,9 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await using var demo = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = SmallRating.Folder }
         );
-        using var village = new Village(demo.Url, Accounts.CellSecretary);
-        var free = await village.StartAsync(SmallRating.Id, "Người xin vào Đảng 824");
-        var taken = await village.StartAsync(SmallRating.Id, "Người xin vào Đảng 825");
+        using var server = new Village(demo.Url, Accounts.CellSecretary);
+        var openTask = await server.StartAsync(SmallRating.Id, "Người xin vào Đảng 824");
+        var completedTask = await server.StartAsync(SmallRating.Id, "Người xin vào Đảng 825");
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Accounts.CellSecretary);
         await phone.MarkAsOwnAsync();
@@ -156,29 +156,29 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await phone.Page.Locator("a[href^='/work/sheets/small-papers']").ClickAsync();
         await Expect(phone.Page.Locator(".copy-note")).ToBeVisibleAsync();
         await phone.PressAsync("Tất cả xong đúng hạn");
-        await phone.Page.Locator($"[name='f.{free}.points']").FillAsync("81");
-        await phone.Page.Locator($"[name='f.{taken}.points']").FillAsync("83");
+        await phone.Page.Locator($"[name='f.{openTask}.points']").FillAsync("81");
+        await phone.Page.Locator($"[name='f.{completedTask}.points']").FillAsync("83");
         await phone.PressSendAsync();
         await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
         await phone.Page.GotoAsync("/device");
-        await village.Api.DoAsync(taken, Accounts.CellSecretary);
+        await server.Api.DoAsync(completedTask, Accounts.CellSecretary);
 
         phone.Signal.Become(Reception.Good);
 
         await Expect(phone.Unsent).ToContainTextAsync("người khác đã ghi trước");
-        (await village.IsDoneAsync(free)).ShouldBeTrue();
+        (await server.IsDoneAsync(openTask)).ShouldBeTrue();
         await phone.Unsent.GetByRole(AriaRole.Link).ClickAsync();
         await Expect(phone.Page.Locator(".conflicts tr", new() { HasText = "825: Tổng điểm" }))
             .ToContainTextAsync("83");
-        await Expect(phone.Page.Locator(".conflicts a")).ToHaveAttributeAsync("href", $"/work-items/{taken}");
+        await Expect(phone.Page.Locator(".conflicts a")).ToHaveAttributeAsync("href", $"/work-items/{completedTask}");
     }
 
     [Fact, Trait("part", "field")]
     public async Task A_draft_that_an_earlier_release_left_in_the_browser_is_sent()
     {
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        using var village = new Village(await app.UrlAsync(), "bithu.o28");
-        var item = await village.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 823");
+        using var server = new Village(await app.UrlAsync(), "bithu.o28");
+        var item = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 823");
         var page = (await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync("bithu.o28")).Page;
         await page.EvaluateAsync(
             """
@@ -192,15 +192,15 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await page.ReloadAsync();
 
         await Expect(page.Locator(".unsent")).ToContainTextAsync("Chưa xong");
-        (await village.ValueAsync(item, "note")).GetString().ShouldBe("Bản cũ");
+        (await server.ValueAsync(item, "note")).GetString().ShouldBe("Bản cũ");
         (await page.EvaluateAsync<int>("localStorage.length")).ShouldBe(0);
     }
 
     [Fact, Trait("part", "field")]
     public async Task The_printed_form_has_the_order_of_the_page_and_its_code_leads_to_the_step()
     {
-        using var village = new Village(await app.UrlAsync(), "bithu.o24");
-        var meeting = await village.MeetingAsync();
+        using var server = new Village(await app.UrlAsync(), "bithu.o24");
+        var meeting = await server.MeetingAsync();
         var official = await Official.AtAsync(browser, await app.UrlAsync());
         await official.BecomeAsync("bithu.o24");
         using var folder = new TemporaryFolder();

@@ -50,7 +50,7 @@ internal sealed class Phone(Browser browser, string hostUrl) : IAsyncDisposable
     /// <summary>The note below a form.</summary>
     public ILocator Note => Page.Locator(".typing .note");
 
-    /// <summary>A file that the server takes for a JPEG, with words by which a test finds it again.</summary>
+    /// <summary>A file that the server accepts as a JPEG. It contains a text that a test can search for.</summary>
     public static FilePayload Photo(string words) =>
         new()
         {

@@ -12,18 +12,18 @@ internal enum Reception
     /// <summary>The phone shows a signal, but nothing gets through.</summary>
     Stalled,
 
-    /// <summary>The server handles a post, and its answer is lost.</summary>
+    /// <summary>The server handles a POST request, but the response is lost.</summary>
     DropsAnswers,
 }
 
-/// <summary>The way from a phone to the host. It works below the browser, so the service worker meets its faults too.</summary>
+/// <summary>A TCP proxy that simulates a phone's signal. Its faults also affect the service worker.</summary>
 internal sealed class Signal : IDisposable
 {
     private readonly TcpListener listener = new(IPAddress.Loopback, 0);
     private readonly ConcurrentDictionary<TcpClient, bool> connections = [];
     private readonly int hostPort;
     private volatile Reception reception;
-    private int droppedAnswers;
+    private int droppedResponses;
 
     public Signal(string hostUrl)
     {
@@ -35,7 +35,7 @@ internal sealed class Signal : IDisposable
 
     public string Url { get; }
 
-    public int DroppedAnswers => droppedAnswers;
+    public int DroppedAnswers => droppedResponses;
 
     public void Become(Reception next)
     {
@@ -59,7 +59,7 @@ internal sealed class Signal : IDisposable
             while (true)
                 _ = RelayAsync(await listener.AcceptTcpClientAsync());
         }
-        catch (Exception closed) when (closed is SocketException or InvalidOperationException)
+        catch (Exception exception) when (exception is SocketException or InvalidOperationException)
         {
             // the test is over
         }
@@ -72,26 +72,26 @@ internal sealed class Signal : IDisposable
         phone.NoDelay = true;
         connections[phone] = true;
         await host.ConnectAsync(IPAddress.Loopback, hostPort);
-        await Task.WhenAny(CopyAsync(phone, host, PassesRequest), CopyAsync(host, phone, PassesAnswer));
+        await Task.WhenAny(CopyAsync(phone, host, ShouldForwardRequest), CopyAsync(host, phone, ShouldForwardResponse));
         connections.TryRemove(phone, out _);
         phone.Dispose();
 
-        bool PassesRequest(byte[] bytes)
+        bool ShouldForwardRequest(byte[] bytes)
         {
             isPost = bytes.AsSpan().StartsWith("POST "u8) || (isPost && !bytes.AsSpan().StartsWith("GET "u8));
             return true;
         }
 
-        bool PassesAnswer(byte[] bytes)
+        bool ShouldForwardResponse(byte[] bytes)
         {
             var isDropped = isPost && reception == Reception.DropsAnswers;
             if (isDropped)
-                Interlocked.Increment(ref droppedAnswers);
+                Interlocked.Increment(ref droppedResponses);
             return !isDropped;
         }
     }
 
-    private async Task CopyAsync(TcpClient from, TcpClient to, Func<byte[], bool> passes)
+    private async Task CopyAsync(TcpClient from, TcpClient to, Func<byte[], bool> shouldForward)
     {
         var bytes = new byte[16_384];
         try
@@ -100,12 +100,12 @@ internal sealed class Signal : IDisposable
             {
                 while (reception == Reception.Stalled)
                     await Task.Delay(20);
-                if (reception == Reception.Cut || !passes(bytes))
+                if (reception == Reception.Cut || !shouldForward(bytes))
                     return;
                 await to.GetStream().WriteAsync(bytes.AsMemory(0, count));
             }
         }
-        catch (Exception closed) when (closed is IOException or InvalidOperationException)
+        catch (Exception exception) when (exception is IOException or InvalidOperationException)
         {
             // one side has hung up
         }

@@ -3,7 +3,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Field;
 
-/// <summary>What the server has of one secretary's work, read past the phone.</summary>
+/// <summary>Reads and prepares one secretary's work over the API, bypassing the phone.</summary>
 internal sealed class Village(string url, string secretary) : IDisposable
 {
     public Onlooker Api { get; } = new(url, secretary);
@@ -24,13 +24,13 @@ internal sealed class Village(string url, string secretary) : IDisposable
     public async Task<bool> IsDoneAsync(string item) =>
         (await Api.ReadAsync($"/api/work-items/{item}")).GetProperty("state").GetString() == "done";
 
-    /// <summary>From the draft, or from what was sent.</summary>
+    /// <summary>Returns a field's value from the draft or from the submitted form.</summary>
     public async Task<JsonElement> ValueAsync(string item, string field)
     {
         var fields = (await Api.ReadAsync($"/api/work-items/{item}")).GetProperty("form").GetProperty("fields");
         return fields
             .EnumerateArray()
-            .Single(found => found.GetProperty("id").GetString() == field)
+            .Single(formField => formField.GetProperty("id").GetString() == field)
             .GetProperty("value");
     }
 

@@ -5,7 +5,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Procedures.Journeys.Field;
 
-/// <summary>From a seed, the signal is cut, stalled and restored, answers are dropped and the browser restarts, while steps are sent.</summary>
+/// <summary>
+/// Submits steps under seeded random faults: a lost or stalled signal, dropped responses and browser restarts.
+/// </summary>
 [Trait("needs", "browser"), Trait("part", "field")]
 public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
 {
@@ -31,10 +33,10 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
     public async Task Each_step_and_photo_arrives_exactly_once_or_is_shown_as_unsent(int seed)
     {
         await using var demo = await DemoApp.StartWithAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        using var village = new Village(demo.Url, Secretary);
+        using var server = new Village(demo.Url, Secretary);
         var items = new List<string>();
         while (items.Count < Steps)
-            items.Add(await village.StartAsync(FieldProcedure.Ordinary, NameOf(items.Count)));
+            items.Add(await server.StartAsync(FieldProcedure.Ordinary, NameOf(items.Count)));
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Secretary);
         await phone.MarkAsOwnAsync();
@@ -45,10 +47,10 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
             await RecordAsync(phone, item, random);
             phone.Signal.Become(Reception.Cut);
             await RestartAsync(phone, "/device");
-            foreach (var (earlier, sent) in items.Take(number + 1).Index())
-                if (!await village.IsDoneAsync(sent))
+            foreach (var (sentNumber, sentItem) in items.Take(number + 1).Index())
+                if (!await server.IsDoneAsync(sentItem))
                     await Expect(
-                            phone.Unsent.Locator("[data-state=waiting]", new() { HasText = NameOf(earlier) }).First
+                            phone.Unsent.Locator("[data-state=waiting]", new() { HasText = NameOf(sentNumber) }).First
                         )
                         .ToBeVisibleAsync();
         }
@@ -57,10 +59,10 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
         await Expect(phone.Unsent.Locator(".note:not([data-state=arrived])")).ToHaveCountAsync(0);
         foreach (var item in items)
         {
-            (await village.IsDoneAsync(item)).ShouldBeTrue(item);
-            (await village.ValueAsync(item, "note")).GetString().ShouldBe(item);
-            (await village.CountScansAsync(item)).ShouldBe(1);
-            var file = (await village.ValueAsync(item, "photo")).EnumerateArray().ShouldHaveSingleItem();
+            (await server.IsDoneAsync(item)).ShouldBeTrue(item);
+            (await server.ValueAsync(item, "note")).GetString().ShouldBe(item);
+            (await server.CountScansAsync(item)).ShouldBe(1);
+            var file = (await server.ValueAsync(item, "photo")).EnumerateArray().ShouldHaveSingleItem();
             var photo = await phone.Page.APIRequest.GetAsync($"/files/{file}");
             (await photo.BodyAsync()).ShouldBe(Phone.Photo(item).Buffer);
         }
@@ -90,7 +92,7 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
         await ChangeSignalAsync();
         await ChangeSignalAsync();
 
-        // a finger needs a moment to close the browser
+        // the shortest pause is the time that a person needs to close the browser
         Task ChangeSignalAsync()
         {
             phone.Signal.Become(Receptions[random.Next(Receptions.Length)]);

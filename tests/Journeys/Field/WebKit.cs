@@ -60,27 +60,27 @@ internal sealed class WebKit(ChildProcess driver, HttpClient http) : IAsyncDispo
         await driver.DisposeAsync();
     }
 
-    /// <summary>Asks again and again, because the driver's own waiting ends with the page.</summary>
-    private async Task<string> FindAsync(string selector, string language = "css selector")
+    /// <summary>Polls for an element, because a navigation ends the driver's own wait.</summary>
+    private async Task<string> FindAsync(string selector, string strategy = "css selector")
     {
-        JsonElement found = default;
+        JsonElement element = default;
         await Eventually.TrueAsync(
             async () =>
             {
-                found = await TryPostAsync("/element", new { @using = language, value = selector });
-                return !IsError(found);
+                element = await TryPostAsync("/element", new { @using = strategy, value = selector });
+                return !IsError(element);
             },
             selector
         );
-        return $"/element/{found.EnumerateObject().Single().Value}";
+        return $"/element/{element.EnumerateObject().Single().Value}";
     }
 
     private async Task<bool> IsListeningAsync()
     {
         try
         {
-            using var answer = await http.GetAsync(new Uri("status", UriKind.Relative));
-            return answer.IsSuccessStatusCode;
+            using var response = await http.GetAsync(new Uri("status", UriKind.Relative));
+            return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)
         {
@@ -101,7 +101,7 @@ internal sealed class WebKit(ChildProcess driver, HttpClient http) : IAsyncDispo
     private async Task<JsonElement> TryPostAsync(string command, object body)
     {
         using var content = new StringContent(JsonSerializer.Serialize(body), Encoding.UTF8, "application/json");
-        using var answer = await http.PostAsync(new Uri(session + command, UriKind.Relative), content);
-        return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("value");
+        using var response = await http.PostAsync(new Uri(session + command, UriKind.Relative), content);
+        return (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("value");
     }
 }

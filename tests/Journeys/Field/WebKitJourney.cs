@@ -12,8 +12,8 @@ public sealed class WebKitJourney(DemoApp app)
     [Fact]
     public async Task A_meeting_with_a_photo_is_recorded_without_a_signal_in_the_engine_of_Safari()
     {
-        using var village = new Village(await app.UrlAsync(), Secretary);
-        var meeting = await village.MeetingAsync();
+        using var server = new Village(await app.UrlAsync(), Secretary);
+        var meeting = await server.MeetingAsync();
         using var folder = new TemporaryFolder();
         await File.WriteAllBytesAsync(folder.File("anh.jpg"), Phone.Photo(Conclusion).Buffer);
         using var signal = new Signal(await app.UrlAsync());
@@ -43,8 +43,8 @@ public sealed class WebKitJourney(DemoApp app)
         await webKit.ClickAsync(".unsent [data-state=unfinished] a");
         await webKit.ClickAsync("#leave-blank");
         await webKit.ClickAsync("main form button.main");
-        await Eventually.TrueAsync(() => village.IsDoneAsync(meeting));
-        (await village.ValueAsync(meeting, "conclusion")).GetString().ShouldBe(Conclusion);
-        (await village.ValueAsync(meeting, "meetingPhotos")).GetArrayLength().ShouldBe(1);
+        await Eventually.TrueAsync(() => server.IsDoneAsync(meeting));
+        (await server.ValueAsync(meeting, "conclusion")).GetString().ShouldBe(Conclusion);
+        (await server.ValueAsync(meeting, "meetingPhotos")).GetArrayLength().ShouldBe(1);
     }
 }

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 using Xunit.v3;
 
 [assembly: AssemblyFixture(typeof(Procedures.Journeys.Browser))]
-[assembly: Procedures.Journeys.LeavesTheBrowser]
+[assembly: Procedures.Journeys.ClosesBrowserContexts]
 
 namespace Procedures.Journeys;
 
@@ -37,15 +37,15 @@ public sealed class Browser : IAsyncDisposable
 
     private static readonly string Fonts = Path.Combine(Repository.Root, "tests/Journeys/Infrastructure/fonts.conf");
 
-    /// <summary>Milliseconds. It costs nothing when all is well, and machines are busy.</summary>
-    private const float Patience = 60_000;
+    /// <summary>The timeout is generous because machines are busy. It does not slow a passing test.</summary>
+    private const float TimeoutMilliseconds = 60_000;
 
-    /// <summary>Who is at the browser, by test.</summary>
-    private static readonly ConcurrentDictionary<string, ConcurrentBag<IBrowserContext>> Here = [];
+    /// <summary>The open browser contexts, by test id.</summary>
+    private static readonly ConcurrentDictionary<string, ConcurrentBag<IBrowserContext>> ContextsByTest = [];
 
     private readonly Lazy<Task<(IPlaywright, IBrowser)>> _running = new(StartAsync);
 
-    /// <summary>A new person at a browser: no cookies, Vietnamese, so many pixels wide.</summary>
+    /// <summary>Opens a page in a new browser context, without cookies.</summary>
     public async Task<IPage> NewPageAsync(string url, int width = 1280, bool javaScript = true, string locale = "vi-VN")
     {
         var (_, browser) = await _running.Value;
@@ -62,7 +62,7 @@ public sealed class Browser : IAsyncDisposable
             }
         );
         await PrepareAsync(context);
-        Here.GetOrAdd(TestContext.Current.Test!.UniqueID, _ => []).Add(context);
+        ContextsByTest.GetOrAdd(TestContext.Current.Test!.UniqueID, _ => []).Add(context);
         return await context.NewPageAsync();
     }
 
@@ -90,19 +90,19 @@ public sealed class Browser : IAsyncDisposable
 
     private static async Task PrepareAsync(IBrowserContext context)
     {
-        context.SetDefaultTimeout(Patience);
-        var payer = Costs.CurrentTestClass();
+        context.SetDefaultTimeout(TimeoutMilliseconds);
+        var testClass = Costs.CurrentTestClass();
         context.Pages.ToList().ForEach(CountLoads);
         context.Page += (_, page) => CountLoads(page);
         await context.AddInitScriptAsync(PageWaits.MarkSentForms);
 
-        void CountLoads(IPage page) => page.DOMContentLoaded += (_, _) => Costs.Count(Costs.Pages, payer);
+        void CountLoads(IPage page) => page.DOMContentLoaded += (_, _) => Costs.Count(Costs.Pages, testClass);
     }
 
     /// <summary>Closes what a test has opened.</summary>
-    internal static async Task LeaveAsync(string test)
+    internal static async Task CloseContextsAsync(string test)
     {
-        if (!Here.TryRemove(test, out var contexts))
+        if (!ContextsByTest.TryRemove(test, out var contexts))
             return;
         foreach (var context in contexts)
         {
@@ -112,7 +112,7 @@ public sealed class Browser : IAsyncDisposable
             }
             catch (PlaywrightException)
             {
-                // the browser has gone before
+                // the browser has already closed
             }
         }
     }
@@ -128,7 +128,7 @@ public sealed class Browser : IAsyncDisposable
 
     private static async Task<(IPlaywright, IBrowser)> StartAsync()
     {
-        Assertions.SetDefaultExpectTimeout(Patience);
+        Assertions.SetDefaultExpectTimeout(TimeoutMilliseconds);
         var playwright = await Playwright.CreateAsync();
         if (!File.Exists(Chromium))
             throw new InvalidOperationException(
@@ -149,11 +149,11 @@ public sealed class Browser : IAsyncDisposable
     }
 }
 
-/// <summary>At the end of a test everybody leaves the browser: a page that stays open goes on working, at the cost of the other journeys.</summary>
+/// <summary>Closes a test's pages when it ends. Open pages keep running and slow down other journeys.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]
-public sealed class LeavesTheBrowserAttribute : BeforeAfterTestAttribute
+public sealed class ClosesBrowserContextsAttribute : BeforeAfterTestAttribute
 {
-    // nobody waits for it: this may be the very thread that reads what the browser answers
+    // not awaited: this may be the thread that reads the browser's responses
     public override void After(MethodInfo methodUnderTest, IXunitTest test) =>
-        _ = Task.Run(() => Browser.LeaveAsync(test.UniqueID));
+        _ = Task.Run(() => Browser.CloseContextsAsync(test.UniqueID));
 }

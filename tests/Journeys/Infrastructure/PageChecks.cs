@@ -4,15 +4,15 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys;
 
-/// <summary>What every page is held to, and its picture for the documentation.</summary>
+/// <summary>The accessibility and layout checks that every page must pass.</summary>
 internal static class PageChecks
 {
     private static readonly string Axe = File.ReadAllText(
         Path.Combine(Repository.Peers, "node_modules", "axe-core", "axe.min.js")
     );
 
-    /// <summary>What a page is built of, without its words and numbers: rows of a list that are alike count once.</summary>
-    private const string Build = """
+    /// <summary>Describes a page's structure without its text and numbers. Similar rows of a list count once.</summary>
+    private const string StructureScript = """
         () => {
           const told = ['id', 'for', 'name', 'role', 'type', 'lang', 'tabindex', 'style', 'hidden', 'disabled', 'open'], whether = ['href', 'alt', 'title', 'aria-label'];
           const build = element => {
@@ -24,8 +24,8 @@ internal static class PageChecks
         }
         """;
 
-    /// <summary>Buttons that cannot be pressed yet and whose words cannot be read: less than 4.5 to 1. axe-core leaves them out.</summary>
-    private const string Unreadable = """
+    /// <summary>Finds disabled buttons with a contrast below 4.5 to 1, which axe-core skips.</summary>
+    private const string LowContrastButtonsScript = """
         () => {
           const light = ([r, g, b]) => [r, g, b].map(part => part / 255).map(part => part <= .04045 ? part / 12.92 : ((part + .055) / 1.055) ** 2.4).reduce((sum, part, index) => sum + part * [.2126, .7152, .0722][index], 0);
           const parts = colour => { const found = (colour.match(/[0-9.]+/g) ?? []).map(Number); return found.length === 3 ? [...found, 1] : found; };
@@ -40,33 +40,38 @@ internal static class PageChecks
         """;
 
     /// <summary>What each browser tab has passed. No test relies on what another has checked.</summary>
-    private static readonly ConditionalWeakTable<IPage, HashSet<(string Build, int? Width)>> Accessible = [];
+    private static readonly ConditionalWeakTable<IPage, HashSet<(string Structure, int? Width)>> PassedLayouts = [];
 
     /// <summary>The page is accessible and fits, on a phone and at a desk. It is left at the width that it had.</summary>
     public static async Task ShouldSuitBothWidthsAsync(this IPage page)
     {
         await page.LoadedAsync();
-        var own = page.ViewportSize!;
+        var originalSize = page.ViewportSize!;
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
-        await page.SetViewportSizeAsync(own.Width == Widths.Phone ? Widths.Desk : Widths.Phone, own.Height);
+        await page.SetViewportSizeAsync(
+            originalSize.Width == Widths.Phone ? Widths.Desk : Widths.Phone,
+            originalSize.Height
+        );
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
-        await page.SetViewportSizeAsync(own.Width, own.Height);
+        await page.SetViewportSizeAsync(originalSize.Width, originalSize.Height);
     }
 
-    /// <summary>No violation of WCAG 2.2 A and AA, as axe-core finds them; a tab looks once in pages that are built alike. The page needs no script of its own, but the browser has to run scripts.</summary>
+    /// <summary>
+    /// Checks WCAG 2.2 A and AA with axe-core, once for each structure and width in a tab. JavaScript must be enabled.
+    /// </summary>
     public static async Task ShouldBeAccessibleAsync(this IPage page)
     {
         await page.PaperShownAsync();
-        var seen = (await page.EvaluateAsync<string>(Build), page.ViewportSize?.Width);
-        var passed = Accessible.GetOrCreateValue(page);
-        if (passed.Contains(seen))
+        var layout = (await page.EvaluateAsync<string>(StructureScript), page.ViewportSize?.Width);
+        var passedLayouts = PassedLayouts.GetOrCreateValue(page);
+        if (passedLayouts.Contains(layout))
             return;
         // evaluated, not added as a script: the page's content security policy stays as it is
         if (await page.EvaluateAsync<bool>("() => window.axe === undefined"))
             await page.EvaluateAsync(Axe);
-        var found = await page.EvaluateAsync<JsonElement>(
+        var violations = await page.EvaluateAsync<JsonElement>(
             """
             async () => {
               // A step's bar covers whatever is scrolled under it. In its own place, every target is measured whole.
@@ -78,13 +83,18 @@ internal static class PageChecks
             }
             """
         );
-        found.EnumerateArray().Select(v => v.GetString()).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
-        (await page.EvaluateAsync<string[]>(Unreadable)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
-        passed.Add(seen);
+        violations
+            .EnumerateArray()
+            .Select(violation => violation.GetString())
+            .ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
+        (await page.EvaluateAsync<string[]>(LowContrastButtonsScript)).ShouldBeEmpty(
+            $"{page.Url} at {page.ViewportSize?.Width} px"
+        );
+        passedLayouts.Add(layout);
     }
 
-    /// <summary>Fields for words or numbers in which nobody could read what he types.</summary>
-    private const string TooNarrow = """
+    /// <summary>Finds inputs that are too narrow to read.</summary>
+    private const string NarrowInputsScript = """
         () => [...document.querySelectorAll('input:not([type=radio], [type=checkbox], [type=hidden])')].filter(input => input.checkVisibility() && input.getBoundingClientRect().width < 36).map(input => input.outerHTML)
         """;
 
@@ -96,6 +106,8 @@ internal static class PageChecks
                 "() => document.documentElement.scrollWidth - document.documentElement.clientWidth"
             )
         ).ShouldBe(0, $"{page.Url} at {page.ViewportSize?.Width} px");
-        (await page.EvaluateAsync<string[]>(TooNarrow)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
+        (await page.EvaluateAsync<string[]>(NarrowInputsScript)).ShouldBeEmpty(
+            $"{page.Url} at {page.ViewportSize?.Width} px"
+        );
     }
 }

@@ -3,12 +3,14 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys;
 
-/// <summary>Waits by asking the page itself: the events of a page that is quick can pass before anybody listens.</summary>
+/// <summary>Waits by polling the page, because a fast page can fire its events before a test listens.</summary>
 internal static class PageWaits
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 
-    /// <summary>For every page of a browser. Our script may hold a form back, so its page may stay a while after the click.</summary>
+    /// <summary>
+    /// Marks a page whose form was submitted. Our script may delay the submission, and so the navigation.
+    /// </summary>
     public const string MarkSentForms = """
         addEventListener('submit', event => {
           if (event.defaultPrevented && !event.target.closest('#designer') && !event.submitter?.hasAttribute('formaction'))
@@ -16,7 +18,7 @@ internal static class PageWaits
         });
         """;
 
-    /// <summary>Until the page has loaded. After a form was held back, that is the next page.</summary>
+    /// <summary>Waits until the page has loaded. After a delayed submission, it waits for the next page.</summary>
     public static Task LoadedAsync(this IPage page) =>
         UntilAsync(
             page,
@@ -32,34 +34,34 @@ internal static class PageWaits
     {
         if (await page.Locator("[data-preview]").CountAsync() == 0)
             return;
-        // the script hears of a new width before the next frame
+        // the script sees a new width before the next frame
         await page.EvaluateAsync("() => new Promise(requestAnimationFrame)");
         await UntilAsync(page, "() => !document.querySelector('[data-preview][aria-busy]')");
     }
 
-    /// <summary>Does what leads to another page, or to the same one anew, and waits until that has loaded.</summary>
-    public static async Task LeaveAsync(this IPage page, Func<Task> act)
+    /// <summary>Runs an action that navigates or reloads, and waits until the new page has loaded.</summary>
+    public static async Task LeaveAsync(this IPage page, Func<Task> action)
     {
         await page.EvaluateAsync("() => { document.documentElement.dataset.left = ''; }");
-        await act();
+        await action();
         await page.LoadedAsync();
     }
 
-    private static async Task UntilAsync(IPage page, string holds)
+    private static async Task UntilAsync(IPage page, string condition)
     {
-        for (var begun = Stopwatch.GetTimestamp(); ; await Task.Delay(20))
+        for (var startTime = Stopwatch.GetTimestamp(); ; await Task.Delay(20))
         {
             try
             {
-                if (await page.EvaluateAsync<bool>(holds))
+                if (await page.EvaluateAsync<bool>(condition))
                     return;
             }
-            catch (PlaywrightException) when (Stopwatch.GetElapsedTime(begun) < Patience)
+            catch (PlaywrightException) when (Stopwatch.GetElapsedTime(startTime) < MaxWait)
             {
-                // the page that was asked has just gone
+                // the page navigated during the poll
             }
-            if (Stopwatch.GetElapsedTime(begun) > Patience)
-                throw new TimeoutException($"{page.Url} does not come to: {holds}");
+            if (Stopwatch.GetElapsedTime(startTime) > MaxWait)
+                throw new TimeoutException($"{page.Url} does not come to: {condition}");
         }
     }
 }

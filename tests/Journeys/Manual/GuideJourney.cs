@@ -14,10 +14,10 @@ namespace Procedures.Journeys.Manual;
 [Trait("part", "journeys")]
 public sealed partial class GuideJourney(Browser browser)
 {
-    private readonly StringBuilder _seen = new();
+    private readonly StringBuilder _visitedText = new();
 
     [Fact]
-    public async Task Each_guide_names_what_its_reader_finds_and_prints_on_two_pages()
+    public async Task Each_guide_uses_the_labels_on_screen_and_prints_on_two_pages()
     {
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" }
@@ -26,63 +26,63 @@ public sealed partial class GuideJourney(Browser browser)
         var page = official.Page;
 
         await official.SignInAsync(Accounts.CellSecretary);
-        await SeeAsync(page, "/work", "cell-work", to: ".tasks");
-        await SeeAsync(page, "/my-cell");
-        await SeeAsync(page, "/cases/start");
-        await SeeAsync(page, "/work?box=returned");
-        await PressAsync(page, "Bổ sung hồ sơ theo yêu cầu");
-        await SeeAsync(page, "/work?box=queue");
-        await PressAsync(page, "Chi bộ xét, biểu quyết từng người một");
+        await VisitAsync(page, "/work", "cell-work", to: ".tasks");
+        await VisitAsync(page, "/my-cell");
+        await VisitAsync(page, "/cases/start");
+        await VisitAsync(page, "/work?box=returned");
+        await FollowLinkAsync(page, "Bổ sung hồ sơ theo yêu cầu");
+        await VisitAsync(page, "/work?box=queue");
+        await FollowLinkAsync(page, "Chi bộ xét, biểu quyết từng người một");
         await official.PressAsync("Điền mẫu");
-        await PictureAsync(page, "cell-vote", from: ".counts", to: ".counts");
-        await PressAsync(page, "KN 2025/");
-        await SeeAsync(page, "/account");
-        await ReadAsync(page, "Bí thư chi bộ");
+        await SaveScreenshotAsync(page, "cell-vote", from: ".counts", to: ".counts");
+        await FollowLinkAsync(page, "KN 2025/");
+        await VisitAsync(page, "/account");
+        await CheckGuideAsync(page, "Bí thư chi bộ");
 
         await official.SignInAsync("tochuc.xa01");
-        await SeeAsync(page, "/deadlines?state=late");
-        await SeeAsync(page, "/work", "officer-work", to: ".tasks");
-        await PressAsync(page, "Ban tổ chức thẩm định hồ sơ");
-        await PictureAsync(page, "officer-appraisal", from: "main h1", to: "ul.key");
-        await ReadAsync(page, "Cán bộ tổ chức");
+        await VisitAsync(page, "/deadlines?state=late");
+        await VisitAsync(page, "/work", "officer-work", to: ".tasks");
+        await FollowLinkAsync(page, "Ban tổ chức thẩm định hồ sơ");
+        await SaveScreenshotAsync(page, "officer-appraisal", from: "main h1", to: "ul.key");
+        await CheckGuideAsync(page, "Cán bộ tổ chức");
 
         await official.SignInAsync("thuongtruc.xa01");
-        await SeeAsync(page, "/work");
-        await PressAsync(page, "Cấp có thẩm quyền xét, quyết định");
+        await VisitAsync(page, "/work");
+        await FollowLinkAsync(page, "Cấp có thẩm quyền xét, quyết định");
         await official.PressAsync("Điền mẫu");
-        await PictureAsync(page, "leader-vote", from: ".tellers aside", to: "[data-result]");
+        await SaveScreenshotAsync(page, "leader-vote", from: ".tellers aside", to: "[data-result]");
         await official.SignInAsync("bithu.trungtam");
-        await SeeAsync(page, "/work");
-        await PressAsync(page, "Cấp ủy cơ sở chứng nhận lý lịch");
-        await PictureAsync(page, "leader-question", from: "main h1", to: ".opinions li");
-        await SeeAsync(page, "/account");
-        await SeeAsync(page, "/brief");
-        await PressAsync(page, "Đôn đốc");
-        await PressAsync(page, "Đôn đốc");
+        await VisitAsync(page, "/work");
+        await FollowLinkAsync(page, "Cấp ủy cơ sở chứng nhận lý lịch");
+        await SaveScreenshotAsync(page, "leader-question", from: "main h1", to: ".opinions li");
+        await VisitAsync(page, "/account");
+        await VisitAsync(page, "/brief");
+        await FollowLinkAsync(page, "Đôn đốc");
+        await FollowLinkAsync(page, "Đôn đốc");
         // only a leader with units that are behind gets headlines about them
         await official.SignInAsync("bithu.tinh");
-        await SeeAsync(page, "/");
-        await ReadAsync(page, "Lãnh đạo cấp ủy");
+        await VisitAsync(page, "/");
+        await CheckGuideAsync(page, "Lãnh đạo cấp ủy");
 
         await official.SignInAsync("vanthu.xa01");
-        await SeeAsync(page, "/work", "clerk-work", to: ".tasks");
-        await PressAsync(page, "Quyết định kết nạp đảng viên");
+        await VisitAsync(page, "/work", "clerk-work", to: ".tasks");
+        await FollowLinkAsync(page, "Quyết định kết nạp đảng viên");
         await official.PressAsync("Điền mẫu");
-        await SeeAsync(page);
+        await VisitAsync(page);
         await official.PressAsync("Xem trước văn bản");
-        await PictureAsync(page, "clerk-paper", from: ".paper", to: ".paper .act");
-        await SeeAsync(page);
-        var ownCase = await page.Locator(".trail a[href^='/cases/']").GetAttributeAsync("href");
-        await SeeAsync(page, $"{ownCase}?tab=papers");
-        await SeeAsync(page, "/cases?state=finished");
-        await PressAsync(page, "KN 2025/");
-        await ReadAsync(page, "Văn thư");
+        await SaveScreenshotAsync(page, "clerk-paper", from: ".paper", to: ".paper .act");
+        await VisitAsync(page);
+        var caseUrl = await page.Locator(".trail a[href^='/cases/']").GetAttributeAsync("href");
+        await VisitAsync(page, $"{caseUrl}?tab=papers");
+        await VisitAsync(page, "/cases?state=finished");
+        await FollowLinkAsync(page, "KN 2025/");
+        await CheckGuideAsync(page, "Văn thư");
 
         await official.SignInAsync(Accounts.Administrator);
-        await SeeAsync(page, "/administration/begin");
-        await SeeAsync(page, "/administration/users", "administrator-users", to: "main table tbody tr >> nth=4");
+        await VisitAsync(page, "/administration/begin");
+        await VisitAsync(page, "/administration/users", "administrator-users", to: "main table tbody tr >> nth=4");
         await page.GotoAsync("/designer");
-        var running = DemoAdmission.All.Count(one => one.Waits is not null);
+        var running = DemoAdmission.All.Count(admission => admission.Waits is not null);
         await Assertions
             .Expect(
                 page.GetByRole(AriaRole.Row)
@@ -95,38 +95,40 @@ public sealed partial class GuideJourney(Browser browser)
                     .Locator("td.number")
             )
             .ToHaveTextAsync($"{running}");
-        await PictureAsync(page, "administrator-procedures", from: "main", to: "main");
-        await ReadAsync(page, "Quản trị");
+        await SaveScreenshotAsync(page, "administrator-procedures", from: "main", to: "main");
+        await CheckGuideAsync(page, "Quản trị");
     }
 
-    /// <summary>Looks at a page: an address, or the one that is open.</summary>
-    private async Task SeeAsync(IPage page, string? path = null, string? picture = null, string? to = null)
+    /// <summary>Collects the text of the page at a path, or of the current page.</summary>
+    private async Task VisitAsync(IPage page, string? path = null, string? picture = null, string? to = null)
     {
         if (path is not null)
             await page.GotoAsync(path);
-        _seen
+        _visitedText
             .Append(Spaces().Replace(await page.Locator("body").EvaluateAsync<string>("body => body.textContent"), " "))
             .Append('\n');
         if (picture is not null)
-            await PictureAsync(page, picture, from: "main h1", to!);
+            await SaveScreenshotAsync(page, picture, from: "main h1", to!);
     }
 
-    private async Task PressAsync(IPage page, string link)
+    private async Task FollowLinkAsync(IPage page, string link)
     {
         await page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).First.ClickAsync();
         await page.LoadedAsync();
-        await SeeAsync(page);
+        await VisitAsync(page);
     }
 
-    /// <summary>The menu leads to the guide of the reader's own post; it tells the truth and fits on two sheets.</summary>
-    private async Task ReadAsync(IPage page, string post)
+    /// <summary>
+    /// Checks that the menu opens this post's guide, that its labels exist and that it prints on two pages.
+    /// </summary>
+    private async Task CheckGuideAsync(IPage page, string post)
     {
         await page.GotoAsync("/work");
         await page.GetByRole(AriaRole.Link, new() { Name = "Hướng dẫn" }).First.ClickAsync();
         await Assertions.Expect(page.Locator("main .tabs [aria-current=page]")).ToHaveTextAsync(post);
-        var seen = _seen.ToString();
+        var visitedText = _visitedText.ToString();
         foreach (var name in await page.Locator(".guide b").AllTextContentsAsync())
-            seen.ShouldContain(name, customMessage: post);
+            visitedText.ShouldContain(name, customMessage: post);
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
         if (!Screenshots.AreWanted)
@@ -139,7 +141,7 @@ public sealed partial class GuideJourney(Browser browser)
     }
 
     /// <summary>From the top of one element to the foot of another, as wide as the page's content.</summary>
-    private static async Task PictureAsync(IPage page, string name, string from, string to)
+    private static async Task SaveScreenshotAsync(IPage page, string name, string from, string to)
     {
         await Assertions.Expect(page.Locator(to).First).ToBeVisibleAsync();
         if (!Screenshots.AreWanted)
@@ -148,8 +150,8 @@ public sealed partial class GuideJourney(Browser browser)
         var first = (await page.Locator(from).First.BoundingBoxAsync())!;
         var last = (await page.Locator(to).First.BoundingBoxAsync())!;
         var scrolled = await page.EvaluateAsync<float>("() => scrollY");
-        const int Over = 4,
-            Under = 12;
+        const int TopMargin = 4,
+            BottomMargin = 12;
         await page.ScreenshotAsync(
             new()
             {
@@ -161,9 +163,9 @@ public sealed partial class GuideJourney(Browser browser)
                 Clip = new()
                 {
                     X = main.X,
-                    Y = first.Y + scrolled - Over,
+                    Y = first.Y + scrolled - TopMargin,
                     Width = main.Width,
-                    Height = last.Y + last.Height - first.Y + Over + Under,
+                    Height = last.Y + last.Height - first.Y + TopMargin + BottomMargin,
                 },
             }
         );

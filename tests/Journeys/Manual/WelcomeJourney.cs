@@ -3,7 +3,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Manual;
 
-/// <summary>A newcomer with an English browser follows the tutorial "Carry a case". He types no user name.</summary>
+/// <summary>A newcomer with an English browser follows the first tutorial without typing a user name.</summary>
 [Trait("needs", "browser")]
 [Trait("speed", "quick")]
 public sealed class WelcomeJourney(Browser browser)
@@ -11,7 +11,7 @@ public sealed class WelcomeJourney(Browser browser)
     private const int MostSteps = 20;
 
     [Fact]
-    public async Task A_newcomer_sees_all_that_the_customer_asked_for()
+    public async Task Following_the_tutorial_shows_four_procedures_the_dashboard_and_a_reminder()
     {
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" };
         await using var demo = await AppHost.StartAsync(settings);
@@ -24,7 +24,7 @@ public sealed class WelcomeJourney(Browser browser)
         await page.PictureAsync("welcome", height: 900);
         await animation.AddFrameAsync();
         await OpenAsync("Admission", "for admission?");
-        await CarryAsync(page, tutorial, animation.AddFrameAsync);
+        await ProcessCaseAsync(page, tutorial, animation.AddFrameAsync);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Admitted");
         await animation.SaveAsync();
 
@@ -34,12 +34,12 @@ public sealed class WelcomeJourney(Browser browser)
         await OpenAsync("Quality rating", "Hold the cell's review and vote", picture: "rating");
         await PressAsync(page, tutorial["Demo"]);
         await OpenAsync("Discipline review", "Hold the cell's disciplinary vote");
-        await CarryAsync(page, tutorial, film: () => Task.CompletedTask);
+        await ProcessCaseAsync(page, tutorial, addFrame: () => Task.CompletedTask);
         await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is over");
 
-        await LookAroundAsync(page, tutorial["Open his page"], "Overview", picture: "leader");
-        await LookAroundAsync(page, tutorial["Read his brief"], "Weekly brief", picture: "brief");
-        await LookAroundAsync(page, tutorial["Move the clock 3 days"], "Move the demo's clock");
+        await OpenFromStartPageAsync(page, tutorial["Open his page"], "Overview", picture: "leader");
+        await OpenFromStartPageAsync(page, tutorial["Read his brief"], "Weekly brief", picture: "brief");
+        await OpenFromStartPageAsync(page, tutorial["Move the clock 3 days"], "Move the demo's clock");
         await PressAsync(page, tutorial["Read the leader's email"]);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bithu.congty");
@@ -50,19 +50,19 @@ public sealed class WelcomeJourney(Browser browser)
 
         async Task OpenAsync(string card, string heading, string? picture = null)
         {
-            var door = page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = tutorial[card] });
-            await page.LeaveAsync(() => door.GetByText(tutorial["Open as cell secretary"]).ClickAsync());
+            var entry = page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = tutorial[card] });
+            await page.LeaveAsync(() => entry.GetByText(tutorial["Open as cell secretary"]).ClickAsync());
             await ShouldShowAsync(page, heading, picture);
         }
     }
 
-    private static async Task CarryAsync(IPage page, Tutorial tutorial, Func<Task> film)
+    private static async Task ProcessCaseAsync(IPage page, Tutorial tutorial, Func<Task> addFrame)
     {
         var bar = page.Locator(".demo");
         var official = new Official(page, page.Url);
         for (var step = 0; step < MostSteps; step++)
         {
-            await film();
+            await addFrame();
             if (await page.GetByText(tutorial["Fill in an example"]).IsVisibleAsync())
                 await PressAsync(page, "Fill in an example");
             await official.SendAsync();
@@ -71,18 +71,18 @@ public sealed class WelcomeJourney(Browser browser)
             if (step == 0)
                 await page.ShouldSuitBothWidthsAsync();
             if (step == 0 || isOver)
-                await film();
+                await addFrame();
             if (isOver)
                 return;
-            var onward = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my step"]));
-            await page.LeaveAsync(() => onward.ClickAsync());
+            var continueButton = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my step"]));
+            await page.LeaveAsync(() => continueButton.ClickAsync());
         }
     }
 
-    private static async Task LookAroundAsync(IPage page, string door, string heading, string? picture = null)
+    private static async Task OpenFromStartPageAsync(IPage page, string entry, string heading, string? picture = null)
     {
         await PressAsync(page, "Demo");
-        await PressAsync(page, door);
+        await PressAsync(page, entry);
         await ShouldShowAsync(page, heading, picture);
     }
 

@@ -4,21 +4,15 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The acts that are not the next step, each to its end with its form on the screen, at both widths: no accessibility violation, nothing to scroll sideways.</summary>
+/// <summary>Tests case actions other than completing a step, and checks their pages at both widths.</summary>
 [Trait("needs", "browser")]
 public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
-    private static async Task LookAsync(IPage page)
-    {
-        await page.LoadedAsync();
-        await page.ShouldSuitBothWidthsAsync();
-    }
-
     private async Task<Official> SecretaryAsync(int width) =>
         await (await Official.AtAsync(browser, await app.UrlAsync(), width)).SignInAsync(Accounts.CellSecretary);
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task A_scan_is_uploaded_and_a_step_that_parked_is_repaired_by_an_administrator(int width)
+    public async Task A_scan_is_uploaded_and_an_administrator_repairs_a_failed_step(int width)
     {
         await using var demo = await ScanProcedure.StartAsync();
         var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
@@ -30,7 +24,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         var id = await page.StartedCaseAsync();
         await official.OpenAsync(await official.ItemAsync(id));
 
-        // of the wrong kind: told at the field, the rest kept
+        // a wrong file type shows an error at the field and keeps the other values
         await official.UnfoldAsync();
         await page.GetByLabel("Ghi chú").FillAsync("Bản quét tờ đơn");
         await page.Locator("#f-scan")
@@ -47,7 +41,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator(".typing")).ToContainTextAsync("Có tệp không gửi được");
         await page.StayAsync();
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
 
         var scan = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n");
         // the session ends meanwhile: the text and the file both come back
@@ -71,9 +65,9 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn, có chữ ký");
 
         await official.PressInMenuAsync("Lưu nháp");
-        var kept = page.GetByRole(AriaRole.Link, new() { Name = "Tệp đã gửi 1" });
-        await LookAsync(page);
-        var download = await page.APIRequest.GetAsync((await kept.GetAttributeAsync("href"))!);
+        var attachmentLink = page.GetByRole(AriaRole.Link, new() { Name = "Tệp đã gửi 1" });
+        await page.ShouldSuitBothWidthsAsync();
+        var download = await page.APIRequest.GetAsync((await attachmentLink.GetAttributeAsync("href"))!);
         (await download.BodyAsync()).ShouldBe(scan);
         download.Headers["content-disposition"].ShouldStartWith("attachment");
         await official.SendAsync();
@@ -81,19 +75,19 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
 
         await official.BecomeAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/trouble");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Xử lý", Exact = true }).ClickAsync();
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Xử lý");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("chọn cách xử lý");
-        // moved to nowhere: asked for the step, the reason kept
+        // moving without a target step shows an error and keeps the reason
         await page.GetByLabel("Chuyển đến bước khác").CheckAsync();
         await page.GetByLabel("Lý do").FillAsync("Danh sách đã đúng, không cần ghi");
         await official.PressAsync("Xử lý");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-to']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Danh sách đã đúng, không cần ghi");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByLabel("Bỏ qua bước").CheckAsync();
         await official.PressAsync("Xử lý");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xử lý lỗi");
@@ -110,7 +104,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
     }
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task What_was_sent_is_taken_back_and_stands_in_the_form_again(int width)
+    public async Task Undoing_a_submitted_step_reopens_its_form_with_the_same_values(int width)
     {
         var official = await SecretaryAsync(width);
         var page = official.Page;
@@ -122,7 +116,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.SendAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Sửa bước vừa gửi" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "làm lại bước này" }).ClickAsync();
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Mở lại để sửa");
         await Assertions.Expect(page.GetByText("Bước này đã mở lại")).ToBeVisibleAsync();
         await Assertions
@@ -136,7 +130,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
     }
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task A_case_is_suspended_and_goes_on_with_the_days_it_had_left(int width)
+    public async Task A_suspended_case_is_resumed_after_an_invalid_date_is_corrected(int width)
     {
         var official = await SecretaryAsync(width);
         var page = official.Page;
@@ -145,11 +139,11 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Tạm dừng hồ sơ");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-reason']")).ToHaveCountAsync(1);
         await page.GetByLabel("Lý do").FillAsync("Có đơn thư cần xác minh");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Tạm dừng hồ sơ");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã tạm dừng");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Có đơn thư cần xác minh");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Giải quyết tiếp" }).ClickAsync();
         await page.GetByLabel("Ngày xảy ra").FillAsync("31/02/2026");
         await page.GetByLabel("Lý do").FillAsync("Đã xác minh xong");
@@ -157,7 +151,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator(".errors a[href$='#f-on']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Đã xác minh xong");
         await Assertions.Expect(page.GetByLabel("Ngày xảy ra")).ToHaveValueAsync("31/02/2026");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByLabel("Ngày xảy ra").FillAsync("05/01/2026");
         await official.PressAsync("Giải quyết tiếp");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("được giải quyết tiếp");
@@ -165,7 +159,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
     }
 
     [Fact]
-    public async Task At_a_desk_the_paper_stands_beside_the_form_and_follows_it()
+    public async Task On_a_desktop_the_paper_preview_updates_with_the_form()
     {
         var official = await SecretaryAsync(1280);
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 314");
@@ -178,7 +172,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Hôm nay");
 
         await Assertions.Expect(paper).ToContainTextAsync(new Regex(@"Số \d+-NQ/CB"));
-        await LookAsync(official.Page);
+        await official.Page.ShouldSuitBothWidthsAsync();
     }
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
@@ -195,25 +189,25 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.OpenAsync(item);
         await official.PressAsync("Điền mẫu");
         await official.PressAsync("Xem trước văn bản");
-        // as the tellers wrote it: how many came that day other cases of the cell may have said before
-        using var onlooker = new Onlooker(await app.UrlAsync());
-        var vote = (await onlooker.CaseAsync(id))
+        // read the recorded count, because another case may already have set the attendance for that date
+        using var api = new Onlooker(await app.UrlAsync());
+        var vote = (await api.CaseAsync(id))
             .GetProperty("votes")
             .EnumerateArray()
-            .Single(each => each.GetProperty("step").GetString() == "cell-vote");
+            .Single(row => row.GetProperty("step").GetString() == "cell-vote");
         await Assertions
             .Expect(page.Locator("article.paper"))
             .ToContainTextAsync($"Tán thành: {vote.GetProperty("for")}/20");
         await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync("Căn cứ Điều lệ Đảng");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main .acts .main").ClickAsync();
         await official.DoAsync(item);
 
         await page.GotoAsync($"/cases/{id}?tab=papers");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Biên bản họp, kiểm phiếu của chi bộ" }).ClickAsync();
         await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync("Phải đạt");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
 
         // the secretary of the body that will decide extends the statutory span
         await official.BecomeAsync("bithu.xa01");
@@ -224,18 +218,18 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-workingDays']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Chờ kết luận của tỉnh");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByLabel("Gia hạn thêm (ngày làm việc)").FillAsync("10");
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("Chờ kết luận của tỉnh");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Gia hạn");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã gia hạn");
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" })).ToHaveCountAsync(0);
     }
 
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task A_withdrawal_asks_what_was_drawn_for_it_shows_it_once_more_and_can_be_changed_before(int width)
+    public async Task A_withdrawal_can_be_reviewed_and_edited_before_it_is_confirmed(int width)
     {
         var official = await SecretaryAsync(width);
         var page = official.Page;
@@ -246,11 +240,11 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-reason']")).ToHaveCountAsync(1);
         await Assertions.Expect(page.GetByLabel("Đưa ra khỏi danh sách")).ToBeCheckedAsync();
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByLabel("Lý do").FillAsync("Theo đơn <b>đề nghị</b>");
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("Đưa ra khỏi danh sách");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Quay lại sửa");
         await Assertions.Expect(page.GetByLabel("Lý do")).ToHaveValueAsync("Theo đơn <b>đề nghị</b>");
         await page.GetByLabel("Giữ trong danh sách cảm tình Đảng").CheckAsync();
@@ -264,7 +258,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_recognition_moves_with_its_member_and_asks_the_receiving_cell_for_a_helper(int width)
     {
-        // each width takes the member of its own cell along
+        // the test moves a member, so it needs its own demo
         await using var demo = await DemoApp.StartAsync();
         var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync("tochuc.xa01");
         var page = official.Page;
@@ -282,14 +276,14 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.GetByRole(AriaRole.Radio, new() { Name = "Chi bộ thôn 3" }).CheckAsync();
         await page.GetByLabel("Lý do").FillAsync("Chuyển sinh hoạt đảng");
         await official.PressAsync("Tiếp tục");
-        // what is asked for is shown before it is demanded
+        // the new field first appears without an error
         await Assertions.Expect(page.Locator(".errors")).ToHaveCountAsync(0);
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-newHelper']")).ToHaveCountAsync(1);
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GetByLabel("Người giúp đỡ ở chi bộ mới").SelectOptionAsync(new SelectOptionValue { Index = 2 });
         await official.PressAsync("Tiếp tục");
-        await LookAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Chuyển hồ sơ");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã chuyển hồ sơ");
         await page.GotoAsync("/members");

@@ -30,10 +30,10 @@ public sealed class AdmissionJourney(Browser browser)
         await app.Services.SwitchOffAllButAsync("recognition");
         // across the change of law of 26-7-2026, to the day before the twelve months end
         // a quarter at a time: on busy cores a whole year takes longer than the browser waits for one answer
-        foreach (var day in (string[])["05/04/2026", "05/07/2026", "05/10/2026", "05/01/2027"])
+        foreach (var date in (string[])["05/04/2026", "05/07/2026", "05/10/2026", "05/01/2027"])
         {
             await page.GotoAsync("/clock");
-            await page.GetByLabel("Đến ngày").FillAsync(day);
+            await page.GetByLabel("Đến ngày").FillAsync(date);
             await official.PressAsync("Chuyển đến ngày này");
             await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã chạy");
         }
@@ -58,7 +58,7 @@ public sealed class AdmissionJourney(Browser browser)
         await page.Locator("main table a").First.ClickAsync();
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("05/01/2027");
 
-        // the mails tell the same story
+        // the emails are readable at both widths
         foreach (var width in (int[])[1280, 360])
         {
             var reader = (

@@ -15,11 +15,11 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
     public async Task The_backlog_of_six_weeks_is_closed_and_the_undo_brings_back_the_same_inboxes()
     {
         await using var demo = await DemoApp.StartAsync();
-        using var onlooker = new Onlooker(demo.Url, Officer);
-        await onlooker.StartAsync("admission", "Lò Văn Bỏ Quên");
-        await onlooker.MoveToAsync("2026-02-16");
+        using var api = new Onlooker(demo.Url, Officer);
+        await api.StartAsync("admission", "Lò Văn Bỏ Quên");
+        await api.MoveToAsync("2026-02-16");
 
-        await CloseAndUndoAsync(demo.Url, onlooker, fewestCases: 2);
+        await CloseAndUndoAsync(demo.Url, api, fewestCases: 2);
     }
 
     [Fact]
@@ -28,33 +28,33 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
     {
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" };
         await using var demo = await AppHost.StartAsync(settings);
-        using var onlooker = new Onlooker(demo.Url, Officer);
+        using var api = new Onlooker(demo.Url, Officer);
         foreach (var months in Enumerable.Range(1, 14))
-            await onlooker.MoveToAsync($"{new DateOnly(2026, 1, 5).AddMonths(months):O}");
+            await api.MoveToAsync($"{new DateOnly(2026, 1, 5).AddMonths(months):O}");
 
-        await CloseAndUndoAsync(demo.Url, onlooker, fewestCases: 150);
+        await CloseAndUndoAsync(demo.Url, api, fewestCases: 150);
     }
 
-    private async Task CloseAndUndoAsync(string url, Onlooker onlooker, int fewestCases)
+    private async Task CloseAndUndoAsync(string url, Onlooker api, int fewestCases)
     {
-        var backlog = await BacklogAsync(onlooker);
-        var inboxes = await InboxesAsync(onlooker);
+        var backlog = await BacklogAsync(api);
+        var inboxes = await InboxesAsync(api);
         var page = (await (await Official.AtAsync(browser, url, Widths.Phone)).SignInAsync(Officer)).Page;
-        var thumb = new Thumb(page);
+        var phone = new Thumb(page);
         Task FollowAsync(string link) =>
             page.LeaveAsync(() =>
-                thumb.TapAsync(page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First, link)
+                phone.TapAsync(page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First, link)
             );
-        Task PressAsync() => page.LeaveAsync(() => thumb.TapAsync(page.Locator("main .button.main"), "button"));
+        Task PressAsync() => page.LeaveAsync(() => phone.TapAsync(page.Locator("main .button.main"), "button"));
 
-        await thumb.TapAsync(page.Locator("summary:visible", new() { HasText = "Thêm" }).Last, "menu");
+        await phone.TapAsync(page.Locator("summary:visible", new() { HasText = "Thêm" }).Last, "menu");
         await FollowAsync("Hồ sơ");
         await FollowAsync("Đóng hồ sơ tồn");
-        // the reason is forgotten once
+        // first submit without a reason
         await PressAsync();
         await Expect(page.Locator(".errors")).ToContainTextAsync("chọn một lý do");
         await page.ShouldSuitBothWidthsAsync();
-        await thumb.TapAsync(page.GetByLabel("Không thực hiện"), "reason");
+        await phone.TapAsync(page.GetByLabel("Không thực hiện"), "reason");
         await PressAsync();
         await Expect(page.Locator("main")).ToContainTextAsync($"Sẽ đóng {backlog.Count} hồ sơ");
         await page.Locator(".closing-groups details").First.EvaluateAsync("group => group.open = true");
@@ -63,33 +63,33 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
 
         await Expect(page.GetByRole(AriaRole.Status)).ToHaveTextAsync($"Đã đóng {backlog.Count} hồ sơ.");
         await page.ShouldSuitBothWidthsAsync();
-        output.WriteLine($"{backlog.Count} cases closed in {thumb.Taps.Count} clicks; left out: {backlog.Left}");
-        thumb.Taps.Count.ShouldBeLessThanOrEqualTo(MostClicks);
+        output.WriteLine($"{backlog.Count} cases closed in {phone.Taps.Count} clicks; left out: {backlog.Left}");
+        phone.Taps.Count.ShouldBeLessThanOrEqualTo(MostClicks);
         backlog.Count.ShouldBeGreaterThanOrEqualTo(fewestCases);
-        await onlooker.AskAsync(Officer, HttpMethod.Post, "/api/simulation/clock", new { advance = "PT1M" });
-        (await BacklogAsync(onlooker)).ShouldBe((0, 0));
-        (await InboxesAsync(onlooker)).Count.ShouldBeLessThan(inboxes.Count);
+        await api.AskAsync(Officer, HttpMethod.Post, "/api/simulation/clock", new { advance = "PT1M" });
+        (await BacklogAsync(api)).ShouldBe((0, 0));
+        (await InboxesAsync(api)).Count.ShouldBeLessThan(inboxes.Count);
 
         await FollowAsync("Hoàn tác");
         await page.ShouldSuitBothWidthsAsync();
         await PressAsync();
 
         await Expect(page.GetByRole(AriaRole.Status)).ToHaveTextAsync($"Đã mở lại {backlog.Count} hồ sơ.");
-        await onlooker.AskAsync(Officer, HttpMethod.Post, "/api/simulation/clock", new { advance = "PT1M" });
-        (await InboxesAsync(onlooker)).ShouldBe(inboxes);
+        await api.AskAsync(Officer, HttpMethod.Post, "/api/simulation/clock", new { advance = "PT1M" });
+        (await InboxesAsync(api)).ShouldBe(inboxes);
     }
 
-    private static async Task<(int Count, int Left)> BacklogAsync(Onlooker onlooker)
+    private static async Task<(int Count, int Left)> BacklogAsync(Onlooker api)
     {
-        var preview = await onlooker.ReadAsync("/api/closings/preview?reason=lapsed");
+        var preview = await api.ReadAsync("/api/closings/preview?reason=lapsed");
         return (preview.GetProperty("cases").GetArrayLength(), preview.GetProperty("left").GetArrayLength());
     }
 
     /// <summary>Every row of every account's own work and queue, as the API gives it.</summary>
-    private static async Task<List<string>> InboxesAsync(Onlooker onlooker)
+    private static async Task<List<string>> InboxesAsync(Onlooker api)
     {
         var rows = new List<string>();
-        var accounts = (await onlooker.ReadAsync("/api/demo/accounts")).GetProperty("items").EnumerateArray();
+        var accounts = (await api.ReadAsync("/api/demo/accounts")).GetProperty("items").EnumerateArray();
         foreach (var user in accounts.Select(account => account.GetProperty("userName").GetString()!).Distinct())
         foreach (var box in new[] { "mine", "queue" })
         {
@@ -97,7 +97,7 @@ public sealed class BacklogJourney(Browser browser, ITestOutputHelper output)
             do
             {
                 var more = cursor is null ? "" : $"&cursor={Uri.EscapeDataString(cursor)}";
-                var inbox = await onlooker.AskAsync(user, HttpMethod.Get, $"/api/work-items?box={box}{more}");
+                var inbox = await api.AskAsync(user, HttpMethod.Get, $"/api/work-items?box={box}{more}");
                 rows.AddRange(inbox.GetProperty("items").EnumerateArray().Select(row => $"{user} {box} {row}"));
                 cursor = inbox.GetProperty("next").GetString();
             } while (cursor is not null);

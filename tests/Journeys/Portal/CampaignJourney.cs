@@ -3,7 +3,9 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The province launches a campaign, looks at its board and reminds who is late; a cell sees its own case there.</summary>
+/// <summary>
+/// The province launches a campaign and reminds overdue units. A cell sees its own case on the board.
+/// </summary>
 [Trait("needs", "browser")]
 public sealed class CampaignJourney(Browser browser)
 {
@@ -14,18 +16,18 @@ public sealed class CampaignJourney(Browser browser)
             CampaignProcedures.CongressJson(),
             CampaignProcedures.CampaignJson()
         );
-        var (officer, id) = await OpenAsync(app.Url);
+        var (officer, id) = await CreateCampaignAsync(app.Url);
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(officer);
         var page = official.Page;
         await official.DoAsync(await official.ItemAsync(id));
 
         await official.OpenAsync(await official.ItemAsync(id));
         await Assertions.Expect(page.GetByText("hồ sơ sẽ được mở")).ToBeVisibleAsync();
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.SendAsync();
 
         await page.GotoAsync("/campaigns");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
         await Assertions
             .Expect(page.Locator(".headline"))
@@ -35,15 +37,15 @@ public sealed class CampaignJourney(Browser browser)
         await page.GetByLabel("Đến ngày").FillAsync("16/02/2026");
         await official.PressAsync("Chuyển đến ngày này");
         await page.GotoAsync($"/campaigns/{id}");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
 
         await page.Locator("main tbody a.clock.late").First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToHaveTextAsync("Chưa có lịch");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.GoBackAsync();
         await page.Locator("input.pick").First.CheckAsync();
         await official.PressAsync("Xem thư nhắc");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.PressAsync("Gửi 1 thư");
         await Assertions.Expect(page.GetByText("Đã gửi 1 thư nhắc.")).ToBeVisibleAsync();
 
@@ -53,12 +55,12 @@ public sealed class CampaignJourney(Browser browser)
         await official.PressAsync("Dời mốc");
         await Assertions.Expect(page.GetByText("Đề nghị ghi rõ lý do").First).ToBeVisibleAsync();
         (await page.GetByLabel("Ngày mới").InputValueAsync()).ShouldBe("02/03/2026");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
 
         // below a grassroots committee there are no units: its late cells are ticked one by one
         await official.BecomeAsync("tochuc.trungtam");
         await page.GotoAsync($"/campaigns/{id}");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await page.Locator("input.pick").First.CheckAsync();
         await official.PressAsync("Xem thư nhắc");
         await official.PressAsync("Gửi 1 thư");
@@ -66,13 +68,13 @@ public sealed class CampaignJourney(Browser browser)
 
         await official.BecomeAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/campaigns/{id}");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await Assertions.Expect(page.Locator(".steps li").First).ToContainTextAsync("Có lịch");
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Làm tiếp" })).ToBeVisibleAsync();
     }
 
-    /// <summary>The launching case, waiting for its plan.</summary>
-    private static async Task<(string Officer, string Id)> OpenAsync(string url)
+    /// <summary>Creates the campaign's case, which then waits for its plan.</summary>
+    private static async Task<(string Officer, string Id)> CreateCampaignAsync(string url)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
         var accounts = (await http.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
@@ -101,11 +103,5 @@ public sealed class CampaignJourney(Browser browser)
         );
         opened.IsSuccessStatusCode.ShouldBeTrue(await opened.Content.ReadAsStringAsync());
         return (officer, (await opened.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!);
-    }
-
-    private static async Task CheckAsync(IPage page)
-    {
-        await page.LoadedAsync();
-        await page.ShouldSuitBothWidthsAsync();
     }
 }

@@ -4,20 +4,20 @@ using Procedures.Journeys.Designer;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>
-/// A day of the organisation officer of a commune with sixty cells, since July 2026 their grassroots committee: he answers what cells have proposed, enters where a member has arrived, takes the
-/// list of cells that are late in a campaign away as Excel, and looks at one of them.
+/// A commune's organisation officer answers proposals, confirms a transfer, exports a campaign's overdue cells and
+/// opens one. Since July 2026 the commune is the cells' grassroots committee.
 /// </summary>
 [Trait("needs", "browser")]
 public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
 {
     private const string Officer = "tochuc.xa01",
-        Province = "chuyenvien.tinh",
+        ProvincialOfficer = "chuyenvien.tinh",
         Reply = "Đã chuyển Ủy ban nhân dân xã, trả lời trong tháng";
     private const int Commune = 2,
         Cells = 60,
         MostTaps = 30,
         MostMinutes = 15,
-        Moving = 18;
+        TransferredMember = 18;
 
     private static readonly (string Secretary, int Cell, string Words)[] Proposals =
     [
@@ -27,7 +27,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     ];
 
     [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
-    public async Task An_officer_of_sixty_cells_settles_his_day_in_a_quarter_of_an_hour(int width)
+    public async Task An_officer_with_sixty_cells_finishes_the_daily_tasks_in_fifteen_minutes(int width)
     {
         var (demo, files) = await DemoApp.StartOnAsync(
             "2026-09-07",
@@ -40,33 +40,33 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         var effort = new Effort();
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Officer);
         var page = official.Page;
-        var hand = new Newcomer(official.Page, effort);
+        var user = new Newcomer(official.Page, effort);
 
-        foreach (var (_, _, words) in Proposals)
+        foreach (var (_, _, text) in Proposals)
         {
-            await OpenAsync(hand, words);
-            await hand.FillAsync("Trả lời", Reply, page.Locator("main form"));
-            await hand.CheckAsync();
-            await hand.SendAsync();
+            await OpenTaskAsync(user, text);
+            await user.FillAsync("Trả lời", Reply, page.Locator("main form"));
+            await user.CheckAsync();
+            await user.SendAsync();
         }
 
-        await OpenAsync(hand, "Mẫu 0018");
+        await OpenTaskAsync(user, "Mẫu 0018");
         await page.GetByRole(AriaRole.Textbox, new() { NameRegex = new("^Số phiếu báo của nơi đến") })
             .FillAsync("12-PB/ĐU");
         effort.Entries++;
-        await hand.CheckAsync();
-        await hand.SendAsync();
+        await user.CheckAsync();
+        await user.SendAsync();
 
-        await hand.GoToAsync("Đợt công tác");
-        await hand.PressAsync(hand.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
+        await user.GoToAsync("Đợt công tác");
+        await user.PressAsync(user.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
         await Assertions.Expect(page.Locator(".headline")).ToContainTextAsync($"0/{Cells}");
-        await hand.CheckAsync();
-        var workbook = await page.RunAndWaitForDownloadAsync(() => hand.PressAsync("Tải về Excel"));
+        await user.CheckAsync();
+        var workbook = await page.RunAndWaitForDownloadAsync(() => user.PressAsync("Tải về Excel"));
         workbook.SuggestedFilename.ShouldEndWith(".xlsx");
-        // the first cell of the list is late: its case says what it has not done, and who has that
-        await Assertions.Expect(hand.Content().Locator("tbody")).ToContainTextAsync("Ấn định ngày");
-        await hand.PressAsync(hand.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
-        await Assertions.Expect(hand.Content()).ToContainTextAsync("Đang chờ bí thư chi bộ");
+        // the first cell is overdue, and its case shows the open task and its assignee
+        await Assertions.Expect(user.Content().Locator("tbody")).ToContainTextAsync("Ấn định ngày");
+        await user.PressAsync(user.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
+        await Assertions.Expect(user.Content()).ToContainTextAsync("Đang chờ bí thư chi bộ");
 
         var seconds = effort.Seconds(forms: 5);
         var taps = effort.Clicks + effort.Entries;
@@ -77,38 +77,44 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         seconds.ShouldBeLessThan(MostMinutes * 60);
     }
 
-    /// <summary>His work by what it is about.</summary>
-    private static async Task OpenAsync(Newcomer hand, string about)
+    /// <summary>Opens a task from the inbox by its subject.</summary>
+    private static async Task OpenTaskAsync(Newcomer user, string subject)
     {
-        await hand.GoToAsync("Việc của tôi");
-        await hand.PressAsync(
-            hand.Content().GetByRole(AriaRole.Listitem).Filter(new() { HasText = about }).GetByRole(AriaRole.Link).First
+        await user.GoToAsync("Việc của tôi");
+        await user.PressAsync(
+            user.Content()
+                .GetByRole(AriaRole.Listitem)
+                .Filter(new() { HasText = subject })
+                .GetByRole(AriaRole.Link)
+                .First
         );
     }
 
-    /// <summary>The commune has sixty cells that take part in a campaign, and its day for having a schedule has passed; three cells propose something, and a member has left for another province.</summary>
+    /// <summary>
+    /// Prepares a campaign with sixty overdue cells, three proposals and a transfer to another province.
+    /// </summary>
     private static async Task PrepareAsync(string url)
     {
-        using var others = new Onlooker(url);
-        // those of the demo but the tiny one, which takes part in nothing
+        using var api = new Onlooker(url);
+        // 18 of the demo's cells already take part
         for (var hamlet = 15; hamlet < 15 + Cells - 18; hamlet++)
-            await FoundAsync(others, hamlet);
-        await others.BeginAsync(
-            Province,
+            await CreateCellAsync(api, hamlet);
+        await api.BeginAsync(
+            ProvincialOfficer,
             CampaignProcedures.Campaign,
             Accounts.MainCell,
             null,
             new { name = "Đại hội chi bộ" },
             new { }
         );
-        await others.MoveToAsync("2026-10-19");
-        foreach (var (secretary, cell, words) in Proposals)
-            await others.BeginAsync(secretary, "proposal", cell, null, new { text = words });
-        await others.BeginAsync(
+        await api.MoveToAsync("2026-10-19");
+        foreach (var (secretary, cell, text) in Proposals)
+            await api.BeginAsync(secretary, "proposal", cell, null, new { text });
+        await api.BeginAsync(
             Accounts.CellSecretary,
             "transfer",
             Accounts.MainCell,
-            Moving,
+            TransferredMember,
             new
             {
                 toCell = (int?)null,
@@ -120,9 +126,9 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     }
 
     /// <summary>A cell of three members, the first of whom leads it.</summary>
-    private static async Task FoundAsync(Onlooker others, int hamlet)
+    private static async Task CreateCellAsync(Onlooker api, int hamlet)
     {
-        var founded = await others.AskAsync(
+        var newCell = await api.AskAsync(
             Officer,
             HttpMethod.Post,
             "/api/organisations",
@@ -134,7 +140,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
                 from = "07/09/2026",
             }
         );
-        var cell = founded.GetProperty("organisation").GetInt32();
+        var cell = newCell.GetProperty("organisation").GetInt32();
         var people = new List<int>();
         foreach (var number in Enumerable.Range(1, 3))
         {
@@ -150,12 +156,10 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
                 officialDate = "15/04/1999",
             };
             people.Add(
-                (await others.AskAsync(Officer, HttpMethod.Post, "/api/members", person))
-                    .GetProperty("person")
-                    .GetInt32()
+                (await api.AskAsync(Officer, HttpMethod.Post, "/api/members", person)).GetProperty("person").GetInt32()
             );
         }
-        await others.DoWithTwoPeopleAsync(
+        await api.DoWithTwoPeopleAsync(
             $"/api/users/{people[0]}/posts",
             new
             {

@@ -23,21 +23,21 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await official.OpenAsync(await official.ItemAsync(congress));
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Số dư 1/1");
-        await LookAsync(page);
+        await ShouldSuitBothWidthsAsync(page);
         await official.SendAsync();
 
-        // a tie across the last seat, said while typing
+        // a tie for the last seat is shown while typing
         await official.OpenAsync(await official.ItemAsync(congress));
         var votes = page.Locator(".typed input[name$='.for']");
         var ballots = int.Parse(
             await page.Locator("[name='f.valid']").InputValueAsync(),
             System.Globalization.CultureInfo.InvariantCulture
         );
-        foreach (var (at, count) in new[] { ballots, ballots - 2, ballots / 2 + 1, ballots / 2 + 1 }.Index())
-            await votes.Nth(at).FillAsync($"{count}");
+        foreach (var (index, count) in new[] { ballots, ballots - 2, ballots / 2 + 1, ballots / 2 + 1 }.Index())
+            await votes.Nth(index).FillAsync($"{count}");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Trúng cử 2/3");
         await Assertions.Expect(page.Locator(".typed .result").Last).ToContainTextAsync("bằng phiếu, bầu lại");
-        await LookAsync(page);
+        await ShouldSuitBothWidthsAsync(page);
         await SendAndConfirmAsync(official, congress);
 
         // the second ballot is between the two
@@ -63,8 +63,8 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator(".paper table").Last).ToBeVisibleAsync();
     }
 
-    /// <summary>At a desk and on a telephone.</summary>
-    private static async Task LookAsync(IPage page)
+    /// <summary>Checks the page at phone and desktop widths.</summary>
+    private static async Task ShouldSuitBothWidthsAsync(IPage page)
     {
         foreach (var width in (int[])[360, 1280])
         {
@@ -74,7 +74,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         }
     }
 
-    /// <summary>The board's second teller confirms where he has an account; else the signed paper is enough.</summary>
+    /// <summary>The second teller confirms if they have an account. Otherwise the signed paper is enough.</summary>
     private static async Task SendAndConfirmAsync(Official official, string congress)
     {
         await official.SendAsync();

@@ -2,16 +2,18 @@ using Procedures.Api.Storage.Designing;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The demo of one class or collection of journeys. They run one after the other, so none takes a number from another. It starts with the first page.</summary>
+/// <summary>
+/// A demo shared by one class or collection of journeys, which run one after another. It starts on first use.
+/// </summary>
 public sealed class DemoApp : IAsyncDisposable
 {
     private readonly Lazy<Task<AppHost>> _running = new(StartAsync);
 
     public async Task<string> UrlAsync() => (await _running.Value).Url;
 
-    public async Task PublishAsync(string drawing) => await PublishAsync(await _running.Value, drawing);
+    public async Task PublishAsync(string workflow) => await PublishAsync(await _running.Value, workflow);
 
-    /// <summary>A demo of one's own, for who moves the clock.</summary>
+    /// <summary>Starts a separate demo, for example for a test that moves the clock.</summary>
     public static Task<AppHost> StartAsync() =>
         AppHost.StartAsync(
             new Dictionary<string, string?>(GatewayPeer.AsConnection(Repository.FreePort()))
@@ -20,18 +22,20 @@ public sealed class DemoApp : IAsyncDisposable
             }
         );
 
-    /// <summary>A demo of one's own, in which these drawings are published too.</summary>
-    public static async Task<AppHost> StartWithAsync(params string[] drawings)
+    /// <summary>Starts a separate demo and publishes these workflows in it.</summary>
+    public static async Task<AppHost> StartWithAsync(params string[] workflows)
     {
         var app = await StartAsync();
-        foreach (var drawing in drawings)
-            await PublishAsync(app, drawing);
+        foreach (var workflow in workflows)
+            await PublishAsync(app, workflow);
         return app;
     }
 
-    /// <summary>A demo that is seeded on another first day with more procedures, on a folder that goes away with the returned owner.</summary>
+    /// <summary>
+    /// Starts a demo on another date with extra procedures. The caller disposes of the host and the folder.
+    /// </summary>
     public static async Task<(AppHost App, TemporaryFolder Folder)> StartOnAsync(
-        string day,
+        string date,
         params (string Name, string Json)[] procedures
     )
     {
@@ -49,7 +53,7 @@ public sealed class DemoApp : IAsyncDisposable
             await File.WriteAllTextAsync(folder.File(Path.Combine(name, "workflow.json")), json);
         }
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path };
-        settings["Clock:Start"] = $"{day}T08:00";
+        settings["Clock:Start"] = $"{date}T08:00";
         return (await AppHost.StartAsync(settings), folder);
     }
 
@@ -59,8 +63,8 @@ public sealed class DemoApp : IAsyncDisposable
             await (await _running.Value).DisposeAsync();
     }
 
-    private static async Task PublishAsync(AppHost app, string drawing) =>
-        await app.Services.GetRequiredService<DefinitionStore>().ImportAsync(drawing, publish: true);
+    private static async Task PublishAsync(AppHost app, string workflow) =>
+        await app.Services.GetRequiredService<DefinitionStore>().ImportAsync(workflow, publish: true);
 }
 
 /// <summary>Accounts of the demo's main scene.</summary>

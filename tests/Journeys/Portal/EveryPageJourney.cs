@@ -2,7 +2,10 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>Every page whose form stands there without more ado (the others: <see cref="ActsJourney"/>), at both widths: no accessibility violation, nothing to scroll sideways, no error in the console.</summary>
+/// <summary>
+/// Checks pages at both widths for accessibility, sideways scrolling and console errors. <see cref="ActsJourney"/>
+/// covers those that need more preparation.
+/// </summary>
 [Trait("needs", "browser")]
 public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
@@ -11,7 +14,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
     public async Task One_page_of_each_kind_is_accessible_and_fits()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
-        var complaints = ComplaintsOf(official.Page);
+        var consoleErrors = CollectConsoleErrors(official.Page);
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 119");
         var item = await official.ItemAsync(id);
@@ -27,7 +30,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/nowhere"
         );
 
-        complaints.ShouldBeEmpty();
+        consoleErrors.ShouldBeEmpty();
     }
 
     [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
@@ -35,10 +38,10 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        var complaints = ComplaintsOf(page);
+        var consoleErrors = CollectConsoleErrors(page);
 
         await page.GotoAsync("/sign-in");
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 12{width % 7}");
         await VisitAsync(
@@ -52,11 +55,11 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/cases/start/recognition"
         );
         await official.OpenAsync(await official.ItemAsync(id));
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.ToLastPartAsync();
         await page.Locator("main button[value=send]").ClickAsync();
-        await CheckAsync(page);
-        // by hand on the phone; at the desk the same steps are only needed
+        await page.ShouldSuitBothWidthsAsync();
+        // the phone run completes the steps in the browser, and the desktop run uses the faster API
         await (
             width == 360 ? official.CarryAsync(id, until: "cell-vote") : official.BringAsync(id, until: "cell-vote")
         );
@@ -128,12 +131,12 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             await page.Locator(".drawn > summary").ClickAsync();
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
 
         await official.OpenAsync(item);
         await official.PressAsync("Điền mẫu");
         await page.Locator("main button[value=send]").ClickAsync();
-        await CheckAsync(page);
+        await page.ShouldSuitBothWidthsAsync();
         await official.SignInAsync(Accounts.Administrator);
         await VisitAsync(
             page,
@@ -188,20 +191,20 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         );
         await page.GetByLabel("Lý do thay đổi").FillAsync("Thử xem trước");
         await official.PressAsync("Xem trước thời hạn bị dời");
-        await CheckAsync(page);
-        complaints.ShouldBeEmpty();
+        await page.ShouldSuitBothWidthsAsync();
+        consoleErrors.ShouldBeEmpty();
     }
 
     /// <summary>Collects the errors of the console from now on.</summary>
-    private static List<string> ComplaintsOf(IPage page)
+    private static List<string> CollectConsoleErrors(IPage page)
     {
-        var complaints = new List<string>();
+        var consoleErrors = new List<string>();
         page.Console += (_, message) =>
         {
             if (message.Type == "error" && !message.Text.Contains("404", StringComparison.Ordinal))
-                complaints.Add($"{page.Url}: {message.Text}");
+                consoleErrors.Add($"{page.Url}: {message.Text}");
         };
-        return complaints;
+        return consoleErrors;
     }
 
     private static async Task VisitAsync(IPage page, params string[] paths)
@@ -209,13 +212,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         foreach (var path in paths)
         {
             await page.GotoAsync(path);
-            await CheckAsync(page);
+            await page.ShouldSuitBothWidthsAsync();
         }
-    }
-
-    private static async Task CheckAsync(IPage page)
-    {
-        await page.LoadedAsync();
-        await page.ShouldSuitBothWidthsAsync();
     }
 }

@@ -14,7 +14,7 @@ public sealed class ExaminationJourney(Browser browser)
     public async Task A_re_marked_paper_wins_the_place(int width)
     {
         await using var app = await DemoApp.StartAsync();
-        using var onlooker = new Onlooker(app.Url, Officer);
+        using var api = new Onlooker(app.Url, Officer);
         var official = await Official.AtAsync(browser, app.Url, width);
         official.Watcher = Officer;
         var page = official.Page;
@@ -23,10 +23,10 @@ public sealed class ExaminationJourney(Browser browser)
         await official.PressAsync("Lập hồ sơ");
         var id = await page.StartedCaseAsync();
         await official.CarryAsync(id, until: "applications");
-        await onlooker.MoveToAsync("2026-02-05");
+        await api.MoveToAsync("2026-02-05");
 
         await official.OpenAsync(await official.ItemAsync(id));
-        await ReadAsync(
+        await ImportCsvAsync(
             official,
             "Số báo danh;Họ và tên;Ngày sinh;Số định danh;Vị trí dự tuyển;Ngày nộp phiếu;Điểm ưu tiên",
             Numbers
@@ -35,23 +35,23 @@ public sealed class ExaminationJourney(Browser browser)
                     $"TS{number};Nguyễn Thị Mẫu {number};10/3/1998;0641980000{number:00};Chuyên viên Văn phòng;20/1/2026;{(number == 42 ? "5" : "")}"
                 )
         );
-        await SeeAsync("duplicate", "Dòng 61 (dòng 62 của tệp) – Số báo danh: trùng với dòng 7.");
+        await ShouldShowAsync("duplicate", "Dòng 61 (dòng 62 của tệp) – Số báo danh: trùng với dòng 7.");
         await page.LeaveAsync(() => page.GetByRole(AriaRole.Button, new() { Name = "Bỏ dòng này" }).ClickAsync());
         await official.SendAsync();
         await official.CarryAsync(id, until: "round-two");
 
         await official.OpenAsync(await official.ItemAsync(id));
-        await ReadAsync(
+        await ImportCsvAsync(
             official,
             "Số báo danh;Điểm viết",
             Numbers.Select(number => $"TS{number};{(number == 3 ? "77,5" : "72,5")}")
         );
-        await SeeAsync("points", "Đã đọc 60 dòng");
+        await ShouldShowAsync("points", "Đã đọc 60 dòng");
         await OpenFileBoxAsync(page);
-        var saved = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Tải bảng về để điền").ClickAsync());
-        saved.SuggestedFilename.ShouldStartWith("diem-vong-2");
+        var download = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Tải bảng về để điền").ClickAsync());
+        download.SuggestedFilename.ShouldStartWith("diem-vong-2");
         await official.SendAsync();
-        await onlooker.MoveToAsync("2026-02-23");
+        await api.MoveToAsync("2026-02-23");
 
         await official.OpenAsync(await official.ItemAsync(id));
         await page.GetByLabel("Tìm trong danh sách").FillAsync("mau 42");
@@ -59,20 +59,20 @@ public sealed class ExaminationJourney(Browser browser)
         await page.GetByLabel("Ngày nhận đơn").FillAsync("21/02/2026");
         await page.GetByLabel("Điểm viết chấm lại").FillAsync("73");
         await official.EndWithAsync("changed");
-        await SeeAsync("remark", "Chỉ nhận đơn phúc khảo đến hết ngày 20/02/2026.");
+        await ShouldShowAsync("remark", "Chỉ nhận đơn phúc khảo đến hết ngày 20/02/2026.");
         await page.GetByLabel("Ngày nhận đơn").FillAsync("20/02/2026");
         await official.EndWithAsync("changed");
 
         await official.OpenAsync(await official.ItemAsync(id));
         await page.GetByText("Người được chọn: 1").ClickAsync();
-        await SeeAsync("ranking", "73 + 5 = 78");
+        await ShouldShowAsync("ranking", "73 + 5 = 78");
         await official.CarryAsync(id, until: "hiring");
         await official.OpenAsync(await official.ItemAsync(id));
-        await SeeAsync("hiring", "Họ và tên: Nguyễn Thị Mẫu 42");
+        await ShouldShowAsync("hiring", "Họ và tên: Nguyễn Thị Mẫu 42");
         await official.CarryAsync(id);
-        await SeeAsync("end", "Đã tuyển xong");
+        await ShouldShowAsync("end", "Đã tuyển xong");
 
-        async Task SeeAsync(string picture, string words)
+        async Task ShouldShowAsync(string picture, string words)
         {
             await Assertions.Expect(page.Locator("main")).ToContainTextAsync(words);
             await page.ScreenshotAsync(
@@ -98,7 +98,7 @@ public sealed class ExaminationJourney(Browser browser)
             await page.GetByText("Nhập từ tệp Excel").ClickAsync();
     }
 
-    private static async Task ReadAsync(Official official, string header, IEnumerable<string> rows)
+    private static async Task ImportCsvAsync(Official official, string header, IEnumerable<string> rows)
     {
         var page = official.Page;
         await official.ToLastPartAsync();

@@ -7,27 +7,26 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>
-/// The first morning of an office that has never seen the product: an empty installation, its two lists, posts and accounts, the rollout,
-/// the first admission, and its CV certified by a leader who reads that one page. No demo mode. The steps between go over the API. It says
-/// how many minutes and clicks that took.
+/// An office sets up an empty installation, without demo mode, and takes its first admission as far as the certified
+/// CV. The test logs the minutes and clicks.
 /// </summary>
 public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 {
-    private const string Own = "mot cau de nho cua toi ",
+    private const string PasswordPrefix = "mot cau de nho cua toi ",
         Applicant = "Người xin vào Đảng 001";
 
     [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning(int width)
     {
-        var begun = Stopwatch.StartNew();
+        var stopwatch = Stopwatch.StartNew();
         using var folder = new TemporaryFolder();
         var database = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("office.db") };
-        var once = await CreateAdministratorAsync(database);
+        var oneTimePassword = await CreateAdministratorAsync(database);
         await using var app = await AppHost.StartAsync(database);
         var page = await browser.NewPageAsync(app.Url, width);
         var clicks = 0;
 
-        await EnterAsync("quantri", once);
+        await SignInFirstTimeAsync("quantri", oneTimePassword);
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/administration/begin$"));
         await page.ShouldSuitBothWidthsAsync();
         await ImportAsync("Tổ chức đảng", "organisations.xlsx", "Ghi 12 dòng vào sổ");
@@ -36,8 +35,8 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await page.GotoAsync("/administration/begin");
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Chức danh, tài khoản", Exact = true }));
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Đảng bộ xã Mẫu 201" }));
-        await NameAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
-        await NameAsync("Cán bộ tổ chức", "le thi mau 0014");
+        await AssignPostAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
+        await AssignPostAsync("Cán bộ tổ chức", "le thi mau 0014");
         await page.GetByLabel("giữ chức danh từ ngày").FillAsync("1/7/2025");
         await page.ShouldSuitBothWidthsAsync();
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Giao chức danh, tài khoản" }));
@@ -47,7 +46,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             .EvaluateAllAsync<string[][]>(
                 "all => all.map(one => [one.querySelector('p').innerText, ...[...one.querySelectorAll('dd')].map(each => each.textContent)])"
             );
-        (string User, string Once) Slip(string post) =>
+        (string User, string Password) Slip(string post) =>
             slips.First(slip => slip[0].Contains("\n" + post, StringComparison.Ordinal)) is [_, _, var user, var secret]
                 ? (user, secret)
                 : throw new InvalidOperationException(post);
@@ -61,7 +60,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         output.WriteLine($"admission in one commune: {clicks - clicksBefore} clicks");
         (clicks - clicksBefore).ShouldBeLessThanOrEqualTo(10);
 
-        await EnterAsync(secretary.User, secretary.Once);
+        await SignInFirstTimeAsync(secretary.User, secretary.Password);
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Có việc gì xảy ra?", Exact = true }));
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Có người muốn vào Đảng" }));
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(Applicant);
@@ -70,9 +69,9 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         var id = await page.StartedCaseAsync();
         await page.ShouldSuitBothWidthsAsync();
 
-        await EnterAsync(officer.User, officer.Once);
-        await EnterAsync(leader.User, leader.Once);
-        await BringToTheLeaderAsync(app.Url, id, secretary.User, officer.User);
+        await SignInFirstTimeAsync(officer.User, officer.Password);
+        await SignInFirstTimeAsync(leader.User, leader.Password);
+        await AdvanceToCertificationAsync(app.Url, id, secretary.User, officer.User);
 
         await page.GotoAsync("/work");
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Cấp ủy cơ sở chứng nhận lý lịch" }));
@@ -84,18 +83,18 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done="));
         await page.ShouldSuitBothWidthsAsync();
         output.WriteLine(
-            $"{width} px: {clicks} clicks, {begun.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
+            $"{width} px: {clicks} clicks, {stopwatch.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
         );
 
-        async Task ClickAsync(ILocator what)
+        async Task ClickAsync(ILocator target)
         {
             clicks++;
-            await what.ClickAsync();
+            await target.ClickAsync();
             await page.LoadedAsync();
         }
 
-        // signs in with what stands on the slip and chooses an own password
-        async Task EnterAsync(string user, string secret)
+        // signs in with the one-time password and sets a new one
+        async Task SignInFirstTimeAsync(string user, string secret)
         {
             await page.Context.ClearCookiesAsync();
             await page.GotoAsync("/sign-in");
@@ -105,21 +104,21 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await Assertions.Expect(page).ToHaveURLAsync(new Regex("/account/password"));
             var boxes = page.Locator("main input[type=password]");
             await boxes.Nth(0).FillAsync(secret);
-            await boxes.Nth(1).FillAsync(Own + user);
-            await boxes.Nth(2).FillAsync(Own + user);
+            await boxes.Nth(1).FillAsync(PasswordPrefix + user);
+            await boxes.Nth(2).FillAsync(PasswordPrefix + user);
             await ClickAsync(page.Locator("main button.main"));
             await Assertions.Expect(page).Not.ToHaveURLAsync(new Regex("/account/password"));
         }
 
-        async Task ImportAsync(string line, string file, string write)
+        async Task ImportAsync(string line, string file, string confirmLabel)
         {
             await page.GotoAsync("/administration/begin");
             await ClickAsync(page.Locator("main").GetByRole(AriaRole.Link, new() { Name = line, Exact = true }));
             await page.ShouldSuitBothWidthsAsync();
             await page.SetInputFilesAsync("#f-file", Path.Combine(Repository.Root, "tests", "Samples", file));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
-            // the page looks again by itself until the file is read
-            var button = page.GetByRole(AriaRole.Button, new() { Name = write });
+            // the page refreshes until the file has been read
+            var button = page.GetByRole(AriaRole.Button, new() { Name = confirmLabel });
             await button.WaitForAsync();
             await page.ShouldSuitBothWidthsAsync();
             await ClickAsync(button);
@@ -144,30 +143,30 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         }
 
         // the commune's own posts come first
-        Task NameAsync(string post, string person) =>
+        Task AssignPostAsync(string post, string person) =>
             page.GetByRole(AriaRole.Group, new() { Name = post, Exact = true })
                 .First.GetByLabel("Họ và tên")
                 .FillAsync(person);
     }
 
-    /// <summary>The steps before the certificate, each by whoever has it.</summary>
-    private static async Task BringToTheLeaderAsync(string url, string id, string secretary, string officer)
+    /// <summary>Completes the steps before the certification over the API.</summary>
+    private static async Task AdvanceToCertificationAsync(string url, string id, string secretary, string officer)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
-        var today = (await AskAsync(secretary, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
+        var today = (await RequestAsync(secretary, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
         string Before(int days) =>
             DateOnly
                 .Parse(today, System.Globalization.CultureInfo.InvariantCulture)
                 .AddDays(-days)
                 .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-        var helper = (await OpenAsync(secretary, "open-dossier"))
+        var helper = (await ReadTaskAsync(secretary, "open-dossier"))
             .GetProperty("form")
             .GetProperty("fields")
             .EnumerateArray()
             .Single(field => field.GetProperty("id").GetString() == "helper")
             .GetProperty("options")[0]
             .GetProperty("id");
-        await DoAsync(
+        await CompleteAsync(
             secretary,
             "open-dossier",
             "accept",
@@ -191,8 +190,8 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
                 certificateDate = Before(300),
             }
         );
-        await DoAsync(secretary, "application", "accept", new { applicationDate = today, handwritten = true });
-        await DoAsync(
+        await CompleteAsync(secretary, "application", "accept", new { applicationDate = today, handwritten = true });
+        await CompleteAsync(
             officer,
             "cv",
             "complete",
@@ -213,27 +212,27 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
                 },
             }
         );
-        await DoAsync(officer, "plan-verification", "none-needed", new { });
-        await DoAsync(
+        await CompleteAsync(officer, "plan-verification", "none-needed", new { });
+        await CompleteAsync(
             secretary,
             "cell-comment",
             "done",
             new { cellComment = "Lý lịch rõ ràng, gia đình chấp hành tốt.", commentDate = today }
         );
 
-        async Task<JsonElement> OpenAsync(string user, string step)
+        async Task<JsonElement> ReadTaskAsync(string user, string step)
         {
-            var item = (await AskAsync(secretary, HttpMethod.Get, $"/api/cases/{id}"))
+            var item = (await RequestAsync(secretary, HttpMethod.Get, $"/api/cases/{id}"))
                 .GetProperty("openWorkItems")
                 .EnumerateArray()
-                .Single(one => one.GetProperty("step").GetProperty("id").GetString() == step);
-            return await AskAsync(user, HttpMethod.Get, $"/api/work-items/{item.GetProperty("id").GetString()}");
+                .Single(task => task.GetProperty("step").GetProperty("id").GetString() == step);
+            return await RequestAsync(user, HttpMethod.Get, $"/api/work-items/{item.GetProperty("id").GetString()}");
         }
 
-        async Task DoAsync(string user, string step, string outcome, object data)
+        async Task CompleteAsync(string user, string step, string outcome, object data)
         {
-            var item = await OpenAsync(user, step);
-            await AskAsync(
+            var item = await ReadTaskAsync(user, step);
+            await RequestAsync(
                 user,
                 HttpMethod.Post,
                 $"/api/work-items/{item.GetProperty("id").GetString()}/complete",
@@ -252,11 +251,11 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             );
         }
 
-        async Task<JsonElement> AskAsync(string user, HttpMethod method, string path, object? body = null)
+        async Task<JsonElement> RequestAsync(string user, HttpMethod method, string path, object? body = null)
         {
             using var signedIn = await http.PostAsJsonAsync(
                 "/api/sign-in",
-                new { userName = user, password = Own + user }
+                new { userName = user, password = PasswordPrefix + user }
             );
             using var request = new HttpRequestMessage(method, path)
             {
@@ -266,13 +265,13 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
                 "Bearer",
                 (await signedIn.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("accessToken").GetString()
             );
-            using var answer = await http.SendAsync(request);
-            answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await answer.Content.ReadAsStringAsync()}");
-            return await answer.Content.ReadFromJsonAsync<JsonElement>();
+            using var response = await http.SendAsync(request);
+            response.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await response.Content.ReadAsStringAsync()}");
+            return await response.Content.ReadFromJsonAsync<JsonElement>();
         }
     }
 
-    /// <summary>The command of the server, which says the one-time password once.</summary>
+    /// <summary>Runs the server's command and returns the one-time password that it prints.</summary>
     private static async Task<string> CreateAdministratorAsync(Dictionary<string, string?> database)
     {
         await using var process = ChildProcess.StartGuarded(
@@ -285,7 +284,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
                 "quantri",
                 "--name",
                 "Trần Thị Bình",
-                .. database.Select(one => $"--{one.Key}={one.Value}"),
+                .. database.Select(setting => $"--{setting.Key}={setting.Value}"),
             ],
             Path.Combine(Repository.Root, "src", "Api")
         );

@@ -4,21 +4,21 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A cell secretary on his phone. Nobody else takes part.</summary>
+/// <summary>A cell secretary resets their password on a phone, without an administrator.</summary>
 [Trait("needs", "browser")]
 public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper output)
 {
     private const int MostTaps = 8;
-    private const string Chosen = "một câu dài mà tôi nhớ";
+    private const string NewPassword = "một câu dài mà tôi nhớ";
 
     [Fact]
-    public async Task A_secretary_who_forgot_his_password_is_back_at_work_in_eight_taps()
+    public async Task A_secretary_resets_a_forgotten_password_in_eight_taps()
     {
         await using var smtp = await SmtpPeer.StartAsync();
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?>(smtp.Settings()) { ["Demo:Enabled"] = "true" }
         );
-        await GiveAddressAsync(app, smtp);
+        await RegisterEmailAsync(app, smtp);
         var page = await browser.NewPageAsync(app.Url, 360);
         await page.GotoAsync("/sign-in");
         var taps = 0;
@@ -28,8 +28,8 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
         await TapAsync(page.GetByRole(AriaRole.Button, new() { Name = "Gửi mã cho tôi" }));
         await TypeAsync("Mã 8 số", await CodeAsync(smtp, count: 2));
         await page.ShouldSuitBothWidthsAsync();
-        await TypeAsync("Mật khẩu mới", Chosen);
-        await TypeAsync("Nhập lại mật khẩu mới", Chosen);
+        await TypeAsync("Mật khẩu mới", NewPassword);
+        await TypeAsync("Nhập lại mật khẩu mới", NewPassword);
         await TapAsync(page.GetByRole(AriaRole.Button, new() { Name = "Đặt mật khẩu" }));
 
         await Expect(page).ToHaveURLAsync(new Regex("/my-cell$"));
@@ -56,7 +56,7 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
     private static async Task<string> CodeAsync(SmtpPeer smtp, int count) =>
         Regex.Match((await smtp.MailsAsync(count))[^1].Text, @"\d{8}").Value;
 
-    private async Task GiveAddressAsync(AppHost app, SmtpPeer smtp)
+    private async Task RegisterEmailAsync(AppHost app, SmtpPeer smtp)
     {
         var secretary = await Official.AtAsync(browser, app.Url, 360);
         await secretary.SignInAsync(Accounts.CellSecretary);

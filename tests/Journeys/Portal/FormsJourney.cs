@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The forms of a half-year that is over: what nobody knows is written down once, then the figures are locked.</summary>
+/// <summary>Completes the statistical forms of a past half-year.</summary>
 [Trait("needs", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class FormsJourney(Browser browser, DemoApp app)
@@ -10,7 +10,7 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
     [Theory]
     [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["part", "desk"])]
     [InlineData(360, "Đảng bộ Công ty Chè Mẫu 01")]
-    public async Task An_officer_writes_down_what_nobody_knows_and_locks_the_figures(int width, string unit)
+    public async Task An_officer_enters_missing_figures_with_their_source_and_locks_them(int width, string unit)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;

@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>Somebody is heard before he is decided about: what is missing for his absence is said, and what only a deferral needs stands below it. With script, and on a phone without it.</summary>
+/// <summary>Records a hearing, on a desktop with JavaScript and on a phone without it.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnCases>]
 public sealed class HearingJourney(Browser browser, DemoApp app)
@@ -26,7 +26,7 @@ public sealed class HearingJourney(Browser browser, DemoApp app)
         """;
 
     [Fact]
-    public async Task A_secretary_records_who_was_heard_and_is_told_what_an_absence_needs()
+    public async Task A_hearing_cannot_record_an_absence_before_three_invitations()
     {
         await app.PublishAsync(Json);
         var url = await app.UrlAsync();

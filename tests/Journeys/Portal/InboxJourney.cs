@@ -5,21 +5,26 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A cell secretary with 45 cases: finds one, hands some over, does the same step of several at once. With a mouse, and on a phone without script.</summary>
+/// <summary>Works through a long inbox, on a desktop with JavaScript and on a phone without it.</summary>
 [Trait("needs", "browser")]
 [Trait("part", "journeys")]
 public sealed class InboxJourney(Browser browser)
 {
     [Fact]
-    public async Task An_officer_with_forty_five_cases_finds_hands_over_and_completes_together()
+    public async Task A_secretary_with_45_cases_searches_the_inbox_and_completes_and_hands_over_tasks_in_bulk()
     {
         await using var demo = await DemoApp.StartAsync();
         await SeedAsync(demo.Url);
-        await WorkAsync(await Official.AtAsync(browser, demo.Url), "0001", "0002", looked: true);
+        await WorkAsync(await Official.AtAsync(browser, demo.Url), "0001", "0002", hasJavaScript: true);
         await WorkAsync(await Official.AtAsync(browser, demo.Url, 360, javaScript: false), "0003", "0004");
     }
 
-    private static async Task WorkAsync(Official official, string good, string bad, bool looked = false)
+    private static async Task WorkAsync(
+        Official official,
+        string withPaper,
+        string withoutPaper,
+        bool hasJavaScript = false
+    )
     {
         var page = official.Page;
         await official.SignInAsync(Accounts.CellSecretary);
@@ -32,29 +37,30 @@ public sealed class InboxJourney(Browser browser)
             await page.GetByText("Tìm, lọc, sắp xếp").ClickAsync();
         }
         await page.GetByRole(AriaRole.Searchbox, new() { Name = "Tìm trong danh sách này" })
-            .FillAsync($"ngo van mau {good}");
+            .FillAsync($"ngo van mau {withPaper}");
         await page.Locator("main form.filters button").ClickAsync();
         await Assertions.Expect(page.Locator(".task")).ToHaveCountAsync(1);
-        page.Url.ShouldNotContain(good, Case.Sensitive, "no name in an address");
+        page.Url.ShouldNotContain(withPaper, Case.Sensitive, "no name in an address");
         await page.GetByRole(AriaRole.Link, new() { Name = "Bỏ lọc" }).First.ClickAsync();
 
         // the same step of two cases: one has its paper, the other has not
-        foreach (var one in (string[])[good, bad])
-            await page.GetByRole(AriaRole.Checkbox, new() { Name = $"{one}, Nhận đơn xin vào Đảng" }).CheckAsync();
+        foreach (var applicant in (string[])[withPaper, withoutPaper])
+            await page.GetByRole(AriaRole.Checkbox, new() { Name = $"{applicant}, Nhận đơn xin vào Đảng" })
+                .CheckAsync();
         await official.PressAsync("Làm cùng lúc");
-        await LookAsync(page, looked);
+        await CheckPageAsync(page, hasJavaScript);
         await page.GetByLabel("Ngày ghi trên đơn").FillAsync("05/01/2026");
         await page.Locator("fieldset:has-text('viết tay') input[value=true]").First.CheckAsync();
-        await page.GetByRole(AriaRole.Checkbox, new() { Name = good }).CheckAsync();
+        await page.GetByRole(AriaRole.Checkbox, new() { Name = withPaper }).CheckAsync();
         await official.PressAsync("Ghi 2 hồ sơ");
         await Assertions.Expect(page.GetByText("Đã ghi 1 hồ sơ.")).ToBeVisibleAsync();
-        await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync($"{bad}: 1-KNĐ");
+        await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync($"{withoutPaper}: 1-KNĐ");
         await page.ReloadAsync();
         (await page.GetByLabel("Ngày ghi trên đơn").InputValueAsync()).ShouldBe(
             "05/01/2026",
             "what was typed for the bad row is kept"
         );
-        await page.GetByRole(AriaRole.Checkbox, new() { Name = bad }).CheckAsync();
+        await page.GetByRole(AriaRole.Checkbox, new() { Name = withoutPaper }).CheckAsync();
         await official.PressAsync("Ghi 1 hồ sơ còn lại");
         await Assertions.Expect(page.GetByText("Đã ghi 2 hồ sơ.")).ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Về Việc của tôi" }).ClickAsync();
@@ -63,7 +69,7 @@ public sealed class InboxJourney(Browser browser)
         await page.GetByRole(AriaRole.Link, new() { NameRegex = new("Chọn cả .*Lập hồ sơ") }).ClickAsync();
         await official.PressAsync("Giao cho người khác");
         await page.GetByRole(AriaRole.Link, new() { NameRegex = new("phó bí thư chi bộ") }).ClickAsync();
-        await LookAsync(page, looked);
+        await CheckPageAsync(page, hasJavaScript);
         await page.GetByLabel("Lý do").FillAsync("Tôi đi công tác");
         await page.Locator("main form button.main").ClickAsync();
         await Assertions.Expect(page.Locator(".note.done")).ToContainTextAsync("Đã giao");
@@ -73,11 +79,11 @@ public sealed class InboxJourney(Browser browser)
             .ToBeVisibleAsync();
     }
 
-    /// <param name="looked">whether scripts run, which the look needs</param>
-    private static async Task LookAsync(IPage page, bool looked)
+    /// <param name="hasJavaScript">the accessibility check needs JavaScript</param>
+    private static async Task CheckPageAsync(IPage page, bool hasJavaScript)
     {
         await page.ShouldFitItsWidthAsync();
-        if (looked)
+        if (hasJavaScript)
             await page.ShouldBeAccessibleAsync();
     }
 
@@ -87,9 +93,9 @@ public sealed class InboxJourney(Browser browser)
         using var http = new HttpClient { BaseAddress = new Uri(url) };
         async Task<JsonElement> SendAsync(string path, object body)
         {
-            var answer = await http.PostAsJsonAsync(path, body);
-            answer.IsSuccessStatusCode.ShouldBeTrue(await answer.Content.ReadAsStringAsync());
-            return await answer.Content.ReadFromJsonAsync<JsonElement>();
+            var response = await http.PostAsJsonAsync(path, body);
+            response.IsSuccessStatusCode.ShouldBeTrue(await response.Content.ReadAsStringAsync());
+            return await response.Content.ReadFromJsonAsync<JsonElement>();
         }
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
             "Bearer",

@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Portal;
 public sealed class LeaderJourney(Browser browser)
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task From_the_brief_the_holder_of_a_late_cell_is_urged_in_three_taps_and_answers(int width)
+    public async Task A_leader_follows_up_an_overdue_task_in_three_taps_and_sees_the_reply(int width)
     {
         await using var demo = await StartAsync();
         var leader = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync("bithu.tinh");
@@ -24,14 +24,14 @@ public sealed class LeaderJourney(Browser browser)
         await leader.PressAsync("Gửi đôn đốc");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã đôn đốc");
 
-        var holder = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
-        await TapAsync(holder.Page.Locator("main"), "đôn đốc");
-        await holder.Page.GetByLabel("Lý do chậm").FillAsync("Chờ xác minh");
-        await holder.Page.GetByLabel("Hẹn xong ngày").FillAsync("32/1/2026");
-        await holder.PressAsync("Gửi trả lời");
-        await holder.Page.ShouldSuitBothWidthsAsync();
-        await holder.Page.GetByLabel("Hẹn xong ngày").FillAsync("9/1/2026");
-        await holder.PressAsync("Gửi trả lời");
+        var assignee = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
+        await TapAsync(assignee.Page.Locator("main"), "đôn đốc");
+        await assignee.Page.GetByLabel("Lý do chậm").FillAsync("Chờ xác minh");
+        await assignee.Page.GetByLabel("Hẹn xong ngày").FillAsync("32/1/2026");
+        await assignee.PressAsync("Gửi trả lời");
+        await assignee.Page.ShouldSuitBothWidthsAsync();
+        await assignee.Page.GetByLabel("Hẹn xong ngày").FillAsync("9/1/2026");
+        await assignee.PressAsync("Gửi trả lời");
 
         await page.ReloadAsync();
         await Assertions.Expect(page.Locator(".late-work")).ToContainTextAsync("09/01/2026. Chờ xác minh");
@@ -65,9 +65,9 @@ public sealed class LeaderJourney(Browser browser)
             await page.ShouldSuitBothWidthsAsync();
         }
 
-        var printed = Encoding.Latin1.GetString(await page.PdfAsync(new() { Format = "A4" }));
+        var pdf = Encoding.Latin1.GetString(await page.PdfAsync(new() { Format = "A4" }));
 
-        Regex.Count(printed, @"/Type\s*/Page\b").ShouldBe(1);
+        Regex.Count(pdf, @"/Type\s*/Page\b").ShouldBe(1);
     }
 
     private static Task<AppHost> StartAsync() =>

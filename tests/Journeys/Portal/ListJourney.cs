@@ -2,15 +2,13 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A list is taken away as Excel from its own page, which stays as it was filtered.</summary>
+/// <summary>Exports a filtered list to Excel.</summary>
 [Trait("needs", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class ListJourney(Browser browser, DemoApp app)
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task A_secretary_takes_the_members_whom_he_has_found_and_an_administrator_reads_it_in_the_protocol(
-        int width
-    )
+    public async Task Exporting_members_keeps_the_filter_and_is_recorded_in_the_audit_log(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;

@@ -2,7 +2,9 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A cell secretary tells of the monthly meeting on his phone. Every tap is counted: the whole must take no more than three minutes.</summary>
+/// <summary>
+/// A cell secretary records the monthly meeting on a phone. The tap limits keep it within three minutes.
+/// </summary>
 [Trait("needs", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelper log)
@@ -10,76 +12,78 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
     private int taps;
 
     [Fact]
-    public async Task All_came_and_the_meeting_is_entered_with_eight_taps()
+    public async Task A_meeting_with_full_attendance_is_recorded_in_eight_taps()
     {
-        var page = await AtTheMeetingAsync(await app.UrlAsync(), "bithu.o21");
+        var page = await OpenMeetingAsync(await app.UrlAsync(), "bithu.o21");
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
         await TapAsync(page.Locator("[data-all]"));
         await Assertions.Expect(page.Locator("[data-sum]")).ToContainTextAsync("Có mặt");
-        await CheckAsync(page);
+        await ShouldBeAccessibleAndFitAsync(page);
         await TapAsync(page.Locator("a[href='#agenda']"));
         await TapAsync(page.Locator("[name='f.conclusion']"));
         await page.Locator("[name='f.conclusion']").FillAsync("Vận động 12 hộ góp đất làm đường thôn.");
-        await CheckAsync(page);
+        await ShouldBeAccessibleAndFitAsync(page);
         await SendAsync(page, "Có mặt");
         log.WriteLine($"{taps} taps when all came");
         taps.ShouldBeLessThanOrEqualTo(8);
     }
 
     [Fact]
-    public async Task Two_are_absent_and_the_sum_follows_every_tap()
+    public async Task Marking_two_members_absent_updates_the_attendance_count()
     {
-        var page = await AtTheMeetingAsync(await app.UrlAsync(), "bithu.o22");
+        var page = await OpenMeetingAsync(await app.UrlAsync(), "bithu.o22");
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
         await TapAsync(page.Locator("[data-all]"));
         var rows = page.Locator(".roll > li[data-counts=always]");
-        var all = await rows.CountAsync();
+        var memberCount = await rows.CountAsync();
         var sum = page.Locator("[data-sum] strong");
-        await Assertions.Expect(sum).ToContainTextAsync($"Có mặt {all}/{all}, cần {all / 2 + 1}");
+        await Assertions
+            .Expect(sum)
+            .ToContainTextAsync($"Có mặt {memberCount}/{memberCount}, cần {memberCount / 2 + 1}");
         await TapAsync(Choice(rows.Nth(3), "Vắng có lý do"));
         await TapAsync(Choice(rows.Nth(3), "Ốm"));
         await TapAsync(Choice(rows.Nth(5), "Vắng không lý do"));
-        await Assertions.Expect(sum).ToContainTextAsync($"Có mặt {all - 2}/{all}");
+        await Assertions.Expect(sum).ToContainTextAsync($"Có mặt {memberCount - 2}/{memberCount}");
         await TapAsync(page.Locator("a[href='#agenda']"));
-        await SendAsync(page, $"Có mặt {all - 2}/{all}");
+        await SendAsync(page, $"Có mặt {memberCount - 2}/{memberCount}");
         log.WriteLine($"{taps} taps with two absent");
         taps.ShouldBeLessThanOrEqualTo(12);
     }
 
     /// <summary>139 seconds: 3 for each tap, 60 to speak the conclusion, 40 to read.</summary>
     [Fact]
-    public async Task Scenario_26_two_absent_and_one_task_undone_take_thirteen_taps()
+    public async Task A_meeting_with_two_absentees_and_one_unfinished_task_takes_thirteen_taps()
     {
         await using var demo = await DemoApp.StartAsync();
         await HoldJanuaryAsync(demo.Url, "Dọn đường thôn", "Rà soát hộ nghèo");
-        var page = await AtTheMeetingAsync(demo.Url, Accounts.CellSecretary);
+        var page = await OpenMeetingAsync(demo.Url, Accounts.CellSecretary);
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
         await TapAsync(page.Locator("[data-all]"));
         var rows = page.Locator(".roll > li[data-counts=always]");
-        foreach (var (absent, why) in new[] { (3, "Ốm"), (5, "Công tác") })
+        foreach (var (absent, reason) in new[] { (3, "Ốm"), (5, "Công tác") })
         {
             await TapAsync(Choice(rows.Nth(absent), "Vắng có lý do"));
-            await TapAsync(Choice(rows.Nth(absent), why));
+            await TapAsync(Choice(rows.Nth(absent), reason));
         }
         await TapAsync(page.Locator("a[href='#agenda']"));
         await TapAsync(page.GetByRole(AriaRole.Checkbox, new() { Name = "Rà soát hộ nghèo" }));
         await TapAsync(page.Locator("[name='f.conclusion']"));
         await page.Locator("[name='f.conclusion']").FillAsync("Vận động 12 hộ góp đất làm đường thôn.");
-        await CheckAsync(page);
+        await ShouldBeAccessibleAndFitAsync(page);
         await SendAsync(page, "Có mặt");
         taps.ShouldBe(13);
     }
 
-    /// <summary>January is entered with tasks for the next month, and it is February, a day after its meeting.</summary>
+    /// <summary>Records January's meeting with these tasks, and moves the clock to the day after February's.</summary>
     private static async Task HoldJanuaryAsync(string url, params string[] tasks)
     {
-        using var onlooker = new Onlooker(url);
-        await onlooker.HoldMeetingAsync(new { tasks = tasks.Select(task => new { task }) });
-        await onlooker.MoveToAsync("2026-02-04");
+        using var api = new Onlooker(url);
+        await api.HoldMeetingAsync(new { tasks = tasks.Select(task => new { task }) });
+        await api.MoveToAsync("2026-02-04");
     }
 
-    /// <summary>The secretary has his January meeting before him, two days after it.</summary>
-    private async Task<IPage> AtTheMeetingAsync(string url, string secretary)
+    /// <summary>Signs in as the secretary and opens the meeting's form.</summary>
+    private async Task<IPage> OpenMeetingAsync(string url, string secretary)
     {
         var official = await (await Official.AtAsync(browser, url, 360)).SignInAsync(secretary);
         var page = official.Page;
@@ -88,21 +92,21 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         return page;
     }
 
-    private async Task SendAsync(IPage page, string said)
+    private async Task SendAsync(IPage page, string expectedText)
     {
         await page.LeaveAsync(() => TapAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        await Assertions.Expect(page.Locator("main")).ToContainTextAsync(said);
-        await CheckAsync(page);
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync(expectedText);
+        await ShouldBeAccessibleAndFitAsync(page);
         // the rest of the minutes is written by hand
         await TapAsync(page.GetByLabel("Để trống chỗ chưa điền"));
         await page.LeaveAsync(() => TapAsync(page.Locator("main form button.main")));
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
     }
 
-    /// <summary>A large answer: its radio button lies over the words.</summary>
-    private static ILocator Choice(ILocator among, string answer) =>
-        among.GetByRole(AriaRole.Radio, new() { Name = answer, Exact = true });
+    /// <summary>Finds a choice by its radio button, which covers its label.</summary>
+    private static ILocator Choice(ILocator container, string answer) =>
+        container.GetByRole(AriaRole.Radio, new() { Name = answer, Exact = true });
 
     private Task TapAsync(ILocator where)
     {
@@ -110,7 +114,7 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         return where.ClickAsync();
     }
 
-    private static async Task CheckAsync(IPage page)
+    private static async Task ShouldBeAccessibleAndFitAsync(IPage page)
     {
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();

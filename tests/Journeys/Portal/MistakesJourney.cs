@@ -9,7 +9,7 @@ namespace Procedures.Journeys.Portal;
 public sealed class MistakesJourney(Browser browser)
 {
     private const string Officer = "tochuc.xa01",
-        Province = "chuyenvien.tinh",
+        ProvincialOfficer = "chuyenvien.tinh",
         Secretary = "bithu.o21";
     private const int Cell = 21;
 
@@ -18,12 +18,12 @@ public sealed class MistakesJourney(Browser browser)
     private IPage Page => official.Page;
 
     [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
-    public async Task An_absentee_a_merger_a_death_and_a_second_entry_are_put_right(int width)
+    public async Task A_wrong_absence_merger_death_record_and_duplicate_member_can_each_be_corrected(int width)
     {
         await using var demo = await DemoApp.StartAsync();
-        using var onlooker = new Onlooker(demo.Url, Province);
+        using var api = new Onlooker(demo.Url, ProvincialOfficer);
         official = await Official.AtAsync(browser, demo.Url, width);
-        var members = (await onlooker.ReadAsync($"/api/members?organisation={Cell}"))
+        var members = (await api.ReadAsync($"/api/members?organisation={Cell}"))
             .GetProperty("items")
             .EnumerateArray()
             .Where(member =>
@@ -33,16 +33,16 @@ public sealed class MistakesJourney(Browser browser)
             .Select(member => new Member(member.GetProperty("id").GetInt32(), member.GetProperty("name").GetString()!))
             .ToArray();
 
-        await AbsenteeAsync(onlooker, members[^1]);
-        await MergerAsync(onlooker);
-        await DeathAsync(members[^2]);
-        await SecondEntryAsync(members[^3], kept: members[^4]);
+        await CorrectAttendanceAsync(api, members[^1]);
+        await DiscardMergerAsync(api);
+        await UndoDeathRecordAsync(members[^2]);
+        await MergeDuplicateAsync(members[^3], original: members[^4]);
     }
 
-    private async Task AbsenteeAsync(Onlooker onlooker, Member member)
+    private async Task CorrectAttendanceAsync(Onlooker api, Member member)
     {
-        var meeting = await onlooker.HoldWithAbsenteeAsync(Secretary, Cell, member.Id);
-        await onlooker.MoveToAsync("2026-01-12");
+        var meeting = await api.HoldWithAbsenteeAsync(Secretary, Cell, member.Id);
+        await api.MoveToAsync("2026-01-12");
         await official.SignInAsync(Secretary);
         var suggestion = Page.Locator("main p").GetByText($"{member.Name}: nên xem xét");
         await Page.GotoAsync("/work");
@@ -55,7 +55,7 @@ public sealed class MistakesJourney(Browser browser)
         var state = Page.GetByRole(AriaRole.Radiogroup, new() { Name = member.Name, Exact = true });
         await state.GetByLabel("Có mặt").CheckAsync();
         await PressAsync("Tiếp tục");
-        // the reason is deleted, and the roll stays as it was touched
+        // an empty reason is rejected, and the edited attendance is kept
         await Page.GetByLabel("Vì sao phải sửa").FillAsync("");
         await PressAsync("Gửi đề nghị");
         await Expect(Page.Locator(".errors")).ToContainTextAsync("lý do");
@@ -68,7 +68,7 @@ public sealed class MistakesJourney(Browser browser)
         await official.SignInAsync(Officer);
         await Page.GotoAsync("/work");
         await Page.Locator("main a[href$='/answer']").ClickAsync();
-        await LookAsync();
+        await Page.ShouldSuitBothWidthsAsync();
         await PressAsync("Đồng ý");
         await Expect(Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã sửa");
 
@@ -80,17 +80,17 @@ public sealed class MistakesJourney(Browser browser)
         await Expect(Page.Locator(".paper")).ToContainTextAsync(member.Name);
     }
 
-    private async Task MergerAsync(Onlooker onlooker)
+    private async Task DiscardMergerAsync(Onlooker api)
     {
-        var merger = await onlooker.BeginAsync(Officer, "cell-merge", 2, null);
+        var merger = await api.BeginAsync(Officer, "cell-merge", 2, null);
         await official.SignInAsync(Officer);
         await Page.GotoAsync($"/cases/{merger}/correct");
         await FollowAsync("Cả hồ sơ này lập nhầm");
         await PressAsync("Hủy hồ sơ");
-        (await onlooker.CaseAsync(merger)).GetProperty("outcome").GetString().ShouldBe("discarded");
+        (await api.CaseAsync(merger)).GetProperty("outcome").GetString().ShouldBe("discarded");
     }
 
-    private async Task DeathAsync(Member member)
+    private async Task UndoDeathRecordAsync(Member member)
     {
         await official.SignInAsync(Secretary);
         await Page.GotoAsync($"/members/{member.Id}");
@@ -112,25 +112,25 @@ public sealed class MistakesJourney(Browser browser)
             .ToBeVisibleAsync();
     }
 
-    private async Task SecondEntryAsync(Member twice, Member kept)
+    private async Task MergeDuplicateAsync(Member duplicate, Member original)
     {
-        await Page.GotoAsync($"/members/{twice.Id}/edit");
+        await Page.GotoAsync($"/members/{duplicate.Id}/edit");
         await FollowAsync("Gộp với mục khác");
-        await Page.GetByLabel("Tìm theo họ tên").Last.FillAsync(kept.Name);
+        await Page.GetByLabel("Tìm theo họ tên").Last.FillAsync(original.Name);
         await Page.Locator("main button[name=find]").ClickAsync();
-        await Page.Locator($".chooser input[value='{kept.Id}']").CheckAsync();
+        await Page.Locator($".chooser input[value='{original.Id}']").CheckAsync();
         await Page.GetByLabel("Lý do").FillAsync("Ghi hai lần.");
         await PressAsync("Tiếp tục");
         await PressAsync("Ghi vào sổ");
         await Page.GotoAsync($"/members?organisation={Cell}");
-        await Expect(Page.Locator($"main a[href='/members/{kept.Id}']")).ToBeVisibleAsync();
-        await Expect(Page.Locator($"main a[href='/members/{twice.Id}']")).ToHaveCountAsync(0);
+        await Expect(Page.Locator($"main a[href='/members/{original.Id}']")).ToBeVisibleAsync();
+        await Expect(Page.Locator($"main a[href='/members/{duplicate.Id}']")).ToHaveCountAsync(0);
     }
 
     private async Task FollowAsync(string link)
     {
         await Page.LeaveAsync(() => Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync());
-        await LookAsync();
+        await Page.ShouldSuitBothWidthsAsync();
     }
 
     private async Task PressAsync(string button)
@@ -138,12 +138,6 @@ public sealed class MistakesJourney(Browser browser)
         await Page.LeaveAsync(() =>
             Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync()
         );
-        await LookAsync();
-    }
-
-    private async Task LookAsync()
-    {
-        await Page.LoadedAsync();
         await Page.ShouldSuitBothWidthsAsync();
     }
 

@@ -3,22 +3,21 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>
-/// The law asks for three quarters instead of two thirds from Monday 12-1-2026. The administrator enters it where he reads the rules; the cell counts twenty, so that fourteen votes are enough for a meeting
-/// before that day and one too few for a meeting on it.
+/// The threshold rises from two thirds to three quarters on 12 January 2026. From then on, 14 votes of 20 are too few.
 /// </summary>
 [Trait("needs", "browser")]
 [Trait("part", "journeys")]
 public sealed class NewShareJourney(Browser browser)
 {
     [Fact]
-    public async Task Two_thirds_become_three_quarters_from_a_day_for_the_vote_on_an_admission()
+    public async Task A_new_vote_threshold_applies_only_to_meetings_from_its_start_date()
     {
         await using var app = await DemoApp.StartAsync();
         var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
-        var early = await AtTheVoteAsync(official, "Người xin vào Đảng 131");
-        var late = await AtTheVoteAsync(official, "Người xin vào Đảng 132");
+        var early = await AdvanceToVoteAsync(official, "Người xin vào Đảng 131");
+        var late = await AdvanceToVoteAsync(official, "Người xin vào Đảng 132");
 
-        // found by its words, changed from a day on, on a document
+        // find the rule, and enter the new value with its start date and legal basis
         await official.SignInAsync(Accounts.Administrator);
         var page = official.Page;
         await page.GotoAsync("/rules");
@@ -42,7 +41,7 @@ public sealed class NewShareJourney(Browser browser)
         await page.ShouldBeAccessibleAsync();
         await official.PressAsync("Xem trước hồ sơ, thời hạn bị ảnh hưởng");
 
-        // both cases are named before anything is entered
+        // the preview lists both cases
         var preview = page.Locator("#preview-section");
         await Assertions.Expect(preview).ToContainTextAsync("ít nhất 3/4");
         foreach (var applicant in new[] { "Người xin vào Đảng 131", "Người xin vào Đảng 132" })
@@ -52,19 +51,19 @@ public sealed class NewShareJourney(Browser browser)
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi");
         await Assertions.Expect(page.Locator("main table").First).ToContainTextAsync("300-QĐ/TW");
 
-        // a week later both meetings are typed
+        // a week later, both meetings are recorded
         await page.GotoAsync("/clock");
         await page.GetByLabel("Đến ngày").FillAsync("13/01/2026");
         await official.PressAsync("Chuyển đến ngày này");
         await VoteAsync(official, early, "09/01/2026", "Đạt: 14/20");
         await VoteAsync(official, late, "12/01/2026", "Không đạt: 14/20 tán thành, cần 15, thiếu 1.");
 
-        // the minutes of each meeting cite the document of its own share
-        await MinutesAsync(official, early, "Điều lệ Đảng");
-        await MinutesAsync(official, late, "300-QĐ/TW");
+        // the minutes of each meeting cite the regulation in force on its date
+        await MinutesShouldCiteAsync(official, early, "Điều lệ Đảng");
+        await MinutesShouldCiteAsync(official, late, "300-QĐ/TW");
     }
 
-    private static async Task<string> AtTheVoteAsync(Official official, string applicant)
+    private static async Task<string> AdvanceToVoteAsync(Official official, string applicant)
     {
         var id = await official.StartAdmissionAsync(applicant);
         await official.BringAsync(id, until: "cell-vote");
@@ -72,13 +71,13 @@ public sealed class NewShareJourney(Browser browser)
     }
 
     /// <summary>Types the sheet of a meeting at which fourteen were in favour.</summary>
-    private static async Task VoteAsync(Official official, string id, string day, string says)
+    private static async Task VoteAsync(Official official, string id, string date, string expectedResult)
     {
         await official.OpenAsync(await official.ItemAsync(id));
         await official.PressAsync("Điền mẫu");
         var page = official.Page;
         await official.UnfoldAsync();
-        await page.GetByLabel("Ngày họp chi bộ").FillAsync(day);
+        await page.GetByLabel("Ngày họp chi bộ").FillAsync(date);
         foreach (
             var (name, count) in new[]
             {
@@ -91,13 +90,13 @@ public sealed class NewShareJourney(Browser browser)
             }
         )
             await page.Locator($"[name='f.{name}']").FillAsync($"{count}");
-        await Assertions.Expect(page.Locator("[data-result]")).ToContainTextAsync(says);
+        await Assertions.Expect(page.Locator("[data-result]")).ToContainTextAsync(expectedResult);
         await official.SendAsync();
         await official.OpenAsync(await official.ItemAsync(id));
         await official.SendAsync();
     }
 
-    private static async Task MinutesAsync(Official official, string id, string cites)
+    private static async Task MinutesShouldCiteAsync(Official official, string id, string legalBasis)
     {
         await official.SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync($"/cases/{id}?tab=papers");
@@ -106,6 +105,6 @@ public sealed class NewShareJourney(Browser browser)
             .Filter(new() { HasText = "Biên bản họp, kiểm phiếu của chi bộ" })
             .GetByRole(AriaRole.Link)
             .ClickAsync();
-        await Assertions.Expect(official.Page.Locator(".paper")).ToContainTextAsync(cites);
+        await Assertions.Expect(official.Page.Locator(".paper")).ToContainTextAsync(legalBasis);
     }
 }

@@ -3,46 +3,46 @@ using Procedures.Journeys.Designer;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>What somebody who counts his taps does on the pages of officials.</summary>
+/// <summary>Portal actions for a user whose taps are counted.</summary>
 internal static class NewcomerActs
 {
     /// <summary>The page without its menu.</summary>
-    public static ILocator Content(this Newcomer hand) => hand.Page.GetByRole(AriaRole.Main);
+    public static ILocator Content(this Newcomer user) => user.Page.GetByRole(AriaRole.Main);
 
-    /// <summary>By the menu, which is at the side of a wide page and at the foot of a narrow one.</summary>
-    public static async Task GoToAsync(this Newcomer hand, string entry)
+    /// <summary>Opens a menu entry. The menu is at the side of a wide page and at the foot of a narrow one.</summary>
+    public static async Task GoToAsync(this Newcomer user, string entry)
     {
-        var menu = hand.Page.GetByRole(AriaRole.Navigation, new() { NameRegex = new("^(Chính|Thanh dưới)$") });
+        var menu = user.Page.GetByRole(AriaRole.Navigation, new() { NameRegex = new("^(Chính|Thanh dưới)$") });
         var folded = menu.Locator($"details:not([open]):has(a:text-is('{entry}')) > summary");
         if (await folded.CountAsync() > 0)
-            await hand.PressAsync(folded);
-        await hand.PressAsync(menu.GetByRole(AriaRole.Link, new() { Name = entry, Exact = true }));
+            await user.PressAsync(folded);
+        await user.PressAsync(menu.GetByRole(AriaRole.Link, new() { Name = entry, Exact = true }));
     }
 
-    /// <summary>One of several answers.</summary>
-    /// <param name="words">a pattern of how it reads</param>
-    public static Task AnswerAsync(this Newcomer hand, string words, ILocator? among = null) =>
-        hand.PressAsync((among ?? hand.Content()).GetByRole(AriaRole.Radio, new() { NameRegex = new(words) }));
+    /// <summary>Chooses a radio button.</summary>
+    /// <param name="pattern">a regular expression for its label</param>
+    public static Task AnswerAsync(this Newcomer user, string pattern, ILocator? container = null) =>
+        user.PressAsync((container ?? user.Content()).GetByRole(AriaRole.Radio, new() { NameRegex = new(pattern) }));
 
-    /// <summary>Sends a step; what is shown once more is confirmed.</summary>
-    public static async Task SendAsync(this Newcomer hand)
+    /// <summary>Submits a step, and confirms it if a review page follows.</summary>
+    public static async Task SendAsync(this Newcomer user)
     {
-        var page = hand.Page;
-        await page.LeaveAsync(() => hand.PressAsync(page.Locator("main button[value=send]:visible").First));
+        var page = user.Page;
+        await page.LeaveAsync(() => user.PressAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         if (page.Url.Contains("/check", StringComparison.Ordinal))
         {
             await page.LeaveBlanksAsync();
-            await page.LeaveAsync(() => hand.PressAsync(page.Locator("main form button.main")));
+            await page.LeaveAsync(() => user.PressAsync(page.Locator("main form button.main")));
         }
         await Assertions.Expect(page.GetByRole(AriaRole.Status).First).ToContainTextAsync("Đã ghi nhận");
     }
 
-    /// <summary>The page fits its width, and everybody can read it.</summary>
-    public static async Task CheckAsync(this Newcomer hand)
+    /// <summary>Checks that the page fits its width and is accessible.</summary>
+    public static async Task CheckAsync(this Newcomer user)
     {
-        await hand.Page.LoadedAsync();
-        await hand.Page.ShouldFitItsWidthAsync();
-        await hand.Page.ShouldBeAccessibleAsync();
+        await user.Page.LoadedAsync();
+        await user.Page.ShouldFitItsWidthAsync();
+        await user.Page.ShouldBeAccessibleAsync();
     }
 }

@@ -11,14 +11,14 @@ public sealed class NginxJourney(Browser browser)
     public async Task Somebody_with_a_long_id_token_signs_in_and_out_and_the_port_is_kept()
     {
         var port = Repository.FreePort();
-        var outside = $"https://127.0.0.1:{port}";
+        var publicUrl = $"https://127.0.0.1:{port}";
         using var certificates = new TestCertificates("localhost");
-        await using var provider = await OidcPeer.StartAsync($"{outside}/sign-in/callback");
+        await using var provider = await OidcPeer.StartAsync($"{publicUrl}/sign-in/callback");
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?>(provider.Settings) { ["Demo:Enabled"] = "true" }
         );
         await using var nginx = await ProxyPeer.NginxAsync(port, DocumentedBlock(app.Url), certificates);
-        var page = await browser.NewPageAsync(outside);
+        var page = await browser.NewPageAsync(publicUrl);
 
         await page.GotoAsync("/cases");
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập bằng tài khoản cơ quan" }).ClickAsync();
@@ -28,7 +28,7 @@ public sealed class NginxJourney(Browser browser)
         await page.GetByLabel("Tên đăng nhập").FillAsync(Accounts.CellSecretary);
         await page.GetByLabel("Mật khẩu").FillAsync("demo");
         await page.GetByRole(AriaRole.Button, new() { Name = "Gắn tài khoản và vào làm việc" }).ClickAsync();
-        await Assertions.Expect(page).ToHaveURLAsync($"{outside}/cases");
+        await Assertions.Expect(page).ToHaveURLAsync($"{publicUrl}/cases");
 
         await page.Locator(".who summary").ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng xuất", Exact = true }).First.ClickAsync();
@@ -38,7 +38,7 @@ public sealed class NginxJourney(Browser browser)
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đồng chí đã đăng xuất" }))
             .ToBeVisibleAsync();
-        page.Url.ShouldStartWith(outside);
+        page.Url.ShouldStartWith(publicUrl);
     }
 
     private static string DocumentedBlock(string host)

@@ -3,19 +3,19 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>Somebody at a browser, by intent.</summary>
+/// <summary>Operates the portal in a browser, as one user at a time.</summary>
 internal sealed class Official(IPage page, string url)
 {
     public IPage Page => page;
 
-    /// <summary>Somebody who sees the cases that are carried on.</summary>
+    /// <summary>The account that reads a case over the API to find its next task.</summary>
     public string Watcher { get; set; } = Accounts.CellSecretary;
     private string? _user;
 
     public static async Task<Official> AtAsync(Browser browser, string url, int width = 1280, bool javaScript = true) =>
         new(await browser.NewPageAsync(url, width, javaScript), url);
 
-    /// <summary>Signs in without the page of the sign-in, and opens his first page.</summary>
+    /// <summary>Signs in with a direct request and opens the user's home page.</summary>
     public async Task<Official> SignInAsync(string user)
     {
         if (_user != user)
@@ -23,7 +23,7 @@ internal sealed class Official(IPage page, string url)
         return this;
     }
 
-    /// <summary>For a journey that is about the page of the sign-in, or about what happens on the way over it.</summary>
+    /// <summary>Signs in through the sign-in page, for journeys that depend on it.</summary>
     public async Task<Official> SignInOnPageAsync(string user)
     {
         await page.Context.ClearCookiesAsync();
@@ -31,26 +31,26 @@ internal sealed class Official(IPage page, string url)
         await page.GetByLabel("Tên đăng nhập").FillAsync(user);
         await page.GetByLabel("Mật khẩu").FillAsync("demo");
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
-        // by the address alone: the event "loaded" of a page that is quick can pass before anybody waits for it
+        // wait for the URL, because a fast page can fire its load event before the test listens
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/(work|my-cell)?$"));
         _user = user;
         return this;
     }
 
-    /// <summary>Takes the seat of somebody. The page stays where it is.</summary>
+    /// <summary>Signs in as this user without leaving the current page.</summary>
     public async Task BecomeAsync(string user)
     {
         if (_user != user)
             await PostSignInAsync(user);
     }
 
-    /// <returns>the address of his first page</returns>
+    /// <returns>the address of the user's home page</returns>
     private async Task<string> PostSignInAsync(string user)
     {
         await page.Context.ClearCookiesAsync();
         var form = page.APIRequest.CreateFormData();
         form.Set("_handler", "sign-in").Set("userName", user).Set("password", "demo");
-        var answer = await page.APIRequest.PostAsync(
+        var response = await page.APIRequest.PostAsync(
             $"{url}/sign-in",
             new()
             {
@@ -59,38 +59,38 @@ internal sealed class Official(IPage page, string url)
                 MaxRedirects = 0,
             }
         );
-        answer.Status.ShouldBe(302, $"{user} signs in");
+        response.Status.ShouldBe(302, $"{user} signs in");
         _user = user;
-        return answer.Headers["location"];
+        return response.Headers["location"];
     }
 
-    /// <summary>Starts an admission in his cell over the API, opens its page and gives its id.</summary>
+    /// <summary>Starts an admission in the user's cell over the API, opens its page and returns its id.</summary>
     public async Task<string> StartAdmissionAsync(string applicant)
     {
-        using var onlooker = new Onlooker(url);
-        var id = await onlooker.StartAsync("admission", applicant, _user!);
+        using var api = new Onlooker(url);
+        var id = await api.StartAsync("admission", applicant, _user!);
         await page.GotoAsync($"/cases/{id}");
         return id;
     }
 
-    /// <summary>Starts a case about an applicant from the start list, and gives its id.</summary>
+    /// <summary>Starts a case about an applicant from the start list, and returns its id.</summary>
     public async Task<string> StartAsync(string procedure, string applicant)
     {
         await page.GotoAsync("/work");
         await page.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }).ClickAsync();
         await page.GetByText("quy trình theo tên").WaitForAsync();
-        var offer = page.GetByRole(AriaRole.Link, new() { Name = procedure });
+        var link = page.GetByRole(AriaRole.Link, new() { Name = procedure });
         // a procedure that has situations shows its own name only in the folded list
-        if (await offer.CountAsync() == 0)
+        if (await link.CountAsync() == 0)
             await page.GetByText("quy trình theo tên").ClickAsync();
-        await offer.ClickAsync();
+        await link.ClickAsync();
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(applicant);
         await page.GetByLabel("Ngày sinh").FillAsync("10/03/1998");
         await page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }).ClickAsync();
         return await ShowStartedAsync();
     }
 
-    /// <summary>Starts a case about a cell and gives its id.</summary>
+    /// <summary>Starts a case about a cell and returns its id.</summary>
     public async Task<string> StartAsync(string procedure, int cell)
     {
         await page.GotoAsync($"/cases/start/{procedure}");
@@ -131,7 +131,7 @@ internal sealed class Official(IPage page, string url)
         await PressAsync(button);
     }
 
-    /// <summary>On a shared sheet, the outcome for all rows.</summary>
+    /// <summary>Chooses the first outcome for all rows of a shared sheet.</summary>
     public Task ChooseFirstOutcomeAsync() => page.Locator("input[name=outcome][type=radio]").First.CheckAsync();
 
     /// <summary>Opens the fold of an outcome that is not the main button.</summary>
@@ -149,7 +149,7 @@ internal sealed class Official(IPage page, string url)
         var fold = await OpenOutcomeAsync(outcome);
         if (reason is not null)
             await fold.Locator("textarea[name^=comment]").FillAsync(reason);
-        await SendByAsync(fold.Locator("[name=outcome]"));
+        await SubmitWithAsync(fold.Locator("[name=outcome]"));
     }
 
     /// <summary>Opens what the form has folded: known values, optional fields, checked papers and the comment.</summary>
@@ -173,7 +173,7 @@ internal sealed class Official(IPage page, string url)
             );
     }
 
-    /// <summary>A meeting comes in two screens. The second one sends.</summary>
+    /// <summary>A meeting's form has two screens, and the submit button is on the second.</summary>
     public async Task ToLastPartAsync()
     {
         if (await page.Locator("a[href='#agenda']").IsVisibleAsync())
@@ -183,7 +183,7 @@ internal sealed class Official(IPage page, string url)
         }
     }
 
-    /// <summary>Fills an open step with the demo's example, takes its straight way and signs what has to be signed.</summary>
+    /// <summary>Fills in a task with the demo's examples and submits it with its main outcome.</summary>
     public async Task DoAsync(string item)
     {
         await OpenAsync(item);
@@ -194,14 +194,14 @@ internal sealed class Official(IPage page, string url)
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
     }
 
-    /// <summary>Presses the step's main button, and the one that names the act on the check-answers page.</summary>
+    /// <summary>Clicks the step's main button, and confirms if a review page follows.</summary>
     public async Task SendAsync()
     {
         await ToLastPartAsync();
-        await SendByAsync(page.Locator("main button[value=send]:visible"));
+        await SubmitWithAsync(page.Locator("main button[value=send]:visible"));
     }
 
-    private async Task SendByAsync(ILocator button)
+    private async Task SubmitWithAsync(ILocator button)
     {
         await page.LeaveAsync(() => button.ClickAsync());
         if (!page.Url.Contains("/check", StringComparison.Ordinal))
@@ -210,13 +210,15 @@ internal sealed class Official(IPage page, string url)
         await page.LeaveAsync(() => page.Locator("main form button.main").ClickAsync());
     }
 
-    /// <summary>Carries a case on, each step by whoever has it, until it waits at a step or waits for nobody.</summary>
+    /// <summary>
+    /// Completes each task in the browser as its assignee, until the given step or until no task is left.
+    /// </summary>
     public async Task CarryAsync(string id, string? until = null)
     {
-        using var onlooker = new Onlooker(url, Watcher);
+        using var api = new Onlooker(url, Watcher);
         for (var steps = 0; steps < 60; steps++)
         {
-            if (await onlooker.NextAsync(id) is not { } next || next.Step == until)
+            if (await api.NextAsync(id) is not { } next || next.Step == until)
                 return;
             await BecomeAsync(next.User);
             await DoAsync(next.Item);
@@ -224,24 +226,25 @@ internal sealed class Official(IPage page, string url)
         throw new InvalidOperationException($"case {id} does not come to {until ?? "its end"}");
     }
 
-    /// <summary>Has the steps before one done over the API: for a journey that begins there.</summary>
+    /// <summary>Completes the tasks before the given step over the API.</summary>
     public async Task BringAsync(string id, string until)
     {
-        using var onlooker = new Onlooker(url, Watcher);
+        using var api = new Onlooker(url, Watcher);
         for (var steps = 0; steps < 60; steps++)
         {
-            var next = (await onlooker.NextAsync(id)).ShouldNotBeNull($"case {id} does not come to {until}");
+            var next = (await api.NextAsync(id)).ShouldNotBeNull($"case {id} does not come to {until}");
             if (next.Step == until)
                 return;
-            await onlooker.DoAsync(next.Item, next.User);
+            await api.DoAsync(next.Item, next.User);
         }
         throw new InvalidOperationException($"case {id} does not come to {until}");
     }
 
+    /// <summary>Signs in as the assignee of the case's next task, and returns the task's id.</summary>
     public async Task<string> ItemAsync(string id)
     {
-        using var onlooker = new Onlooker(url, Watcher);
-        var next = (await onlooker.NextAsync(id)).ShouldNotBeNull();
+        using var api = new Onlooker(url, Watcher);
+        var next = (await api.NextAsync(id)).ShouldNotBeNull();
         await BecomeAsync(next.User);
         return next.Item;
     }

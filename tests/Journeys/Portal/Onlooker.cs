@@ -4,18 +4,20 @@ using System.Text.Json.Nodes;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>Looks over the officials' shoulders through the API: whose turn it is. For a journey that is about a later step it does the ones before.</summary>
-/// <param name="watcher">with whose eyes cases are read</param>
-internal sealed class Onlooker(string url, string watcher = Accounts.CellSecretary) : IDisposable
+/// <summary>An API client that prepares and reads the demo's state for a journey.</summary>
+/// <param name="reader">the account that reads cases</param>
+internal sealed class Onlooker(string url, string reader = Accounts.CellSecretary) : IDisposable
 {
     private readonly HttpClient _http = new() { BaseAddress = new Uri(url) };
     private readonly Dictionary<string, string> _tokens = [];
 
-    public Task<JsonElement> CaseAsync(string id) => AskAsync(watcher, HttpMethod.Get, $"/api/cases/{id}");
+    public Task<JsonElement> CaseAsync(string id) => AskAsync(reader, HttpMethod.Get, $"/api/cases/{id}");
 
-    public Task<JsonElement> ReadAsync(string address) => AskAsync(watcher, HttpMethod.Get, address);
+    public Task<JsonElement> ReadAsync(string address) => AskAsync(reader, HttpMethod.Get, address);
 
-    /// <summary>Enters a cell's meeting of January with one absentee, in an office where one absence is a ground to strike off.</summary>
+    /// <summary>
+    /// Makes one absence a ground for removal, and records a cell's January meeting with one absentee.
+    /// </summary>
     public async Task<string> HoldWithAbsenteeAsync(string secretary, int cell, int member)
     {
         const string Rule = "/api/rules/rule/removal.months";
@@ -65,7 +67,7 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         return meeting;
     }
 
-    /// <summary>A cell's secretary opens a case about an applicant. Gives its id.</summary>
+    /// <summary>Starts a case about an applicant as a cell secretary, and returns its id.</summary>
     public async Task<string> StartAsync(string procedure, string applicant, string secretary = Accounts.CellSecretary)
     {
         var me = await AskAsync(secretary, HttpMethod.Get, "/api/me");
@@ -87,8 +89,10 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         return opened.GetProperty("id").GetString()!;
     }
 
-    /// <summary>Opens a case and does its first steps, all by one person: each with what he types, the rest as the demo's examples say.</summary>
-    /// <param name="member">whom it is about; null: the organisation</param>
+    /// <summary>
+    /// Starts a case and completes its first steps as one user. The values in each step override the demo's examples.
+    /// </summary>
+    /// <param name="member">the subject of the case, or null for the organisation</param>
     public async Task<string> BeginAsync(
         string user,
         string procedure,
@@ -98,7 +102,7 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
     )
     {
         object subject = member is { } id ? new { kind = "member", id } : new { kind = "organisation" };
-        var at = await AskAsync(
+        var caseView = await AskAsync(
             user,
             HttpMethod.Post,
             "/api/cases",
@@ -110,15 +114,15 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
                 data = new { },
             }
         );
-        var @case = at.GetProperty("id").GetString()!;
-        foreach (var typed in steps)
-            at = (
-                await DoAsync(at.GetProperty("openWorkItems")[0].GetProperty("id").GetString()!, user, typed)
+        var @case = caseView.GetProperty("id").GetString()!;
+        foreach (var values in steps)
+            caseView = (
+                await DoAsync(caseView.GetProperty("openWorkItems")[0].GetProperty("id").GetString()!, user, values)
             ).GetProperty("case");
         return @case;
     }
 
-    /// <summary>The cases of the main cell by a procedure.</summary>
+    /// <summary>The ids of the main cell's cases of one procedure.</summary>
     public async Task<string[]> CasesAsync(string procedure) =>
         [
             .. (await AskAsync(Accounts.CellSecretary, HttpMethod.Get, $"/api/cases?procedure={procedure}"))
@@ -127,17 +131,17 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
                 .Select(row => row.GetProperty("id").GetString()!),
         ];
 
-    /// <summary>Moves the demo's clock; what is due on the way is done.</summary>
-    public Task MoveToAsync(string day) =>
-        AskAsync(Accounts.CellSecretary, HttpMethod.Post, "/api/simulation/clock", new { to = day });
+    /// <summary>Moves the demo's clock and runs everything that falls due.</summary>
+    public Task MoveToAsync(string date) =>
+        AskAsync(Accounts.CellSecretary, HttpMethod.Post, "/api/simulation/clock", new { to = date });
 
-    /// <summary>The main cell's monthly meeting is entered: everybody came, with what is said here besides.</summary>
-    public async Task HoldMeetingAsync(object said)
+    /// <summary>Records the main cell's monthly meeting with full attendance and these field values.</summary>
+    public async Task HoldMeetingAsync(object values)
     {
         var item = await MeetingAsync();
         var data = new JsonObject { ["rest"] = "present", ["length"] = "90" };
-        foreach (var one in JsonSerializer.SerializeToElement(said).EnumerateObject())
-            data[one.Name] = JsonNode.Parse(one.Value.GetRawText());
+        foreach (var property in JsonSerializer.SerializeToElement(values).EnumerateObject())
+            data[property.Name] = JsonNode.Parse(property.Value.GetRawText());
         foreach (var field in item.GetProperty("form").GetProperty("fields").EnumerateArray())
             if (field.TryGetProperty("value", out var value) && value.ValueKind != JsonValueKind.Null)
                 data[field.GetProperty("id").GetString()!] ??= JsonNode.Parse(value.GetRawText());
@@ -149,7 +153,9 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         );
     }
 
-    /// <summary>Waits until something stands on the agenda of the main cell's next meeting: what is opened for many cells comes a moment later.</summary>
+    /// <summary>
+    /// Waits for an item on the main cell's next agenda. Cases for many cells are created in the background.
+    /// </summary>
     public Task AwaitOnAgendaAsync(string words) =>
         Eventually.TrueAsync(async () =>
         {
@@ -159,8 +165,9 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
 
     private async Task<JsonElement> MeetingAsync()
     {
-        var box = await AskAsync(Accounts.CellSecretary, HttpMethod.Get, "/api/work-items");
-        var id = box.GetProperty("items")
+        var inbox = await AskAsync(Accounts.CellSecretary, HttpMethod.Get, "/api/work-items");
+        var id = inbox
+            .GetProperty("items")
             .EnumerateArray()
             .First(row => row.GetProperty("step").GetProperty("id").GetString() == "meeting")
             .GetProperty("id")
@@ -168,12 +175,12 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         return await AskAsync(Accounts.CellSecretary, HttpMethod.Get, $"/api/work-items/{id}");
     }
 
-    /// <summary>The first open work item with somebody who has an account; null when the case waits for nobody.</summary>
+    /// <summary>The first open task whose assignee has an account, or null.</summary>
     public async Task<(string Item, string Step, string User)?> NextAsync(string id)
     {
         foreach (var item in (await CaseAsync(id)).GetProperty("openWorkItems").EnumerateArray())
-        foreach (var one in item.GetProperty("assignees").EnumerateArray())
-            if (one.GetProperty("userName").GetString() is { } user)
+        foreach (var assignee in item.GetProperty("assignees").EnumerateArray())
+            if (assignee.GetProperty("userName").GetString() is { } user)
                 return (
                     item.GetProperty("id").GetString()!,
                     item.GetProperty("step").GetProperty("id").GetString()!,
@@ -182,9 +189,9 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         return null;
     }
 
-    /// <summary>Completes a work item with the demo's examples, all papers checked, the straight way.</summary>
-    /// <param name="typed">what is typed in place of examples</param>
-    public async Task<JsonElement> DoAsync(string item, string user, object? typed = null)
+    /// <summary>Completes a task with the demo's examples, all papers checked and its first outcome.</summary>
+    /// <param name="values">field values that override the examples</param>
+    public async Task<JsonElement> DoAsync(string item, string user, object? values = null)
     {
         var form = await AskAsync(user, HttpMethod.Get, $"/api/work-items/{item}");
         var today = (await AskAsync(user, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
@@ -202,8 +209,8 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
             field => field.GetProperty("id").GetString()!,
             field => field.GetProperty("example")
         );
-        foreach (var one in JsonSerializer.SerializeToElement(typed ?? new { }).EnumerateObject())
-            data[one.Name] = one.Value;
+        foreach (var property in JsonSerializer.SerializeToElement(values ?? new { }).EnumerateObject())
+            data[property.Name] = property.Value;
         return await AskAsync(
             user,
             HttpMethod.Post,
@@ -223,20 +230,20 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         );
     }
 
-    /// <summary>The administrator asks for an act, and the province's secretary approves it.</summary>
+    /// <summary>The administrator requests a change, and the province's secretary approves it.</summary>
     public async Task DoWithTwoPeopleAsync(string path, object body)
     {
-        using var asked = await SendAsync(Accounts.Administrator, HttpMethod.Post, path, body);
-        (await asked.Content.ReadAsStringAsync()).ShouldContain("awaits-approval");
+        using var response = await SendAsync(Accounts.Administrator, HttpMethod.Post, path, body);
+        (await response.Content.ReadAsStringAsync()).ShouldContain("awaits-approval");
         var newest = (await AskAsync("bithu.tinh", HttpMethod.Get, "/api/approvals")).GetProperty("items")[0];
         await AskAsync("bithu.tinh", HttpMethod.Post, $"/api/approvals/{newest.GetProperty("number")}/approve");
     }
 
     public async Task<JsonElement> AskAsync(string user, HttpMethod method, string path, object? body = null)
     {
-        using var answer = await SendAsync(user, method, path, body);
-        answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await answer.Content.ReadAsStringAsync()}");
-        return await answer.Content.ReadFromJsonAsync<JsonElement>();
+        using var response = await SendAsync(user, method, path, body);
+        response.IsSuccessStatusCode.ShouldBeTrue($"{path}: {await response.Content.ReadAsStringAsync()}");
+        return await response.Content.ReadFromJsonAsync<JsonElement>();
     }
 
     private async Task<HttpResponseMessage> SendAsync(string user, HttpMethod method, string path, object? body)

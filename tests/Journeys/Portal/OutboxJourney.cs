@@ -14,7 +14,7 @@ public sealed class OutboxJourney(Browser browser)
     private const string QuotaSpent = "554 5.2.0 Submission.Exception:SubmissionQuotaExceededException.TheDayIsUsedUp";
 
     [Fact]
-    public async Task An_administrator_learns_of_a_spent_quota_and_sends_bounced_mails_again()
+    public async Task An_administrator_is_warned_of_an_exceeded_quota_and_resends_bounced_emails()
     {
         await using var postgres = new PostgresServer();
         await using var server = await SmtpPeer.StartAsync();
@@ -28,13 +28,13 @@ public sealed class OutboxJourney(Browser browser)
         );
         await BounceAsync(app, mails: 3);
         var page = (await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.Administrator)).Page;
-        var alarm = page.GetByText("Máy chủ thư đang không nhận thư.");
+        var warning = page.GetByText("Máy chủ thư đang không nhận thư.");
 
         await server.RefuseAllAsync("sender", QuotaSpent);
         await page.GotoAsync("/administration/outbox?state=bounced");
         await page.GetByRole(AriaRole.Button, new() { Name = "Gửi lại cho" }).First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xếp 1 thư");
-        await Eventually.TrueAsync(IsAlarmedAsync);
+        await Eventually.TrueAsync(IsWarningShownAsync);
 
         await page.GotoAsync("/administration/outbox?state=bounced");
         await Assertions.Expect(page.GetByText(QuotaSpent)).ToBeVisibleAsync();
@@ -43,12 +43,12 @@ public sealed class OutboxJourney(Browser browser)
         await page.GetByRole(AriaRole.Button, new() { Name = "Gửi lại mọi thư lỗi" }).ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã xếp 2 thư");
         (await server.MailsAsync(3)).Count.ShouldBe(3);
-        await Eventually.TrueAsync(async () => !await IsAlarmedAsync());
+        await Eventually.TrueAsync(async () => !await IsWarningShownAsync());
 
-        async Task<bool> IsAlarmedAsync()
+        async Task<bool> IsWarningShownAsync()
         {
             await page.GotoAsync("/work");
-            return await alarm.IsVisibleAsync();
+            return await warning.IsVisibleAsync();
         }
     }
 

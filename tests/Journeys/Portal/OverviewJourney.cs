@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The organisation officer of a commune, who answers for its cells, begins his day: who holds what is late, and the figures of the year.</summary>
+/// <summary>A commune's organisation officer reviews overdue tasks and sets the year's targets.</summary>
 [Trait("needs", "browser")]
 [Trait("part", "journeys")]
 public sealed class OverviewJourney(Browser browser)
@@ -11,14 +11,14 @@ public sealed class OverviewJourney(Browser browser)
     private const string Leader = "tochuc.xa01";
 
     [Fact]
-    public async Task A_leader_goes_from_his_first_page_to_the_case_of_the_late_cell_in_less_than_three_clicks()
+    public async Task A_leader_reaches_an_overdue_case_in_two_clicks_from_the_dashboard()
     {
         await using var demo = await DemoApp.StartAsync();
         var secretary = await (await Official.AtAsync(browser, demo.Url)).SignInAsync(Accounts.CellSecretary);
         await secretary.Page.GotoAsync("/clock");
         await secretary.Page.GetByLabel("Đến ngày").FillAsync("16/03/2026");
         await secretary.PressAsync("Chuyển đến ngày này");
-        var cell = await CellAsync(demo.Url);
+        var cell = await MainCellNameAsync(demo.Url);
 
         foreach (var width in (int[])[1280, 360])
         {
@@ -27,7 +27,7 @@ public sealed class OverviewJourney(Browser browser)
             await Assertions
                 .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Bảng tình hình" }))
                 .ToBeVisibleAsync();
-            await CheckAsync(page);
+            await ShouldBeAccessibleAndFitAsync(page);
             await page.Locator(".heat tr", new() { HasText = "khu Trung tâm" })
                 .Locator("a.heat-cell[href^='/late']")
                 .ClickAsync();
@@ -37,9 +37,9 @@ public sealed class OverviewJourney(Browser browser)
             await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(cell);
 
             await page.GotoAsync("/figures");
-            await CheckAsync(page);
+            await ShouldBeAccessibleAndFitAsync(page);
             await page.GetByRole(AriaRole.Link, new() { Name = "Ghi chỉ tiêu, số liệu" }).ClickAsync();
-            await CheckAsync(page);
+            await ShouldBeAccessibleAndFitAsync(page);
             await page.GetByLabel("Kết nạp đảng viên").FillAsync("mười");
             await official.PressAsync("Lưu");
             await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("số nguyên");
@@ -51,7 +51,7 @@ public sealed class OverviewJourney(Browser browser)
     }
 
     /// <summary>What the cell of the main scene is called.</summary>
-    private static async Task<string> CellAsync(string url)
+    private static async Task<string> MainCellNameAsync(string url)
     {
         using var http = new HttpClient { BaseAddress = new Uri(url) };
         var accounts = (await http.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
@@ -64,7 +64,7 @@ public sealed class OverviewJourney(Browser browser)
             .GetString()!;
     }
 
-    private static async Task CheckAsync(IPage page)
+    private static async Task ShouldBeAccessibleAndFitAsync(IPage page)
     {
         await page.LoadedAsync();
         await page.ShouldFitItsWidthAsync();

@@ -2,13 +2,13 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A clerk keeps the register of papers: one comes from elsewhere, and the numbers before it get their word.</summary>
+/// <summary>Tests gaps and conflicts in the numbers of the paper register.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnCases>]
 public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
-    public async Task A_paper_from_elsewhere_leaves_a_gap_that_is_closed_with_a_word(int width)
+    public async Task Registering_an_external_paper_leaves_a_gap_in_the_numbers_until_it_is_explained(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
@@ -36,28 +36,28 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         var url = await app.UrlAsync();
         var official = await Official.AtAsync(browser, url, width);
         await official.BecomeAsync(Accounts.CellSecretary);
-        var slow = await official.StartAdmissionAsync($"Người xin vào Đảng {width}1");
-        var quick = await official.StartAdmissionAsync($"Người xin vào Đảng {width}2");
-        await official.BringAsync(slow, until: "verification-letters");
-        await official.BringAsync(quick, until: "verification-letters");
-        var item = await official.ItemAsync(slow);
+        var firstCase = await official.StartAdmissionAsync($"Người xin vào Đảng {width}1");
+        var secondCase = await official.StartAdmissionAsync($"Người xin vào Đảng {width}2");
+        await official.BringAsync(firstCase, until: "verification-letters");
+        await official.BringAsync(secondCase, until: "verification-letters");
+        var item = await official.ItemAsync(firstCase);
         await official.OpenAsync(item);
         await official.ToLastPartAsync();
         await official.PressAsync("Điền mẫu");
 
         using var colleague = new Onlooker(url);
-        var letters = (await colleague.NextAsync(quick)).ShouldNotBeNull();
+        var letters = (await colleague.NextAsync(secondCase)).ShouldNotBeNull();
         await colleague.DoAsync(letters.Item, letters.User);
         await official.SendAsync();
         var refusal = official.Page.Locator(".errors a", new() { HasText = "đã cấp cho văn bản khác" });
         await Assertions.Expect(refusal).ToContainTextAsync("Số kế tiếp là");
 
-        // an empty number is the next one of the book
+        // an empty field takes the next free number
         var field = (await refusal.GetAttributeAsync("href"))!.Split('#')[1];
         await refusal.ClickAsync();
         await official.Page.Locator($"#{field}").ClearAsync();
         await official.SendAsync();
         (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        (await colleague.NextAsync(slow)).ShouldNotBeNull().Item.ShouldNotBe(item);
+        (await colleague.NextAsync(firstCase)).ShouldNotBeNull().Item.ShouldNotBe(item);
     }
 }

@@ -1,6 +1,8 @@
 namespace Procedures.Journeys.Portal;
 
-/// <summary>PostgreSQL answers later than a page begins; SQLite answers at once. What must not depend on it is looked at here.</summary>
+/// <summary>
+/// With PostgreSQL a page starts rendering before its queries finish. SQLite responds at once, and hides such faults.
+/// </summary>
 [Trait("needs", "browser"), Trait("needs", "postgres")]
 public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.Demo demo)
     : IClassFixture<PostgresPagesJourney.Demo>
@@ -49,7 +51,7 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
             (await page.GotoAsync(address))!.Status.ShouldBe(200, address);
     }
 
-    /// <summary>One server and one host for both.</summary>
+    /// <summary>The test cases share one database server and one host.</summary>
     public sealed class Demo : IAsyncLifetime
     {
         private readonly PostgresServer _server = new();

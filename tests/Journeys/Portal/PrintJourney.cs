@@ -8,28 +8,29 @@ namespace Procedures.Journeys.Portal;
 public sealed class PrintJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task A_printed_case_holds_what_is_folded_and_its_whole_drawing()
+    public async Task A_printed_case_includes_collapsed_sections_and_the_whole_diagram()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync());
         await official.BecomeAsync(Accounts.CellSecretary);
         var page = official.Page;
         await page.GotoAsync($"/cases/{await official.StartAdmissionAsync("Người xin vào Đảng 131")}");
-        var folded = page.Locator("details.why ol.progress li").Last;
-        await Assertions.Expect(folded).ToBeHiddenAsync();
+        var collapsedItem = page.Locator("details.why ol.progress li").Last;
+        await Assertions.Expect(collapsedItem).ToBeHiddenAsync();
 
         await page.EmulateMediaAsync(new() { Media = Media.Print });
-        await Assertions.Expect(folded).ToBeVisibleAsync();
+        await Assertions.Expect(collapsedItem).ToBeVisibleAsync();
         var sheets = page.Locator(".chart > .on-paper");
-        var whole = await page.Locator(".on-desk > svg").EvaluateAsync<double>("svg => svg.viewBox.baseVal.height");
+        var diagramHeight = await page.Locator(".on-desk > svg")
+            .EvaluateAsync<double>("svg => svg.viewBox.baseVal.height");
         (await sheets.EvaluateAllAsync<double[]>("all => all.map(svg => svg.viewBox.baseVal.height)"))
             .Sum()
-            .ShouldBe(whole, 1, "nothing of the drawing is left out");
+            .ShouldBe(diagramHeight, 1, "nothing of the drawing is left out");
         (
             await sheets.EvaluateAllAsync<bool>(
                 "all => all.every(svg => svg.getBoundingClientRect().width > 0 && svg.getBoundingClientRect().right <= document.documentElement.clientWidth)"
             )
         ).ShouldBeTrue();
-        var cut = await sheets.EvaluateAllAsync<int>(
+        var splitCards = await sheets.EvaluateAllAsync<int>(
             """
             all => [...document.querySelectorAll("#on-desk > .card")].filter(card => {
               const top = card.transform.baseVal.consolidate().matrix.f, bottom = top + card.querySelector(".box").height.baseVal.value;
@@ -37,6 +38,6 @@ public sealed class PrintJourney(Browser browser, DemoApp app)
             }).length
             """
         );
-        cut.ShouldBe(0, "no card is cut between two sheets");
+        splitCards.ShouldBe(0, "no card is cut between two sheets");
     }
 }

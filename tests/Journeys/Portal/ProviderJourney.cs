@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Portal;
 public sealed class ProviderJourney(Browser browser)
 {
     [Fact]
-    public async Task An_office_account_is_linked_once_outlives_new_keys_and_is_signed_out_at_both_ends()
+    public async Task A_linked_office_account_survives_key_rotation_and_signs_out_at_the_provider_too()
     {
         var port = Repository.FreePort();
         await using var provider = await OidcPeer.StartAsync($"http://127.0.0.1:{port}/sign-in/callback");
@@ -18,10 +18,10 @@ public sealed class ProviderJourney(Browser browser)
         );
         var page = await browser.NewPageAsync(app.Url);
 
-        // for the first time: who is that here?
+        // the first sign-in asks which local account to link
         await page.GotoAsync("/cases");
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập bằng tài khoản cơ quan" }).ClickAsync();
-        await AtProviderAsync();
+        await SignInAtProviderAsync();
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Lần đầu đăng nhập bằng tài khoản cơ quan" }))
             .ToBeVisibleAsync();
@@ -39,7 +39,7 @@ public sealed class ProviderJourney(Browser browser)
         await provider.ChangeKeysAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập bằng tài khoản cơ quan" }).ClickAsync();
-        await AtProviderAsync();
+        await SignInAtProviderAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
 
         // an administrator sees the link and undoes it; the session ends with it
@@ -55,7 +55,7 @@ public sealed class ProviderJourney(Browser browser)
         await page.GotoAsync("/cases");
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/sign-in"));
 
-        async Task AtProviderAsync()
+        async Task SignInAtProviderAsync()
         {
             await page.Locator("input[name=login]").FillAsync(OidcPeer.First);
             await page.Locator("input[name=password]").FillAsync("x");

@@ -3,8 +3,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>
-/// A cell rates its people at one sitting: papers with their points, then one ballot for all of them, which a second person confirms. The results follow the typing.
-/// Whoever decides has them on one list, held to its quota.
+/// A cell enters points and votes for everybody on shared sheets, and a second person confirms them. The decision is
+/// made on one list, within the quota.
 /// </summary>
 [Trait("needs", "browser")]
 [Trait("speed", "quick")]
@@ -18,9 +18,9 @@ public sealed class RatingSheetJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = SmallRating.Folder }
         );
-        using var onlooker = new Onlooker(app.Url);
+        using var api = new Onlooker(app.Url);
         foreach (var name in Names)
-            await onlooker.StartAsync(SmallRating.Id, name);
+            await api.StartAsync(SmallRating.Id, name);
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
 
@@ -29,23 +29,23 @@ public sealed class RatingSheetJourney(Browser browser)
             page.GetByRole(AriaRole.Button, new() { Name = "Tất cả xong đúng hạn" }).ClickAsync()
         );
         // a column from a spreadsheet, and the next row with Enter
-        await Box(0, "points").FocusAsync();
+        await Input(0, "points").FocusAsync();
         await page.EvaluateAsync(
             """
             () => { const copied = new DataTransfer(); copied.setData('text/plain', '95\n89,5\n95\n92\n90\n'); document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData: copied, bubbles: true, cancelable: true })); }
             """
         );
-        await Assertions.Expect(Box(4, "points")).ToHaveValueAsync("90");
+        await Assertions.Expect(Input(4, "points")).ToHaveValueAsync("90");
         await Assertions.Expect(Row(1)).ToContainTextAsync("Cao nhất được xếp Tốt, vì tổng điểm là 89,5");
         await page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(Box(1, "points")).ToBeFocusedAsync();
-        await KnowsWhatArrivedAsync();
-        await LosesNothingAsync(page);
+        await Assertions.Expect(Input(1, "points")).ToBeFocusedAsync();
+        await ShouldSurviveLostResponseAsync();
+        await ShouldKeepOfflineEditAsync(page);
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.GetByText("Đã ghi 5 hồ sơ.")).ToBeVisibleAsync();
 
         await OpenAsync("small-sitting");
-        await HeadAsync("present", "issued", "collected");
+        await FillHeaderAsync("present", "issued", "collected");
         await VoteAsync(0, "12", "4", "1");
         await Assertions.Expect(Row(0).Locator("[data-result]")).ToHaveTextAsync("Xuất sắc");
         await VoteAsync(2, "12", "4", "1");
@@ -54,15 +54,15 @@ public sealed class RatingSheetJourney(Browser browser)
         await VoteAsync(4, "0", "17", "0");
         await VoteAsync(1, null, "16", "0");
         await Assertions.Expect(Row(1).Locator("[data-result]")).ToHaveTextAsync("Cộng được 16, phải bằng 17");
-        await Box(1, "votes.good").FillAsync("17");
-        await CheckAsync(page);
+        await Input(1, "votes.good").FillAsync("17");
+        await page.ShouldSuitBothWidthsAsync();
         await SendAsync("Chờ xác nhận");
 
         await official.SignInAsync(Accounts.CellDeputy);
         await OpenAsync("small-sitting");
         await SendAsync("Đã ghi 5 hồ sơ.");
 
-        // two are equal for the only place
+        // two people tie for the only place
         await official.SignInAsync(Accounts.CellSecretary);
         await OpenAsync("small-list");
         await Assertions
@@ -72,15 +72,15 @@ public sealed class RatingSheetJourney(Browser browser)
             page.GetByRole(AriaRole.Button, new() { Name = "Bằng nhau ở chỉ tiêu cuối" }).ClickAsync()
         );
         await Assertions.Expect(Row(1)).ToBeHiddenAsync();
-        await CheckAsync(page);
-        await HeadAsync("present");
+        await page.ShouldSuitBothWidthsAsync();
+        await FillHeaderAsync("present");
         await page.Locator("[name='f.listFor']").FillAsync("17");
-        await Box(0, "tieFor").FillAsync("12");
-        await Box(2, "tieFor").FillAsync("5");
+        await Input(0, "tieFor").FillAsync("12");
+        await Input(2, "tieFor").FillAsync("5");
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("đồng chí đưa 1 đồng chí xuống mức dưới");
         await Assertions.Expect(page.Locator("select[name^='f.tellers']")).ToHaveCountAsync(2);
-        await KeepsTypingAsync();
+        await ShouldStillSaveDraftsAsync();
         await page.LeaveAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync()
         );
@@ -88,90 +88,85 @@ public sealed class RatingSheetJourney(Browser browser)
         await Assertions.Expect(page.Locator(".unsent")).ToBeEmptyAsync();
         await Assertions.Expect(page.Locator(".conflicts")).ToBeEmptyAsync();
 
-        ILocator Row(int at) => page.Locator("tr:not(.below)", new() { HasText = Names[at] });
-        ILocator Box(int at, string field) => Row(at).Locator($"[name$='.{field}']");
+        ILocator Row(int index) => page.Locator("tr:not(.below)", new() { HasText = Names[index] });
+        ILocator Input(int index, string field) => Row(index).Locator($"[name$='.{field}']");
 
         async Task OpenAsync(string sheet)
         {
             await page.GotoAsync("/work");
             await page.LeaveAsync(() => page.Locator($"a[href^='/work/sheets/{sheet}.']").ClickAsync());
-            await CheckAsync(page);
+            await page.ShouldSuitBothWidthsAsync();
         }
 
-        async Task HeadAsync(params string[] counts)
+        async Task FillHeaderAsync(params string[] counts)
         {
             await official.UnfoldAsync();
             await page.GetByLabel("Ngày họp", new() { Exact = true }).First.FillAsync("05/01/2026");
             foreach (
-                var (part, at) in new[] { "chair", "minutesTaker", "tellers[0].member" }.Select(
-                    (part, at) => (part, at)
+                var (part, index) in new[] { "chair", "minutesTaker", "tellers[0].member" }.Select(
+                    (part, index) => (part, index)
                 )
             )
-                await page.Locator($"[name='f.{part}']").SelectOptionAsync(new SelectOptionValue { Index = at + 1 });
+                await page.Locator($"[name='f.{part}']").SelectOptionAsync(new SelectOptionValue { Index = index + 1 });
             await page.Locator("[name='f.secondPerson']").SelectOptionAsync(Accounts.CellDeputyId);
             foreach (var count in counts)
                 await page.Locator($"[name='f.{count}']").FillAsync("17");
         }
 
-        async Task VoteAsync(int at, string? excellent, string good, string completed)
+        async Task VoteAsync(int index, string? excellent, string good, string completed)
         {
-            await official.OpenRowAsync(Row(at));
+            await official.OpenRowAsync(Row(index));
             if (excellent is null)
-                await Assertions.Expect(Row(at).Locator("[data-grade=excellent]")).ToBeDisabledAsync();
+                await Assertions.Expect(Row(index).Locator("[data-grade=excellent]")).ToBeDisabledAsync();
             else
-                await Box(at, "votes.excellent").FillAsync(excellent);
-            await Box(at, "votes.good").FillAsync(good);
-            await Box(at, "votes.completed").FillAsync(completed);
+                await Input(index, "votes.excellent").FillAsync(excellent);
+            await Input(index, "votes.good").FillAsync(good);
+            await Input(index, "votes.completed").FillAsync(completed);
         }
 
-        async Task SendAsync(string said)
+        async Task SendAsync(string expectedText)
         {
             await official.PressAsync("Ghi kết quả");
             (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-            await Assertions.Expect(page.Locator("main")).ToContainTextAsync(said);
+            await Assertions.Expect(page.Locator("main")).ToContainTextAsync(expectedText);
         }
 
-        // a refused sheet knows the draft that its sending has saved
-        async Task KeepsTypingAsync()
+        // a rejected submission saves a draft, which must not conflict with later edits
+        async Task ShouldStillSaveDraftsAsync()
         {
             await official.UnfoldAsync();
-            var saving = await page.RunAndWaitForResponseAsync(
+            var saveResponse = await page.RunAndWaitForResponseAsync(
                 () => page.Locator("#f-comment").FillAsync("Hai đồng chí bằng nhau."),
-                answer => answer.Url.Contains("/draft", StringComparison.Ordinal)
+                response => response.Url.Contains("/draft", StringComparison.Ordinal)
             );
-            saving.Status.ShouldBe(200);
+            saveResponse.Status.ShouldBe(200);
         }
 
-        async Task LosesNothingAsync(IPage typing)
+        async Task ShouldKeepOfflineEditAsync(IPage sheetPage)
         {
-            await typing.Context.SetOfflineAsync(true);
-            await Box(4, "points").FillAsync("91");
-            await Assertions.Expect(typing.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
-            await typing.Context.SetOfflineAsync(false);
-            await typing.ReloadAsync();
-            await Assertions.Expect(Box(4, "points")).ToHaveValueAsync("91");
+            await sheetPage.Context.SetOfflineAsync(true);
+            await Input(4, "points").FillAsync("91");
+            await Assertions.Expect(sheetPage.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
+            await sheetPage.Context.SetOfflineAsync(false);
+            await sheetPage.ReloadAsync();
+            await Assertions.Expect(Input(4, "points")).ToHaveValueAsync("91");
         }
 
-        // the draft arrives, and its answer does not
-        async Task KnowsWhatArrivedAsync()
+        // the server saves the draft, but the response is lost
+        async Task ShouldSurviveLostResponseAsync()
         {
             await page.RouteAsync("**/draft*", async route =>
             {
                 await route.FetchAsync();
                 await route.AbortAsync();
             });
-            await Box(4, "points").FillAsync("92");
+            await Input(4, "points").FillAsync("92");
             await Assertions.Expect(page.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
             await page.GetByRole(AriaRole.Button, new() { Name = "Ghi kết quả" }).ClickAsync(new() { Trial = true });
             await page.UnrouteAllAsync();
             await page.ReloadAsync();
-            await Assertions.Expect(Box(4, "points")).ToHaveValueAsync("92");
+            await Assertions.Expect(Input(4, "points")).ToHaveValueAsync("92");
             await Assertions.Expect(page.GetByText("Máy này còn nội dung")).ToBeHiddenAsync();
         }
-    }
-
-    private static async Task CheckAsync(IPage page)
-    {
-        await page.ShouldSuitBothWidthsAsync();
     }
 }

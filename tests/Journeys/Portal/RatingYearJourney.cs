@@ -2,18 +2,18 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The shipped rating in the demo's main cell, 20 official members and 2 on probation: from the points to a complaint that changes a grade.</summary>
+/// <summary>Rates the main cell's 20 full and 2 probationary members, from the points to a complaint.</summary>
 [Trait("needs", "browser")]
 public sealed class RatingYearJourney(Browser browser)
 {
     private const int Members = 22,
         Complainant = 10;
     private const string ProvincialOfficer = "chuyenvien.tinh",
-        SecondOfTheCommune = "65",
-        Sunday = "22/11/2026";
+        CommuneConfirmerId = "65",
+        MeetingDate = "22/11/2026";
 
-    /// <summary>By the number in the name. Their group has three places, and the last two are equal.</summary>
-    private static readonly Dictionary<int, int> Excellent = new()
+    /// <summary>Points by member number. The quota has three places, and the last two members tie.</summary>
+    private static readonly Dictionary<int, int> ExcellentPoints = new()
     {
         [13] = 95,
         [19] = 94,
@@ -35,22 +35,22 @@ public sealed class RatingYearJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" }
         );
-        using var onlooker = new Onlooker(app.Url, ProvincialOfficer);
+        using var api = new Onlooker(app.Url, ProvincialOfficer);
         official = await Official.AtAsync(browser, app.Url, width);
         official.Watcher = ProvincialOfficer;
-        await LaunchAsync(onlooker);
+        await LaunchAsync(api);
 
         await official.SignInAsync(Accounts.CellSecretary);
-        await PapersAsync();
-        await SittingAsync();
+        await EnterPointsAsync();
+        await EnterVotesAsync();
         TestContext.Current.TestOutputHelper!.WriteLine($"The cell at {width} px: {entries} entries, {taps} taps");
-        await DecisionAsync();
-        await ComplaintAsync(onlooker);
+        await DecideAsync();
+        await ProcessComplaintAsync(api);
 
         await official.SignInAsync(Accounts.CellSecretary);
-        await StoryAsync(17, "xếp loại Hoàn thành xuất sắc nhiệm vụ, 92 điểm.");
-        await StoryAsync(6, "xếp loại Hoàn thành tốt nhiệm vụ, 92 điểm, vì mức trên đã đủ chỉ tiêu.");
-        await StoryAsync(
+        await MemberPageShouldShowAsync(17, "xếp loại Hoàn thành xuất sắc nhiệm vụ, 92 điểm.");
+        await MemberPageShouldShowAsync(6, "xếp loại Hoàn thành tốt nhiệm vụ, 92 điểm, vì mức trên đã đủ chỉ tiêu.");
+        await MemberPageShouldShowAsync(
             Complainant,
             "Tự nhận: Hoàn thành tốt nhiệm vụ.",
             "Cần 11/20 phiếu; Tốt 17",
@@ -59,9 +59,9 @@ public sealed class RatingYearJourney(Browser browser)
         );
     }
 
-    internal static async Task LaunchAsync(Onlooker onlooker)
+    internal static async Task LaunchAsync(Onlooker api)
     {
-        var id = await onlooker.BeginAsync(
+        var id = await api.BeginAsync(
             ProvincialOfficer,
             "rating-campaign",
             Accounts.Province,
@@ -70,14 +70,14 @@ public sealed class RatingYearJourney(Browser browser)
         );
         foreach (var step in (string[])["approve", "guidance", "launch"])
         {
-            var next = (await onlooker.NextAsync(id)).ShouldNotBeNull(step);
-            await onlooker.DoAsync(next.Item, next.User);
+            var next = (await api.NextAsync(id)).ShouldNotBeNull(step);
+            await api.DoAsync(next.Item, next.User);
         }
-        await Eventually.TrueAsync(async () => (await onlooker.CasesAsync("member-rating")).Length >= Members);
-        await onlooker.MoveToAsync("2026-11-22");
+        await Eventually.TrueAsync(async () => (await api.CasesAsync("member-rating")).Length >= Members);
+        await api.MoveToAsync("2026-11-22");
     }
 
-    private async Task PapersAsync()
+    private async Task EnterPointsAsync()
     {
         await OpenAsync("cell-papers");
         await Assertions.Expect(Page.Locator(".head")).ToContainTextAsync($"{Members} hồ sơ chờ");
@@ -87,35 +87,35 @@ public sealed class RatingYearJourney(Browser browser)
         await TapAsync(Button("Tất cả hoàn thành đúng hạn"));
         for (var member = 1; member <= Members; member++)
             await TypeAsync(
-                Box(member, "points"),
-                Excellent.GetValueOrDefault(member, member > 20 ? 65 : 70 + (member % 16))
+                Input(member, "points"),
+                ExcellentPoints.GetValueOrDefault(member, member > 20 ? 65 : 70 + (member % 16))
             );
-        foreach (var member in Excellent.Keys)
+        foreach (var member in ExcellentPoints.Keys)
         {
             await official.OpenRowAsync(Row(member));
-            await TypeAsync(Box(member, "assigned"), 10);
-            await TypeAsync(Box(member, "above"), 4);
-            await Assertions.Expect(Box(member, "selfGrade")).ToHaveValueAsync("excellent");
+            await TypeAsync(Input(member, "assigned"), 10);
+            await TypeAsync(Input(member, "above"), 4);
+            await Assertions.Expect(Input(member, "selfGrade")).ToHaveValueAsync("excellent");
         }
         await SendAsync($"Đã ghi {Members} hồ sơ.");
 
-        // the committee of the cell proposes what each has said of himself
+        // the cell's committee proposes each member's self-assessed grade
         await SendAsync($"Đã ghi {Members} hồ sơ.");
     }
 
-    private async Task SittingAsync()
+    private async Task EnterVotesAsync()
     {
-        await MeetAsync(Accounts.CellDeputyId, ("present", 17), ("issued", 17), ("collected", 17));
+        await FillHeaderAsync(Accounts.CellDeputyId, ("present", 17), ("issued", 17), ("collected", 17));
         for (var member = 1; member <= Members; member++)
         {
             var (grade, lower) =
-                Excellent.ContainsKey(member) ? ("excellent", "good")
+                ExcellentPoints.ContainsKey(member) ? ("excellent", "good")
                 : member > 20 ? ("completed", null)
                 : ("good", member % 3 == 0 ? "completed" : null);
             await official.OpenRowAsync(Row(member));
-            await TypeAsync(Box(member, $"votes.{grade}"), lower is null ? 17 : 12);
+            await TypeAsync(Input(member, $"votes.{grade}"), lower is null ? 17 : 12);
             if (lower is not null)
-                await TypeAsync(Box(member, $"votes.{lower}"), 5);
+                await TypeAsync(Input(member, $"votes.{lower}"), 5);
         }
         await Assertions.Expect(Row(13).Locator("[data-result]")).ToHaveTextAsync("Xuất sắc");
         await Assertions
@@ -131,7 +131,7 @@ public sealed class RatingYearJourney(Browser browser)
         await SendAsync($"Đã ghi {Members} hồ sơ.");
     }
 
-    private async Task DecisionAsync()
+    private async Task DecideAsync()
     {
         await official.SignInAsync("tochuc.xa01");
         await OpenAsync("appraisal");
@@ -140,18 +140,18 @@ public sealed class RatingYearJourney(Browser browser)
 
         await official.SignInAsync("thuongtruc.xa01");
         await OpenAsync("decision", "queue");
-        await MeetAsync(SecondOfTheCommune, ("present", 9), ("listFor", 9));
+        await FillHeaderAsync(CommuneConfirmerId, ("present", 9), ("listFor", 9));
         // three hold leading posts and wait for their rating there
         foreach (var leader in (int[])[5, 7, 11])
             await Row(leader).Locator(".pick").UncheckAsync();
         await TapAsync(Button("Ghi kết quả"));
         await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync("2 đồng chí bằng nhau");
-        await CheckAsync();
-        await TypeAsync(Box(17, "tieFor"), 6);
-        await TypeAsync(Box(6, "tieFor"), 3);
+        await Page.ShouldSuitBothWidthsAsync();
+        await TypeAsync(Input(17, "tieFor"), 6);
+        await TypeAsync(Input(6, "tieFor"), 3);
         await TapAsync(Button("Ghi kết quả"));
         await TapAsync(Button("Đưa 1 đồng chí xuống mức dưới"));
-        await Assertions.Expect(Box(6, "down")).ToBeCheckedAsync();
+        await Assertions.Expect(Input(6, "down")).ToBeCheckedAsync();
         await SendAsync("19 hồ sơ chờ đồng chí Nguyễn Thị Mẫu 0065 xác nhận.");
 
         await official.SignInAsync("truongban.xa01");
@@ -163,14 +163,14 @@ public sealed class RatingYearJourney(Browser browser)
         await SendAsync("Đã ghi 19 hồ sơ.");
     }
 
-    private async Task ComplaintAsync(Onlooker onlooker)
+    private async Task ProcessComplaintAsync(Onlooker api)
     {
         await official.SignInAsync(ProvincialOfficer);
         await Page.GotoAsync("/cases/start/rating-complaint");
         await Page.GetByLabel("Tìm theo họ tên").FillAsync(NameOf(Complainant));
         await TapAsync(Page.Locator("main").GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }));
         await Page.Locator($".chooser input[value='{Complainant}']").CheckAsync();
-        await CheckAsync();
+        await Page.ShouldSuitBothWidthsAsync();
         await TapAsync(Button("Lập hồ sơ"));
         var id = await Page.StartedCaseAsync();
         await official.CarryAsync(id, "verify");
@@ -179,30 +179,32 @@ public sealed class RatingYearJourney(Browser browser)
         await Page.Locator("[name='f.points']").FillAsync("95");
         await official.SendAsync();
         await official.CarryAsync(id);
-        (await onlooker.CaseAsync(id)).GetProperty("outcome").GetString().ShouldBe("changed");
+        (await api.CaseAsync(id)).GetProperty("outcome").GetString().ShouldBe("changed");
     }
 
-    private async Task StoryAsync(int member, params string[] told)
+    private async Task MemberPageShouldShowAsync(int member, params string[] expectedTexts)
     {
         await Page.GotoAsync($"/members/{member}");
-        await CheckAsync();
-        foreach (var words in told)
-            await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(words);
+        await Page.ShouldSuitBothWidthsAsync();
+        foreach (var text in expectedTexts)
+            await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(text);
     }
 
-    /// <summary>The head of a ballot; the chair, the minutes and the counting are with whoever stands first in their lists.</summary>
-    private async Task MeetAsync(string second, params (string Field, int Count)[] counts)
+    /// <summary>
+    /// Fills in the meeting's details. The chair, minute taker and tellers are chosen by list position.
+    /// </summary>
+    private async Task FillHeaderAsync(string confirmerId, params (string Field, int Count)[] counts)
     {
         await official.UnfoldAsync();
-        await TypeAsync(Page.Locator("[name='f.meetingDate']"), Sunday);
+        await TypeAsync(Page.Locator("[name='f.meetingDate']"), MeetingDate);
         await TypeAsync(Page.Locator("[name='f.place']"), "Nhà văn hóa");
         foreach (
-            var (at, part) in (
+            var (index, part) in (
                 (string[])["chair", "minutesTaker", "standIn", "tellers[0].member", "tellers[1].member"]
             ).Index()
         )
-            await ChooseAsync(part, new() { Index = (2 * at) + 1 });
-        await ChooseAsync("secondPerson", new() { Value = second });
+            await ChooseAsync(part, new() { Index = (2 * index) + 1 });
+        await ChooseAsync("secondPerson", new() { Value = confirmerId });
         foreach (var (field, count) in counts)
             await TypeAsync(Page.Locator($"[name='f.{field}']"), count);
 
@@ -219,17 +221,12 @@ public sealed class RatingYearJourney(Browser browser)
         await TapAsync(Page.Locator($"a[href^='/work/sheets/{sheet}.']"));
     }
 
-    private async Task SendAsync(string said)
-    {
-        await CheckAsync();
-        await TapAsync(Button("Ghi kết quả"));
-        (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(said);
-    }
-
-    private async Task CheckAsync()
+    private async Task SendAsync(string expectedText)
     {
         await Page.ShouldSuitBothWidthsAsync();
+        await TapAsync(Button("Ghi kết quả"));
+        (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
+        await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(expectedText);
     }
 
     private Task TapAsync(ILocator target)
@@ -238,10 +235,10 @@ public sealed class RatingYearJourney(Browser browser)
         return Page.LeaveAsync(() => target.ClickAsync());
     }
 
-    private Task TypeAsync(ILocator box, object typed)
+    private Task TypeAsync(ILocator box, object value)
     {
         entries++;
-        return box.FillAsync($"{typed}");
+        return box.FillAsync($"{value}");
     }
 
     private static string NameOf(int member) => $"Mẫu {member:0000}";
@@ -250,5 +247,5 @@ public sealed class RatingYearJourney(Browser browser)
 
     private ILocator Row(int member) => Page.Locator("tr:not(.below)", new() { HasText = NameOf(member) });
 
-    private ILocator Box(int member, string field) => Row(member).Locator($"[name$='.{field}']");
+    private ILocator Input(int member, string field) => Row(member).Locator($"[name$='.{field}']");
 }

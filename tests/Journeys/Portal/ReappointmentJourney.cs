@@ -23,9 +23,9 @@ public sealed class ReappointmentJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Signing:Roots"] = tool.RootsFile }
         );
-        using var onlooker = new Onlooker(app.Url, Officer);
+        using var api = new Onlooker(app.Url, Officer);
         string[] procedures = ["cadre-entry", "reappointment"];
-        await onlooker.AskAsync(
+        await api.AskAsync(
             Accounts.Administrator,
             HttpMethod.Post,
             "/api/begin/switches",
@@ -36,7 +36,7 @@ public sealed class ReappointmentJourney(Browser browser)
                 date = "2026-01-05",
             }
         );
-        await onlooker.AskAsync(
+        await api.AskAsync(
             Accounts.Administrator,
             HttpMethod.Post,
             "/api/begin/first-days/reappointment",
@@ -48,18 +48,18 @@ public sealed class ReappointmentJourney(Browser browser)
         official.Watcher = Officer;
         await EnterTermAsync(lastDay: "10/06/2026");
 
-        await onlooker.MoveToAsync("2026-01-06");
-        (await ReappointmentsAsync(onlooker)).ShouldBeEmpty();
-        await onlooker.MoveToAsync("2026-01-13");
-        var id = (await ReappointmentsAsync(onlooker)).ShouldHaveSingleItem();
+        await api.MoveToAsync("2026-01-06");
+        (await ReappointmentsAsync(api)).ShouldBeEmpty();
+        await api.MoveToAsync("2026-01-13");
+        var id = (await ReappointmentsAsync(api)).ShouldHaveSingleItem();
 
         await official.SignInAsync(Officer);
         await Page.GotoAsync("/work");
-        await CheckAsync();
-        while (await onlooker.NextAsync(id) is not null)
+        await Page.ShouldSuitBothWidthsAsync();
+        while (await api.NextAsync(id) is not null)
             await DoNextAsync(id);
         await ShouldSayAsync("Đã bổ nhiệm lại");
-        await CheckAsync();
+        await Page.ShouldSuitBothWidthsAsync();
 
         await Page.GotoAsync($"/cases/{id}?tab=papers");
         await Link("Quyết định bổ nhiệm lại").First.ClickAsync();
@@ -85,7 +85,7 @@ public sealed class ReappointmentJourney(Browser browser)
         await official.PressAsync("Điền mẫu");
         await official.OpenAsync(item);
         await Page.GetByLabel("Đến hết ngày").First.FillAsync(lastDay);
-        await CheckAsync();
+        await Page.ShouldSuitBothWidthsAsync();
         await official.SendAsync();
         await DoNextAsync(id);
     }
@@ -94,7 +94,7 @@ public sealed class ReappointmentJourney(Browser browser)
     {
         var item = await official.ItemAsync(id);
         await official.OpenAsync(item);
-        await CheckAsync();
+        await Page.ShouldSuitBothWidthsAsync();
         await official.DoAsync(item);
     }
 
@@ -115,16 +115,14 @@ public sealed class ReappointmentJourney(Browser browser)
             );
         await Main.Locator("button.main").ClickAsync();
         await ShouldSayAsync("Trùng tên người ký ghi trên văn bản");
-        await CheckAsync();
+        await Page.ShouldSuitBothWidthsAsync();
     }
 
-    private static async Task<string[]> ReappointmentsAsync(Onlooker onlooker)
+    private static async Task<string[]> ReappointmentsAsync(Onlooker api)
     {
-        var cases = await onlooker.ReadAsync("/api/cases?procedure=reappointment");
+        var cases = await api.ReadAsync("/api/cases?procedure=reappointment");
         return [.. cases.GetProperty("items").EnumerateArray().Select(row => row.GetProperty("id").GetString()!)];
     }
-
-    private Task CheckAsync() => Page.ShouldSuitBothWidthsAsync();
 
     private ILocator Link(string name) => Main.GetByRole(AriaRole.Link, new() { Name = name });
 

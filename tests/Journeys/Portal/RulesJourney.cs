@@ -2,13 +2,13 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The law changes the share of a vote: it is entered from a day on, far enough ahead to leave the votes of other journeys alone.</summary>
+/// <summary>Changes a vote threshold from a date far enough ahead not to affect other journeys.</summary>
 [Trait("needs", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class RulesJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task Two_thirds_become_three_quarters_from_a_day_with_a_document()
+    public async Task A_rule_change_needs_a_reason_and_is_previewed_saved_and_audited()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), 1280);
         var page = (await official.SignInAsync(Accounts.Administrator)).Page;

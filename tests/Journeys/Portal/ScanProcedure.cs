@@ -1,6 +1,8 @@
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The shipped procedures and one more: its intake takes a scan, and what follows asks the register for a change that it refuses, so that the token parks.</summary>
+/// <summary>
+/// A procedure that takes in a scan. Its next step fails on purpose, with a change that the register rejects.
+/// </summary>
 internal static class ScanProcedure
 {
     private const string Json = """
@@ -21,6 +23,6 @@ internal static class ScanProcedure
             { "source": { "activity": "read", "port": "done" }, "target": { "activity": "taken", "port": "In" } } ] } }
         """;
 
-    /// <summary>A demo with it.</summary>
+    /// <summary>Starts a demo in which this procedure is published.</summary>
     public static Task<AppHost> StartAsync() => DemoApp.StartWithAsync(Json);
 }

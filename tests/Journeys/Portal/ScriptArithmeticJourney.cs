@@ -68,7 +68,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             $"<div data-ballot='{BallotScriptData.Of(ViewOf(ballot), Language.Vietnamese)}'>{boxes}<p data-result></p></div>"
         );
 
-        var shown = await page.EvaluateAsync<string[]>(
+        var scriptResults = await page.EvaluateAsync<string[]>(
             """
             tallies => tallies.map(tally => {
               const boxes = document.querySelectorAll("input");
@@ -80,8 +80,8 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             tallies.Select(tally => string.Join(' ', tally)).ToArray()
         );
 
-        var counted = tallies.Select(tally => $"{string.Join(' ', tally)}: {GradeOf(ballot, tally)}");
-        counted.Except(shown).Take(5).ShouldBeEmpty();
+        var engineResults = tallies.Select(tally => $"{string.Join(' ', tally)}: {GradeOf(ballot, tally)}");
+        engineResults.Except(scriptResults).Take(5).ShouldBeEmpty();
     }
 
     [Theory]
@@ -99,10 +99,10 @@ public sealed class ScriptArithmeticJourney(Browser browser)
         var cap = new CapRule(part, whole, atLeast, of, joinBelow);
         ImmutableArray<string> groups = ["lãnh đạo", "cán bộ", "ngoài hệ thống"];
         var random = new Random(30);
-        var lists = Enumerable.Range(0, 200).Select(_ => AList(random, groups)).ToArray();
-        var drawn = new OfferedQuota(cap, "excellent", groups, Within: null, Refuses: true, lists[0][0]);
+        var lists = Enumerable.Range(0, 200).Select(_ => RandomRows(random, groups)).ToArray();
+        var offeredQuota = new OfferedQuota(cap, "excellent", groups, Within: null, Refuses: true, lists[0][0]);
         var quota = new SheetQuota(
-            drawn,
+            offeredQuota,
             Refuses: true,
             [.. Ratings.Select(id => new OptionView(id, id))],
             Field: "grade",
@@ -113,7 +113,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             $"<ul data-quota='{QuotaScriptData.Of(quota, Language.Vietnamese)}'></ul><section></section>"
         );
 
-        var shown = await page.EvaluateAsync<string[]>(
+        var scriptResults = await page.EvaluateAsync<string[]>(
             """
             lists => lists.map(rows => {
               document.querySelector("section").innerHTML = rows;
@@ -124,12 +124,12 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             lists.Select(rows => string.Concat(rows.Select(Markup))).ToArray()
         );
 
-        shown.ShouldBe(lists.Select(Counted));
+        scriptResults.ShouldBe(lists.Select(EngineResult));
 
         static string Markup(QuotaRow row) =>
             $"<p data-group='{row.Group}'><input name='f.grade' value='{row.Grade}'></p>";
 
-        string Counted(QuotaRow[] rows)
+        string EngineResult(QuotaRow[] rows)
         {
             var graded = QuotaCounting
                 .Count(cap, Ratings, "excellent", groups, rows, tieNeeded: 5)
@@ -172,7 +172,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             """
         );
 
-        var shown = await page.EvaluateAsync<string[]>(
+        var scriptResults = await page.EvaluateAsync<string[]>(
             """
             votes => votes.map(counts => {
               const boxes = document.querySelectorAll("input");
@@ -184,7 +184,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
             votes
         );
 
-        shown.ShouldBe(votes.Select(counts => Verdict(present: counts[0], votesFor: counts[1])));
+        scriptResults.ShouldBe(votes.Select(counts => Verdict(present: counts[0], votesFor: counts[1])));
 
         string Verdict(int present, int votesFor)
         {
@@ -228,7 +228,7 @@ public sealed class ScriptArithmeticJourney(Browser browser)
     }
 
     /// <summary>Short lists have groups that are too small to stand alone.</summary>
-    private static QuotaRow[] AList(Random random, ImmutableArray<string> groups) =>
+    private static QuotaRow[] RandomRows(Random random, ImmutableArray<string> groups) =>
         [
             .. Enumerable
                 .Range(0, random.Next(1, 40))

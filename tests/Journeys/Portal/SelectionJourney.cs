@@ -57,11 +57,11 @@ public sealed class SelectionJourney(Browser browser, DemoApp app)
         await ChooseSecondAsync(official, "Cần 5/9 phiếu; được giới thiệu");
 
         // the ranking repeats names and points, so only those who work on the case read it
-        var above = await (await Official.AtAsync(browser, url)).SignInAsync("chuyenvien.tinh");
+        var provincialOfficer = await (await Official.AtAsync(browser, url)).SignInAsync("chuyenvien.tinh");
         (await EventsAsync(official, id)).ShouldContain("\"reserve\"");
-        var forOthers = await EventsAsync(above, id);
-        forOthers.ShouldContain("\"rank\"");
-        forOthers.ShouldNotContain("\"reserve\"");
+        var eventsForOfficer = await EventsAsync(provincialOfficer, id);
+        eventsForOfficer.ShouldContain("\"rank\"");
+        eventsForOfficer.ShouldNotContain("\"reserve\"");
     }
 
     private static async Task<string> EventsAsync(Official reader, string id) =>

@@ -3,7 +3,7 @@ namespace Procedures.Journeys.Portal;
 // The classes of a collection share one demo, and their journeys run one after the other in any order.
 // There are several collections, so that journeys still run side by side.
 
-/// <summary>Each journey opens its own cases in the main cell, and may carry them through the cell's vote.</summary>
+/// <summary>Each journey starts its own cases in the main cell, and may process them through the cell's vote.</summary>
 [CollectionDefinition, StartsFirst]
 public sealed class WithOwnCases : ICollectionFixture<DemoApp>;
 
@@ -11,7 +11,7 @@ public sealed class WithOwnCases : ICollectionFixture<DemoApp>;
 [CollectionDefinition, StartsFirst]
 public sealed class WithShortInboxes : ICollectionFixture<DemoApp>;
 
-/// <summary>Each journey draws or imports its own procedure. Admission and discipline keep their shipped drawings.</summary>
+/// <summary>Each journey draws or imports its own procedure. Admission and discipline stay as shipped.</summary>
 [CollectionDefinition, StartsFirst]
 public sealed class WithOwnDrawings : ICollectionFixture<DemoApp>;
 

@@ -2,7 +2,9 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A cell hands out cards at one meeting: one line of the inbox, one page, and each member's own case. With script, and on a phone without it.</summary>
+/// <summary>
+/// Completes several cases on one shared sheet, on a desktop with JavaScript and on a phone without it.
+/// </summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnCases>]
 public sealed class SheetJourney(Browser browser, DemoApp app)
@@ -36,11 +38,11 @@ public sealed class SheetJourney(Browser browser, DemoApp app)
         );
     }
 
-    private static async Task HandOutAsync(Official official, string first, string second, string away)
+    private static async Task HandOutAsync(Official official, string first, string second, string absentee)
     {
         var page = official.Page;
         await official.SignInAsync(Accounts.CellSecretary);
-        foreach (var name in (string[])[first, second, away])
+        foreach (var name in (string[])[first, second, absentee])
             await official.StartAsync("Phát thẻ", name);
         await page.GotoAsync("/work");
         await page.Locator("a[href^='/work/sheets/cards.']").ClickAsync();
@@ -49,9 +51,9 @@ public sealed class SheetJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Ngày phát").FillAsync("05/01/2026");
         await NumberOf(first).FillAsync($"T-{first}");
         // one number is missing, and one member is away
-        await page.Locator("summary", new() { HasText = away }).ClickAsync();
-        await Below(away).GetByLabel("Ngày họp mới").FillAsync("12/01/2026");
-        await Below(away).GetByLabel("Lý do hoãn").FillAsync("Đi công tác");
+        await page.Locator("summary", new() { HasText = absentee }).ClickAsync();
+        await DetailsRow(absentee).GetByLabel("Ngày họp mới").FillAsync("12/01/2026");
+        await DetailsRow(absentee).GetByLabel("Lý do hoãn").FillAsync("Đi công tác");
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.GetByText("Đã ghi 1 hồ sơ.")).ToBeVisibleAsync();
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync(second);
@@ -64,6 +66,6 @@ public sealed class SheetJourney(Browser browser, DemoApp app)
 
         ILocator Row(string name) => page.Locator("tr:not(.below)", new() { HasText = name });
         ILocator NumberOf(string name) => Row(name).Locator("input[type=text], input:not([type])").First;
-        ILocator Below(string name) => page.Locator("tr.below", new() { HasText = name });
+        ILocator DetailsRow(string name) => page.Locator("tr.below", new() { HasText = name });
     }
 }

@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Portal;
 public sealed class SignInJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task A_wrong_password_is_answered_in_words_and_keeps_the_name()
+    public async Task A_wrong_password_shows_an_error_and_keeps_the_user_name()
     {
         var page = await browser.NewPageAsync(await app.UrlAsync());
         await page.GotoAsync("/work");
@@ -24,7 +24,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task A_post_of_the_demo_is_entered_with_one_press_and_without_script()
+    public async Task A_demo_account_signs_in_with_one_click_and_without_script()
     {
         var page = await browser.NewPageAsync(await app.UrlAsync(), width: 360, javaScript: false);
         await page.GotoAsync("/sign-in");
@@ -80,7 +80,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task What_a_viewer_may_not_know_is_not_found()
+    public async Task Unknown_pages_return_404_and_administration_pages_need_permission()
     {
         var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
@@ -95,8 +95,8 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
             }
         )
         {
-            var answer = await official.Page.GotoAsync(path);
-            answer!.Status.ShouldBe(404, path);
+            var response = await official.Page.GotoAsync(path);
+            response!.Status.ShouldBe(404, path);
             await Assertions
                 .Expect(official.Page.GetByRole(AriaRole.Heading, new() { Name = "Không tìm thấy trang này" }))
                 .ToBeVisibleAsync();

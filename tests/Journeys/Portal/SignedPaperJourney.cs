@@ -3,18 +3,18 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>A paper is taken as a Word file, and its signed sheet comes back as a photo from a telephone.</summary>
+/// <summary>A paper is downloaded as a Word file, and a photo of the signed copy is uploaded from a phone.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnCases>]
 public sealed class SignedPaperJourney(Browser browser, DemoApp app)
 {
-    /// <summary>The smallest picture there is.</summary>
+    /// <summary>A PNG of one pixel.</summary>
     private static readonly byte[] Photo = Convert.FromBase64String(
         "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="
     );
 
     [Fact]
-    public async Task The_minutes_of_a_vote_leave_as_a_Word_file_and_their_code_brings_the_signed_sheet_back()
+    public async Task Minutes_download_as_a_Word_file_and_their_QR_link_accepts_a_photo_of_the_signed_copy()
     {
         var url = await app.UrlAsync();
         var desk = await (await Official.AtAsync(browser, url, 1280)).SignInAsync(Accounts.CellSecretary);
@@ -27,7 +27,7 @@ public sealed class SignedPaperJourney(Browser browser, DemoApp app)
         );
         file.SuggestedFilename.ShouldBe("bien-ban-hop-kiem-phieu-cua-chi-bo.docx");
 
-        // what the code of the paper holds
+        // open the address in the paper's QR code
         var phone = (await Official.AtAsync(browser, url, 360)).Page;
         await phone.GotoAsync($"/q/{id}/cell-vote-1");
         await phone.GetByLabel("Tên đăng nhập").FillAsync(Accounts.CellSecretary);

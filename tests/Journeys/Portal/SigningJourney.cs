@@ -31,16 +31,16 @@ public sealed class SigningJourney(Browser browser)
         await ReturnOneAndSubmitItAgainAsync();
 
         await signer.Page.GotoAsync("/");
-        await CheckAsync(signer);
+        await CheckPageAsync(signer);
         taps = 0;
         await TapAsync(Link(signer, "12 văn bản chờ đồng chí duyệt"));
         await Assertions.Expect(signer.Page.Locator(".pick:checked")).ToHaveCountAsync(0);
         await TapAsync(Link(signer, "Chọn cả 11"));
-        await CheckAsync(signer);
+        await CheckPageAsync(signer);
         await TapAsync(MainButton(signer));
         await ShouldSayAsync(signer, "Đã duyệt 11 văn bản");
         await TapAsync(signer.Page.Locator("main a.whole"));
-        await CheckAsync(signer);
+        await CheckPageAsync(signer);
         await TapAsync(MainButton(signer));
         await ShouldSayAsync(signer, "Không còn văn bản chờ duyệt");
         taps.ShouldBeLessThanOrEqualTo(5);
@@ -51,22 +51,22 @@ public sealed class SigningJourney(Browser browser)
 
     private async Task DecideTwelveAsync(string url)
     {
-        using var onlooker = new Onlooker(url, Officer);
+        using var api = new Onlooker(url, Officer);
         clerk.Watcher = Officer;
         foreach (var number in Enumerable.Range(1, 2))
-            await onlooker.StartAsync("admission", $"Người xin vào Đảng {number}");
-        var cases = (await onlooker.CasesAsync("admission")).ToList();
+            await api.StartAsync("admission", $"Người xin vào Đảng {number}");
+        var cases = (await api.CasesAsync("admission")).ToList();
         while (cases.Count < 11)
-            cases.Add(await onlooker.BeginAsync("tochuc.trungtam", "card", Accounts.MainCommittee, member: null));
+            cases.Add(await api.BeginAsync("tochuc.trungtam", "card", Accounts.MainCommittee, member: null));
         foreach (var id in cases)
             await clerk.BringAsync(id, until: "decision");
-        var programmes = (await onlooker.ReadAsync("/api/cases?procedure=work-programme"))
+        var programmes = (await api.ReadAsync("/api/cases?procedure=work-programme"))
             .GetProperty("items")
             .EnumerateArray();
-        var ofCommune = programmes.Single(row =>
+        var communeProgramme = programmes.Single(row =>
             row.GetProperty("organisation").GetProperty("id").GetInt32() == Commune
         );
-        await clerk.BringAsync(ofCommune.GetProperty("id").GetString()!, until: "issue");
+        await clerk.BringAsync(communeProgramme.GetProperty("id").GetString()!, until: "issue");
     }
 
     private async Task SwitchOnAsync()
@@ -75,7 +75,7 @@ public sealed class SigningJourney(Browser browser)
         await TapAsync(Link(signer, "Duyệt, ký văn bản"));
         await TapAsync(MainButton(signer));
         await ShouldSayAsync(signer, "Đang bật");
-        await CheckAsync(signer);
+        await CheckPageAsync(signer);
     }
 
     private async Task SubmitAllAsync()
@@ -98,7 +98,7 @@ public sealed class SigningJourney(Browser browser)
 
         await clerk.Page.GotoAsync("/work");
         await TapAsync(Link(clerk, "1 văn bản bị trả lại"));
-        await CheckAsync(clerk);
+        await CheckPageAsync(clerk);
         await TapAsync(Link(clerk, "Mở").First);
         await ShouldSayAsync(clerk, "Đối chiếu lại ngày sinh");
         await clerk.Page.GetByLabel("Ngày ký").FillAsync("05/01/2026");
@@ -114,7 +114,7 @@ public sealed class SigningJourney(Browser browser)
         await clerk.Page.GetByLabel("Ngày ký").FillAsync("32/01/2026");
         await TapAsync(MainButton(clerk));
         await ShouldSayAsync(clerk, "Có mục chưa đúng");
-        await CheckAsync(clerk);
+        await CheckPageAsync(clerk);
         await clerk.Page.GetByLabel("Ngày ký").FillAsync("05/01/2026");
         await TapAsync(MainButton(clerk));
         await ShouldSayAsync(clerk, "Đã ban hành 12 văn bản");
@@ -122,7 +122,7 @@ public sealed class SigningJourney(Browser browser)
         await Assertions
             .Expect(clerk.Page.Locator("main a.whole"))
             .ToContainTextAsync(Enumerable.Range(1, 11).Select(number => $"{number:00}-QĐ/ĐU"));
-        await CheckAsync(clerk);
+        await CheckPageAsync(clerk);
         var file = await clerk.Page.RunAndWaitForDownloadAsync(() => Link(clerk, "Tải một tệp PDF").ClickAsync());
         file.SuggestedFilename.ShouldBe("van-ban-da-ban-hanh.pdf");
     }
@@ -141,7 +141,7 @@ public sealed class SigningJourney(Browser browser)
         await ShouldSayAsync(signer, "không phải PDF có chữ ký số");
         await UploadAsync(await tool.SignAsync(original, name));
         await ShouldSayAsync(signer, "Trùng tên người ký ghi trên văn bản");
-        await CheckAsync(signer);
+        await CheckPageAsync(signer);
     }
 
     private async Task UploadAsync(byte[] pdf)
@@ -163,13 +163,13 @@ public sealed class SigningJourney(Browser browser)
         await target.Page.LoadedAsync();
     }
 
-    private static Task CheckAsync(Official who) => who.Page.ShouldSuitBothWidthsAsync();
+    private static Task CheckPageAsync(Official official) => official.Page.ShouldSuitBothWidthsAsync();
 
-    private static ILocator Link(Official who, string name) =>
-        who.Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = name });
+    private static ILocator Link(Official official, string name) =>
+        official.Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = name });
 
-    private static ILocator MainButton(Official who) => who.Page.Locator("main button.main");
+    private static ILocator MainButton(Official official) => official.Page.Locator("main button.main");
 
-    private static Task ShouldSayAsync(Official who, string words) =>
-        Assertions.Expect(who.Page.Locator("main")).ToContainTextAsync(words);
+    private static Task ShouldSayAsync(Official official, string words) =>
+        Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(words);
 }

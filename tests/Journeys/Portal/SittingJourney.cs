@@ -18,34 +18,34 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     public async Task Twelve_cases_of_three_procedures_are_decided_in_25_taps(int width)
     {
         await using var demo = await StartAsync();
-        var prepare = new Preparation(demo.Services);
-        var votes = await TwelveAsync(prepare);
+        var preparation = new Preparation(demo.Services);
+        var votes = await PrepareTwelveVotesAsync(preparation);
 
         var clerk = await InboxAsync(demo, Clerk, width);
         await TapAsync(clerk.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }));
         await TapAsync(Link(clerk, "Sắp họp ban thường vụ"));
         await TapAsync(Button(clerk, "Lập hồ sơ"));
         await TypeAsync(clerk.GetByLabel("Ngày họp"), "5/1/2026");
-        await TapAsync(Send(clerk));
+        await TapAsync(SubmitButton(clerk));
 
         var deputy = await InboxAsync(demo, Deputy, width);
-        await TapAsync(WorkOf(deputy, "HN 2026/0001"));
-        await TapAsync(Send(deputy));
-        await ChooseSecretaryAsync(deputy, prepare);
+        await TapAsync(TaskLink(deputy, "HN 2026/0001"));
+        await TapAsync(SubmitButton(deputy));
+        await ChooseSecretaryAsync(deputy, preparation);
         await TapAsync(deputy.GetByLabel("tất cả tán thành"));
-        await TapAsync(Send(deputy));
+        await TapAsync(SubmitButton(deputy));
         await TapAsync(deputy.GetByLabel("Để trống chỗ chưa điền"));
         await TapAsync(Button(deputy, "Gửi kết quả"));
 
-        var second = await InboxAsync(demo, Secretary, width);
-        await TapAsync(WorkOf(second, "HN 2026/0001"));
-        await Assertions.Expect(second.Locator(".fate.adopted")).ToHaveCountAsync(12);
-        await TapAsync(Send(second));
-        await TapAsync(second.Locator("main form button.main"));
+        var confirmer = await InboxAsync(demo, Secretary, width);
+        await TapAsync(TaskLink(confirmer, "HN 2026/0001"));
+        await Assertions.Expect(confirmer.Locator(".fate.adopted")).ToHaveCountAsync(12);
+        await TapAsync(SubmitButton(confirmer));
+        await TapAsync(confirmer.Locator("main form button.main"));
 
-        await Assertions.Expect(second.Locator(".said")).ToContainTextAsync("thông qua 12/12 hồ sơ");
+        await Assertions.Expect(confirmer.Locator(".said")).ToContainTextAsync("thông qua 12/12 hồ sơ");
         foreach (var vote in votes)
-            (await prepare.ReadAsync(vote.Case))
+            (await preparation.ReadAsync(vote.Case))
                 .State.Visits.Values.Single(visit => visit.Sitting is not null)
                 .Outcome.ShouldBe("reached");
         output.WriteLine($"{taps} taps");
@@ -53,12 +53,12 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task On_a_phone_an_item_is_added_a_wrong_count_is_put_right_and_an_item_is_put_off()
+    public async Task On_a_phone_an_item_is_added_a_wrong_count_is_corrected_and_an_item_is_postponed()
     {
         await using var demo = await StartAsync();
-        var prepare = new Preparation(demo.Services);
-        var votes = await prepare.AdmissionsAsync(3, DemoProvince.MainCell);
-        var sitting = await prepare.SittingAsync(DemoProvince.Commune, votes[..2]);
+        var preparation = new Preparation(demo.Services);
+        var votes = await preparation.AdmissionsAsync(3, DemoProvince.MainCell);
+        var sitting = await preparation.SittingAsync(DemoProvince.Commune, votes[..2]);
         var page = await InboxAsync(demo, Deputy, 360);
         await page.GotoAsync($"/cases/{sitting.Case}");
         await TapAsync(Link(page, "Thêm hồ sơ"));
@@ -71,7 +71,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
 
         await page.GotoAsync($"/work-items/{sitting}");
         await page.Locator(".sitting-roll input[type=checkbox]").Last.UncheckAsync();
-        await ChooseSecretaryAsync(page, prepare);
+        await ChooseSecretaryAsync(page, preparation);
         await TapAsync(Button(page, "Xét riêng Quần chúng Mẫu 02"));
         await page.GetByLabel("Tán thành", new() { Exact = true }).FillAsync("6");
         await TapAsync(Button(page, "Xét riêng Quần chúng Mẫu 03"));
@@ -79,10 +79,10 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         await page.GetByLabel("Lý do hoãn").FillAsync("Chờ ý kiến nơi cư trú");
         await page.GetByLabel("Hoãn đến ngày").FillAsync("19/1/2026");
         await page.GetByLabel("tất cả tán thành").CheckAsync();
-        await TapAsync(Send(page));
+        await TapAsync(SubmitButton(page));
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("Mục 2: Tán thành 6");
         await page.GetByLabel("Không tán thành").FillAsync("2");
-        await TapAsync(Send(page));
+        await TapAsync(SubmitButton(page));
 
         await Assertions
             .Expect(page.Locator(".fate"))
@@ -97,22 +97,22 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_member_who_is_asked_in_writing_answers_from_his_inbox()
+    public async Task A_member_answers_a_written_consultation_from_the_inbox()
     {
         await using var demo = await StartAsync();
-        var prepare = new Preparation(demo.Services);
-        var vote = (await prepare.AdmissionsAsync(1, DemoProvince.MainCell))[0];
+        var preparation = new Preparation(demo.Services);
+        var vote = (await preparation.AdmissionsAsync(1, DemoProvince.MainCell))[0];
         var deputy = await InboxAsync(demo, Deputy, 1280);
         await deputy.GotoAsync($"/work-items/{vote}");
         await TapAsync(Link(deputy, "Xin ý kiến bằng văn bản"));
-        await ChooseSecretaryAsync(deputy, prepare);
+        await ChooseSecretaryAsync(deputy, preparation);
         await TapAsync(Button(deputy, "Gửi xin ý kiến"));
-        await ChooseSecretaryAsync(deputy, prepare, "Chủ trì");
-        await ChooseSecretaryAsync(deputy, prepare, "Thư ký ghi biên bản");
+        await ChooseSecretaryAsync(deputy, preparation, "Chủ trì");
+        await ChooseSecretaryAsync(deputy, preparation, "Thư ký ghi biên bản");
         await TapAsync(Button(deputy, "Gửi xin ý kiến"));
 
         var member = await InboxAsync(demo, Secretary, 360);
-        await TapAsync(WorkOf(member, "KN 2026/0001"));
+        await TapAsync(TaskLink(member, "KN 2026/0001"));
         await member.GetByLabel("Tán thành", new() { Exact = true }).CheckAsync();
         await TapAsync(Button(member, "Gửi ý kiến"));
 
@@ -126,20 +126,20 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         );
 
     /// <summary>Ten admissions, a list of member cards and the programme of the year.</summary>
-    private static async Task<WorkItemKey[]> TwelveAsync(Preparation prepare)
+    private static async Task<WorkItemKey[]> PrepareTwelveVotesAsync(Preparation preparation)
     {
-        var officer = prepare.Holder(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
-        var cards = await prepare.OpenAsync("card", officer, DemoProvince.MainCommittee);
-        var programme = await prepare.OpenAsync(
+        var officer = preparation.Holder(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
+        var cards = await preparation.OpenAsync("card", officer, DemoProvince.MainCommittee);
+        var programme = await preparation.OpenAsync(
             "work-programme",
-            prepare.Holder(Roles.Clerk, DemoProvince.Commune),
+            preparation.Holder(Roles.Clerk, DemoProvince.Commune),
             DemoProvince.Commune
         );
         return
         [
-            .. await prepare.AdmissionsAsync(10, DemoProvince.MainCell),
-            await prepare.AdvanceToAsync(cards.Case, "decision-vote"),
-            await prepare.AdvanceToAsync(programme.Case, "approve"),
+            .. await preparation.AdmissionsAsync(10, DemoProvince.MainCell),
+            await preparation.AdvanceToAsync(cards.Case, "decision-vote"),
+            await preparation.AdvanceToAsync(programme.Case, "approve"),
         ];
     }
 
@@ -153,13 +153,13 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     private static ILocator Link(IPage page, string name) =>
         page.Locator("main").GetByRole(AriaRole.Link, new() { Name = name }).First;
 
-    private static ILocator WorkOf(IPage inbox, string number) =>
+    private static ILocator TaskLink(IPage inbox, string number) =>
         inbox.Locator("main :is(.task, tr)", new() { HasText = number }).Locator("a[href^='/work-items/']").First;
 
     private static ILocator Button(IPage page, string name) =>
         page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
-    private static ILocator Send(IPage page) => page.Locator("main button[value=send]");
+    private static ILocator SubmitButton(IPage page) => page.Locator("main button[value=send]");
 
     private async Task TapAsync(ILocator target)
     {
@@ -176,10 +176,10 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     }
 
     /// <summary>One tap opens the list, and one chooses.</summary>
-    private async Task ChooseSecretaryAsync(IPage page, Preparation prepare, string duty = "Người xác nhận thứ hai")
+    private async Task ChooseSecretaryAsync(IPage page, Preparation preparation, string duty = "Người xác nhận thứ hai")
     {
         taps += 2;
         await page.GetByLabel(duty, new() { Exact = true })
-            .SelectOptionAsync($"{prepare.Holder(Roles.CommitteeSecretary, DemoProvince.Commune)}");
+            .SelectOptionAsync($"{preparation.Holder(Roles.CommitteeSecretary, DemoProvince.Commune)}");
     }
 }

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Portal;
 
 internal static partial class StartedCases
 {
-    /// <summary>Waits for the first form of a new case, or for its page, and gives the case's id.</summary>
+    /// <summary>Waits for the first form of a new case, or for its page, and returns the case's id.</summary>
     public static async Task<string> StartedCaseAsync(this IPage page)
     {
         await Assertions.Expect(page).ToHaveURLAsync(Started());

@@ -54,7 +54,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task Rows_are_added_and_left_out_without_script()
+    public async Task Rows_are_added_and_removed_without_script()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false);
         await official.BecomeAsync(Accounts.CellSecretary);
@@ -75,7 +75,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task A_stale_tab_is_told_so_and_keeps_what_was_typed()
+    public async Task A_stale_tab_shows_an_error_and_keeps_what_was_typed()
     {
         var url = await app.UrlAsync();
         var first = await (await Official.AtAsync(browser, url)).SignInAsync(Accounts.CellSecretary);

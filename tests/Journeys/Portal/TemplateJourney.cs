@@ -2,13 +2,13 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The words of a paper are changed on the paper itself, a number goes in from the list, and an example is looked at before it is entered.</summary>
+/// <summary>An administrator edits a paper's template in place and inserts a field.</summary>
 [Trait("needs", "browser")]
 [Collection<WithShortInboxes>]
 public sealed class TemplateJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task A_decision_says_more_from_a_day_on()
+    public async Task A_template_is_edited_previewed_and_saved_with_a_start_date()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), 1280);
         var page = (await official.SignInAsync(Accounts.Administrator)).Page;
@@ -19,7 +19,7 @@ public sealed class TemplateJourney(Browser browser, DemoApp app)
         var paper = page.GetByRole(AriaRole.Textbox, new() { Name = "Nội dung mẫu" });
         await Assertions.Expect(paper).ToContainTextAsync("Kính gửi: Tổ chức của hồ sơ");
         await Assertions.Expect(paper).ToContainTextAsync("và Các cấp ủy giữa tổ chức này và nơi ban hành");
-        // what is typed after a click on a field stands behind that field
+        // text typed after a click on a field goes after that field
         await paper.GetByText("Sau khi dừng hồ sơ").ClickAsync();
         await page.Keyboard.TypeAsync(" (nếu có)");
         await Assertions.Expect(paper).ToContainTextAsync("Sau khi dừng hồ sơ (nếu có). Hồ sơ được lưu");
@@ -33,7 +33,7 @@ public sealed class TemplateJourney(Browser browser, DemoApp app)
             .ClickAsync();
         await official.PressAsync("Xem văn bản");
         var example = page.GetByRole(AriaRole.Article, new() { Name = "Văn bản xem thử" });
-        // nobody was refused yet in a story that could stand for it: the fields say their names
+        // no scenario supplies example values for this paper, so the fields show their names
         await Assertions
             .Expect(example)
             .ToContainTextAsync("Theo nghị quyết số [Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên]");

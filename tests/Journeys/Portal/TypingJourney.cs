@@ -9,12 +9,12 @@ namespace Procedures.Journeys.Portal;
 public sealed partial class TypingJourney(Browser browser, DemoApp app)
 {
     [Fact]
-    public async Task What_is_typed_outlives_the_session_and_whoever_sits_down_next()
+    public async Task Typed_text_survives_an_expired_session_and_is_hidden_from_the_next_user()
     {
-        var (official, item) = await AtStepAsync("Người xin vào Đảng 171");
+        var (official, item) = await OpenFirstStepAsync("Người xin vào Đảng 171");
         var page = official.Page;
         await Residence(page).FillAsync("Thôn 1");
-        await Assertions.Expect(page.Locator("[data-said]")).ToHaveTextAsync(Saved());
+        await Assertions.Expect(page.Locator("[data-said]")).ToHaveTextAsync(DraftSavedMessage());
         await page.GotoAsync("/work");
         await Assertions
             .Expect(page.Locator("main li", new() { HasText = "Người xin vào Đảng 171" }))
@@ -25,7 +25,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await page.Context.ClearCookiesAsync(new() { Name = "session" });
         await Residence(page).FillAsync("Thôn 2, gõ khi phiên đã hết");
         await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" }).ClickAsync();
-        // somebody else takes the seat first
+        // another user signs in first
         await SignInAsync(page, "bithu.xa01");
         await Assertions.Expect(page.Locator("main")).ToBeVisibleAsync();
         (await page.ContentAsync()).ShouldNotContain("Thôn 2, gõ khi phiên đã hết");
@@ -34,39 +34,39 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await SignInAsync(page, Accounts.CellSecretary);
         await Assertions.Expect(page.GetByText("Đã lấy lại nội dung đồng chí gõ trước đó.")).ToBeVisibleAsync();
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 2, gõ khi phiên đã hết");
-        await Assertions.Expect(page.Locator("[data-said]")).ToHaveTextAsync(Saved());
+        await Assertions.Expect(page.Locator("[data-said]")).ToHaveTextAsync(DraftSavedMessage());
     }
 
     [Fact]
-    public async Task A_form_sent_after_another_person_signed_in_comes_back_whole()
+    public async Task A_form_submitted_after_another_user_signs_in_is_restored_for_its_author()
     {
-        var (official, item) = await AtStepAsync("Người xin vào Đảng 172");
+        var (official, item) = await OpenFirstStepAsync("Người xin vào Đảng 172");
         var page = official.Page;
-        var other = await page.Context.NewPageAsync();
-        await other.GotoAsync("/sign-in");
-        await SignInAsync(other, "bithu.xa01");
+        var secondTab = await page.Context.NewPageAsync();
+        await secondTab.GotoAsync("/sign-in");
+        await SignInAsync(secondTab, "bithu.xa01");
         await Residence(page).FillAsync("Thôn 3");
         await page.Locator("main button[value=send]").ClickAsync();
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đăng nhập", Exact = true }))
             .ToBeVisibleAsync();
         await SignInAsync(page, Accounts.CellSecretary);
-        // the press goes out now, and the form is not complete
+        // the queued submission is sent now, and rejected as incomplete
         await Assertions.Expect(page.Locator(".errors")).ToBeVisibleAsync();
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 3");
         page.Url.ShouldContain(item);
     }
 
     [Fact]
-    public async Task What_was_typed_without_connection_is_shown_beside_what_a_colleague_has_sent_meanwhile()
+    public async Task Text_typed_offline_is_still_shown_after_the_task_is_completed_elsewhere()
     {
-        var (official, item) = await AtStepAsync("Người xin vào Đảng 176");
+        var (official, item) = await OpenFirstStepAsync("Người xin vào Đảng 176");
         var page = official.Page;
         await page.Context.SetOfflineAsync(true);
         await Residence(page).FillAsync("Thôn 5, gõ khi mất mạng");
         await Assertions.Expect(page.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
-        using (var onlooker = new Onlooker(await app.UrlAsync()))
-            await onlooker.DoAsync(item, Accounts.CellSecretary);
+        using (var api = new Onlooker(await app.UrlAsync()))
+            await api.DoAsync(item, Accounts.CellSecretary);
         await page.Context.SetOfflineAsync(false);
         await official.OpenAsync(item);
         await Assertions
@@ -78,12 +78,12 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Two_windows_of_a_step_do_not_overwrite_each_other_silently()
     {
-        var (official, item) = await AtStepAsync("Người xin vào Đảng 173");
+        var (official, item) = await OpenFirstStepAsync("Người xin vào Đảng 173");
         var first = official.Page;
         var second = await first.Context.NewPageAsync();
         await second.GotoAsync($"/work-items/{item}");
         await Residence(second).FillAsync("cửa sổ hai");
-        await Assertions.Expect(second.Locator("[data-said]")).ToHaveTextAsync(Saved());
+        await Assertions.Expect(second.Locator("[data-said]")).ToHaveTextAsync(DraftSavedMessage());
         await Residence(first).FillAsync("cửa sổ một");
         await Assertions.Expect(first.GetByText("ở cửa sổ khác lúc")).ToBeVisibleAsync();
         await first.ShouldBeAccessibleAsync();
@@ -98,7 +98,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Back_and_Reload_after_an_error_lose_and_repeat_nothing()
     {
-        var (official, _) = await AtStepAsync("Người xin vào Đảng 174");
+        var (official, _) = await OpenFirstStepAsync("Người xin vào Đảng 174");
         var page = official.Page;
         await Residence(page).FillAsync("Thôn 4");
         await page.Locator("main button[value=send]").ClickAsync();
@@ -112,7 +112,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task The_opening_of_a_case_is_kept_over_a_new_sign_in()
+    public async Task The_new_case_form_keeps_its_values_after_signing_in_again()
     {
         var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
@@ -150,7 +150,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         var signIn = page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" });
         await send.ClickAsync();
         var tab = await page.Context.RunAndWaitForPageAsync(() => signIn.ClickAsync());
-        // not as somebody else
+        // the form is not submitted as another user
         await SignInAsync(tab, "bithu.xa01");
         await send.ClickAsync();
         await Assertions.Expect(signIn).ToBeVisibleAsync();
@@ -171,7 +171,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByLabel("Đến hết ngày")).ToHaveValueAsync("");
     }
 
-    private async Task<(Official Official, string Item)> AtStepAsync(string applicant)
+    private async Task<(Official Official, string Item)> OpenFirstStepAsync(string applicant)
     {
         var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
@@ -195,5 +195,5 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     private static partial Regex SignInPage();
 
     [GeneratedRegex("^Đã lưu nháp [0-9]{2}:[0-9]{2}$")]
-    private static partial Regex Saved();
+    private static partial Regex DraftSavedMessage();
 }

@@ -9,12 +9,12 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Thirteen_of_twenty_is_one_short_and_the_sheet_says_so_while_typing()
     {
-        var official = await AtTheVoteAsync("Người xin vào Đảng 111", javaScript: true);
+        var official = await OpenVoteAsync("Người xin vào Đảng 111", javaScript: true);
         var page = official.Page;
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".need").First).ToContainTextAsync("14/20");
         await official.UnfoldAsync();
-        await CountAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 13, no: 4);
+        await FillCountsAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 13, no: 4);
         await Assertions
             .Expect(page.Locator("[data-result]"))
             .ToContainTextAsync("Không đạt: 13/20 tán thành, cần 14, thiếu 1.");
@@ -35,12 +35,12 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Counts_that_do_not_add_up_are_refused_and_a_missed_vote_is_reported_up_without_script()
     {
-        var official = await AtTheVoteAsync("Người xin vào Đảng 112", javaScript: false);
+        var official = await OpenVoteAsync("Người xin vào Đảng 112", javaScript: false);
         var page = official.Page;
-        var item = page.Url;
+        var voteUrl = page.Url;
         await official.PressAsync("Điền mẫu");
         await official.UnfoldAsync();
-        await CountAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 14, no: 4);
+        await FillCountsAsync(page, present: 18, issued: 18, collected: 18, valid: 17, yes: 14, no: 4);
         await page.Locator("main button[value=send]").ClickAsync();
         await Assertions.Expect(page.Locator(".errors")).ToBeVisibleAsync();
         await Assertions.Expect(page.Locator("[name='f.for']")).ToHaveValueAsync("14");
@@ -65,10 +65,10 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         await page.GotoAsync($"/cases/{id}?tab=votes");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("14/20");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Báo cáo" })).ToBeVisibleAsync();
-        item.ShouldNotBe(page.Url);
+        voteUrl.ShouldNotBe(page.Url);
     }
 
-    private async Task<Official> AtTheVoteAsync(string applicant, bool javaScript)
+    private async Task<Official> OpenVoteAsync(string applicant, bool javaScript)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), javaScript: javaScript);
         await official.BecomeAsync(Accounts.CellSecretary);
@@ -78,7 +78,15 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         return official;
     }
 
-    private static async Task CountAsync(IPage page, int present, int issued, int collected, int valid, int yes, int no)
+    private static async Task FillCountsAsync(
+        IPage page,
+        int present,
+        int issued,
+        int collected,
+        int valid,
+        int yes,
+        int no
+    )
     {
         foreach (
             var (name, number) in new[]

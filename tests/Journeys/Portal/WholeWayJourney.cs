@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
 
-/// <summary>What the walker cannot see without a browser.</summary>
+/// <summary>Tests the behaviour of step forms that the HTTP tests cannot see without a browser.</summary>
 [Trait("needs", "browser")]
 [Collection<WithOwnCases>]
 public sealed class WholeWayJourney(Browser browser, DemoApp app)
@@ -10,7 +10,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task On_a_phone_a_step_asks_for_what_is_missing_and_leads_to_the_next_own_step()
     {
-        var official = await AtFirstStepAsync("Người xin vào Đảng 733");
+        var official = await OpenFirstStepAsync("Người xin vào Đảng 733");
         var page = official.Page;
         await Assertions.Expect(page.Locator(".known")).ToContainTextAsync("Người xin vào Đảng 733");
         await Assertions.Expect(page.Locator("[name='f.fullName']")).ToBeHiddenAsync();
@@ -32,13 +32,13 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task A_photo_and_a_form_wait_for_the_signal_and_the_photo_arrives_smaller()
+    public async Task A_form_submitted_offline_is_sent_on_reconnection_with_its_photo_resized()
     {
-        var official = await AtFirstStepAsync("Người xin vào Đảng 734");
+        var official = await OpenFirstStepAsync("Người xin vào Đảng 734");
         var page = official.Page;
         await official.PressAsync("Điền mẫu");
         await official.UnfoldAsync();
-        var step = page.Url;
+        var stepUrl = page.Url;
         var photo = Convert.FromBase64String(await page.EvaluateAsync<string>(LargePhoto));
         await page.Context.SetOfflineAsync(true);
 
@@ -56,7 +56,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Nơi cư trú", new() { Exact = true }).FillAsync("Thôn gõ khi mất sóng");
         await page.Locator("main button[value=send]").ClickAsync();
         await Assertions.Expect(page.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
-        page.Url.ShouldBe(step);
+        page.Url.ShouldBe(stepUrl);
         await page.Context.SetOfflineAsync(false);
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Xem hồ sơ", Exact = true }).ClickAsync();
@@ -68,11 +68,11 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task A_field_comes_and_goes_with_the_answer_that_it_follows_and_other_typing_stays()
+    public async Task A_conditional_field_appears_with_its_answer_and_other_values_are_kept()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
-        using var onlooker = new Onlooker(await app.UrlAsync());
-        var id = await onlooker.BeginAsync(Accounts.CellSecretary, "exemption", Accounts.MainCell, member: 9);
+        using var api = new Onlooker(await app.UrlAsync());
+        var id = await api.BeginAsync(Accounts.CellSecretary, "exemption", Accounts.MainCell, member: 9);
         await official.OpenAsync(await official.ItemAsync(id));
         var page = official.Page;
         var until = page.Locator("[name='f.until']");
@@ -98,7 +98,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
     private const string WidthOfPhoto =
         "async address => (await createImageBitmap(await (await fetch(address)).blob())).width";
 
-    private async Task<Official> AtFirstStepAsync(string applicant)
+    private async Task<Official> OpenFirstStepAsync(string applicant)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
         await official.BecomeAsync(Accounts.CellSecretary);
@@ -109,11 +109,11 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
     [Fact, Trait("part", "journeys")]
     public async Task A_cell_holds_its_congress_from_the_date_to_the_ratification()
     {
-        await using var own = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, own.Url)).SignInAsync("tochuc.trungtam");
+        await using var demo = await DemoApp.StartAsync();
+        var official = await (await Official.AtAsync(browser, demo.Url)).SignInAsync("tochuc.trungtam");
         var congress = await official.StartAsync("branch-congress", cell: 4);
 
-        // the secretary is in the circle of the secret steps
+        // the secretary has access to the restricted steps
         await official.CarryAsync(congress);
 
         await official.Page.GotoAsync($"/cases/{congress}?tab=papers");

@@ -8,8 +8,8 @@ namespace Procedures.Journeys.Weight;
 internal sealed class RatingWalk(Official official, string pictures)
 {
     private const int Members = 22;
-    private const int Excellent = 13;
-    private const int Weak = 10;
+    private const int ExcellentMember = 13;
+    private const int WeakMember = 10;
 
     private readonly List<WeighedStep> sheets = [];
 
@@ -33,23 +33,23 @@ internal sealed class RatingWalk(Official official, string pictures)
         return sheets;
     }
 
-    private async Task EnterPointsAsync(Thumb thumb)
+    private async Task EnterPointsAsync(Thumb phone)
     {
-        await thumb.FillAsync(Box(Weak, "points"), "65");
-        await thumb.FillAsync(Box(Excellent, "points"), "95");
-        await OpenRowAsync(thumb, Excellent);
-        await thumb.FillAsync(Box(Excellent, "assigned"), "10");
-        await thumb.FillAsync(Box(Excellent, "above"), "4");
-        await thumb.FillAsync(Page.Locator("[name='all.points']"), "80");
-        await thumb.TryTapAsync("button[value^='same:']");
+        await phone.FillAsync(Input(WeakMember, "points"), "65");
+        await phone.FillAsync(Input(ExcellentMember, "points"), "95");
+        await OpenRowAsync(phone, ExcellentMember);
+        await phone.FillAsync(Input(ExcellentMember, "assigned"), "10");
+        await phone.FillAsync(Input(ExcellentMember, "above"), "4");
+        await phone.FillAsync(Page.Locator("[name='all.points']"), "80");
+        await phone.TryTapAsync("button[value^='same:']");
 
-        await Box(Weak, "points").FillAsync("");
-        await SendWrongAsync("self-review-without-points", refused: 1);
-        await Box(Weak, "points").FillAsync("65");
+        await Input(WeakMember, "points").FillAsync("");
+        await SubmitWithMistakeAsync("self-review-without-points", refused: 1);
+        await Input(WeakMember, "points").FillAsync("65");
     }
 
-    /// <summary>The cell has not met before, so the page knows nobody's duty yet.</summary>
-    private async Task EnterVotesAsync(Thumb thumb)
+    /// <summary>The cell has not met before, so the chair and the tellers are not prefilled.</summary>
+    private async Task EnterVotesAsync(Thumb phone)
     {
         (string Field, string Value)[] meeting =
         [
@@ -63,33 +63,33 @@ internal sealed class RatingWalk(Official official, string pictures)
             ("present", "17"),
         ];
         foreach (var (field, value) in meeting)
-            await thumb.FillAsync(Page.Locator($"[name='f.{field}']"), value);
-        await SendWrongAsync("votes-empty", refused: Members);
-        await thumb.TryTapAsync("[data-usual-votes]");
-        await ForgetTellersAsync();
-        await OpenRowAsync(thumb, Excellent);
-        await thumb.FillAsync(Box(Excellent, "votes.good"), "5");
-        await OpenRowAsync(thumb, Weak);
-        await thumb.FillAsync(Row(Weak).Locator("[data-grade]").Last, "3");
+            await phone.FillAsync(Page.Locator($"[name='f.{field}']"), value);
+        await SubmitWithMistakeAsync("votes-empty", refused: Members);
+        await phone.TryTapAsync("[data-usual-votes]");
+        await SubmitWithoutTellersAsync();
+        await OpenRowAsync(phone, ExcellentMember);
+        await phone.FillAsync(Input(ExcellentMember, "votes.good"), "5");
+        await OpenRowAsync(phone, WeakMember);
+        await phone.FillAsync(Row(WeakMember).Locator("[data-grade]").Last, "3");
 
-        await Assertions.Expect(Box(Excellent, "votes.excellent")).ToHaveValueAsync("12");
-        await Assertions.Expect(Box(Weak, "votes.completed")).ToHaveValueAsync("14");
+        await Assertions.Expect(Input(ExcellentMember, "votes.excellent")).ToHaveValueAsync("12");
+        await Assertions.Expect(Input(WeakMember, "votes.completed")).ToHaveValueAsync("14");
         await Assertions.Expect(Page.Locator(".totals")).ToContainTextAsync("Đã ghi 22/22");
     }
 
-    private async Task ForgetTellersAsync()
+    private async Task SubmitWithoutTellersAsync()
     {
         ILocator Teller(int row) => Page.Locator($"[name='f.tellers[{row}].member']");
         string[] tellers = [await Teller(0).InputValueAsync(), await Teller(1).InputValueAsync()];
         foreach (var (row, _) in tellers.Index())
             await Teller(row).SelectOptionAsync("");
-        await SendWrongAsync("votes-without-tellers", refused: Members);
+        await SubmitWithMistakeAsync("votes-without-tellers", refused: Members);
         foreach (var (row, teller) in tellers.Index())
             await Teller(row).SelectOptionAsync(teller);
     }
 
     /// <summary>Sends a sheet with one mistake, and measures it. These taps do not count.</summary>
-    private async Task SendWrongAsync(string name, int refused)
+    private async Task SubmitWithMistakeAsync(string name, int refused)
     {
         var before = await ErrorWeight.HeightOfAsync(Page);
         await Page.LeaveAsync(() => Page.Locator("button[value=send]").ClickAsync());
@@ -107,28 +107,28 @@ internal sealed class RatingWalk(Official official, string pictures)
 
     private async Task DoSheetAsync(string name, Func<Thumb, Task>? fill = null)
     {
-        var thumb = new Thumb(Page);
+        var phone = new Thumb(Page);
         if (!Page.Url.Contains("done=", StringComparison.Ordinal))
-            thumb.Taps.Add("open the sheet");
+            phone.Taps.Add("open the sheet");
         var weight = await PageWeight.OfAsync(Page);
         if (fill is not null)
-            await fill(thumb);
+            await fill(phone);
         await Page.ScreenshotAsync(new() { Path = Path.Combine(pictures, $"rating-{name}.png"), FullPage = true });
-        await thumb.TryTapAsync("button[value=send]");
+        await phone.TryTapAsync("button[value=send]");
         if (await Page.Locator(".errors a[href='#f-blanks']").CountAsync() > 0)
         {
             foreach (var blank in await Page.Locator(".blanks :is([type=text], textarea)").AllAsync())
-                await thumb.FillAsync(blank, "Lời điền thêm");
-            await thumb.TryTapAsync("button[value=send]");
+                await phone.FillAsync(blank, "Lời điền thêm");
+            await phone.TryTapAsync("button[value=send]");
         }
         (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        sheets.Add(new(name, weight, [.. thumb.Taps]));
+        sheets.Add(new(name, weight, [.. phone.Taps]));
     }
 
-    private Task OpenRowAsync(Thumb thumb, int member) =>
-        thumb.TapAsync(Row(member).Locator("summary").First, "open a row", at: new() { X = 20, Y = 20 });
+    private Task OpenRowAsync(Thumb phone, int member) =>
+        phone.TapAsync(Row(member).Locator("summary").First, "open a row", at: new() { X = 20, Y = 20 });
 
     private ILocator Row(int member) => Page.Locator("#rows tbody", new() { HasText = $"Mẫu {member:0000}" });
 
-    private ILocator Box(int member, string field) => Row(member).Locator($"[name$='.{field}']");
+    private ILocator Input(int member, string field) => Row(member).Locator($"[name$='.{field}']");
 }

@@ -23,9 +23,9 @@ internal sealed partial class Thumb(IPage page)
 
     public List<string> Taps { get; } = [];
 
-    public async Task TapAsync(ILocator target, string what, Position? at = null)
+    public async Task TapAsync(ILocator target, string description, Position? at = null)
     {
-        Taps.Add(what);
+        Taps.Add(description);
         await target.ClickAsync(new() { Position = at });
         await page.LoadedAsync();
     }
@@ -90,18 +90,18 @@ internal sealed partial class Thumb(IPage page)
         )
         {
             var id = list.GetProperty("id").GetString();
-            if (!await IsDemandedAsync(list, $"f-{id}") || await page.Locator($"[name='rows.{id}']").CountAsync() == 0)
+            if (!await IsRequiredAsync(list, $"f-{id}") || await page.Locator($"[name='rows.{id}']").CountAsync() == 0)
                 continue;
-            var wanted = list.GetProperty("example").GetArrayLength();
-            while (await RowsAsync(id) < wanted && await TryTapAsync($"button[value='add-row:{id}']")) { }
+            var rowCount = list.GetProperty("example").GetArrayLength();
+            while (await RowsAsync(id) < rowCount && await TryTapAsync($"button[value='add-row:{id}']")) { }
         }
     }
 
     private async Task<int> RowsAsync(string? list) =>
         int.Parse(await page.Locator($"[name='rows.{list}']").InputValueAsync(), CultureInfo.InvariantCulture);
 
-    /// <summary>A field is demanded if it is required, or if the page has complained about it.</summary>
-    private async Task<bool> IsDemandedAsync(JsonElement field, string id) =>
+    /// <summary>Whether the field is marked as required, or the page shows an error for it.</summary>
+    private async Task<bool> IsRequiredAsync(JsonElement field, string id) =>
         field.GetProperty("required").GetBoolean() || await page.Locator($".errors a[href='#{id}']").CountAsync() > 0;
 
     private async Task<bool> FillShownFieldsAsync(JsonElement item)
@@ -113,7 +113,7 @@ internal sealed partial class Thumb(IPage page)
             if (name is "f.for" or "f.listFor" && await page.Locator(".all-in-favour").IsVisibleAsync())
                 continue;
             var id = NotInIds().Replace(name, "-");
-            if (ExampleOf(item, name) is var (field, value) && await IsDemandedAsync(field, id))
+            if (ExampleOf(item, name) is var (field, value) && await IsRequiredAsync(field, id))
                 await FillAsync(input, value);
         }
         return Taps.Count > before;
@@ -143,10 +143,12 @@ internal sealed partial class Thumb(IPage page)
     private async Task TickPapersAsync(JsonElement item)
     {
         var outcomes = item.GetProperty("outcomes").EnumerateArray().Take(1);
-        var needed = outcomes.SelectMany(outcome => outcome.GetProperty("dossierNeeded").EnumerateArray()).ToArray();
-        if (needed.Length > 1 && await page.Locator(".lacking input:not(:checked)").CountAsync() > 1)
+        var requiredPapers = outcomes
+            .SelectMany(outcome => outcome.GetProperty("dossierNeeded").EnumerateArray())
+            .ToArray();
+        if (requiredPapers.Length > 1 && await page.Locator(".lacking input:not(:checked)").CountAsync() > 1)
             await TryTapAsync("[data-all-papers]");
-        foreach (var code in needed)
+        foreach (var code in requiredPapers)
         {
             await TryTapAsync($"[type=checkbox][name='d.{code}.state']:not(:checked)");
         }

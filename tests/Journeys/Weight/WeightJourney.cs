@@ -11,7 +11,7 @@ public sealed class WeightJourney(Browser browser)
     private const string OfficerOfCommune = "tochuc.trungtam";
     private const string ProvincialOfficer = "chuyenvien.tinh";
 
-    private static readonly string[] NineProcedures =
+    private static readonly string[] CommonProcedures =
     [
         "admission",
         "recognition",
@@ -24,17 +24,17 @@ public sealed class WeightJourney(Browser browser)
         "exemption",
     ];
 
-    private static readonly string Results = Path.Combine(Repository.Root, "artifacts", "weight");
-    private static readonly string Saved = Path.Combine(Repository.Root, "artifacts", "step-pages");
+    private static readonly string ResultsFolder = Path.Combine(Repository.Root, "artifacts", "weight");
+    private static readonly string SavedPagesFolder = Path.Combine(Repository.Root, "artifacts", "step-pages");
 
     [Fact]
     public async Task One_admission_shows_the_secretary_few_fields_and_words()
     {
         await using var app = await DemoApp.StartAsync();
-        using var onlooker = new Onlooker(app.Url);
-        var id = await onlooker.StartAsync("admission", "Người xin vào Đảng 736");
+        using var api = new Onlooker(app.Url);
+        var id = await api.StartAsync("admission", "Người xin vào Đảng 736");
 
-        var steps = await WalkAsync(app, onlooker, id, "admission");
+        var steps = await WalkAsync(app, api, id, "admission");
 
         steps.Sum(step => step.Weight.Fields).ShouldBeLessThanOrEqualTo(40);
         steps.Sum(step => step.Weight.Words).ShouldBeLessThanOrEqualTo(1_200);
@@ -44,10 +44,10 @@ public sealed class WeightJourney(Browser browser)
     public async Task A_cell_congress_takes_few_taps()
     {
         await using var app = await DemoApp.StartAsync();
-        using var onlooker = new Onlooker(app.Url);
-        var id = await onlooker.BeginAsync(OfficerOfCommune, "branch-congress", Accounts.MainCell, null);
+        using var api = new Onlooker(app.Url);
+        var id = await api.BeginAsync(OfficerOfCommune, "branch-congress", Accounts.MainCell, null);
 
-        var steps = await WalkAsync(app, onlooker, id, "congress");
+        var steps = await WalkAsync(app, api, id, "congress");
 
         steps.Sum(step => step.Taps.Length).ShouldBeLessThanOrEqualTo(52);
     }
@@ -58,18 +58,18 @@ public sealed class WeightJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" }
         );
-        using var onlooker = new Onlooker(app.Url, ProvincialOfficer);
-        await RatingYearJourney.LaunchAsync(onlooker);
+        using var api = new Onlooker(app.Url, ProvincialOfficer);
+        await RatingYearJourney.LaunchAsync(api);
         var official = await Official.AtAsync(browser, app.Url, Widths.Phone);
 
-        var walk = new RatingWalk(official, Results);
+        var walk = new RatingWalk(official, ResultsFolder);
 
         var sheets = await walk.WalkAsync();
 
         Report("rating", sheets);
         sheets.Sum(sheet => sheet.Taps.Length).ShouldBeLessThanOrEqualTo(30);
         sheets.Max(sheet => sheet.Weight.Row).ShouldBeInRange(1, 72);
-        ShouldStayLight("rating-errors", walk.Errors);
+        ShouldNotGrowMuch("rating-errors", walk.Errors);
     }
 
     /// <summary>The walker of <c>WayTests</c> has saved the pages, earlier in this part.</summary>
@@ -79,15 +79,15 @@ public sealed class WeightJourney(Browser browser)
         await using var app = await DemoApp.StartAsync();
         var page = await PageForSavedAsync(app);
         var pages = new List<WeighedStep>();
-        foreach (var file in Directory.GetFiles(Saved).Select(Path.GetFileName).Order())
+        foreach (var file in Directory.GetFiles(SavedPagesFolder).Select(Path.GetFileName).Order())
         {
             await page.GotoAsync($"/saved/{file}");
             pages.Add(new(Path.GetFileNameWithoutExtension(file)!, await PageWeight.OfAsync(page), []));
         }
 
         Report("step-pages", pages);
-        var ofNine = pages.Where(step => NineProcedures.Contains(step.Name.Split('.')[0]));
-        int[] heights = [.. ofNine.Select(step => step.Weight.Height).Order()];
+        var commonPages = pages.Where(step => CommonProcedures.Contains(step.Name.Split('.')[0]));
+        int[] heights = [.. commonPages.Select(step => step.Weight.Height).Order()];
         heights[heights.Length / 2].ShouldBeLessThanOrEqualTo(1_500);
         pages.Where(step => step.Weight.Height > 2_200).Select(step => step.Name).ShouldBeEmpty();
     }
@@ -99,7 +99,9 @@ public sealed class WeightJourney(Browser browser)
         await using var app = await DemoApp.StartAsync();
         var page = await PageForSavedAsync(app);
         var errors = new List<ErrorWeight>();
-        foreach (var file in Directory.GetFiles(Path.Combine(Saved, "refused")).Select(Path.GetFileName).Order())
+        foreach (
+            var file in Directory.GetFiles(Path.Combine(SavedPagesFolder, "refused")).Select(Path.GetFileName).Order()
+        )
         {
             await page.GotoAsync($"/saved/filled/{file}");
             var before = await ErrorWeight.HeightOfAsync(page);
@@ -107,7 +109,7 @@ public sealed class WeightJourney(Browser browser)
             errors.Add(new(Path.GetFileNameWithoutExtension(file)!, before, await ErrorWeight.HeightOfAsync(page)));
         }
 
-        ShouldStayLight("step-errors", errors);
+        ShouldNotGrowMuch("step-errors", errors);
     }
 
     /// <summary>A tab that finds the saved pages under <c>/saved</c>, and their styles and scripts in the host.</summary>
@@ -115,47 +117,47 @@ public sealed class WeightJourney(Browser browser)
     {
         var page = await browser.NewPageAsync(app.Url, Widths.Phone);
         await page.RouteAsync("**/saved/**", route =>
-            route.FulfillAsync(new() { Path = Path.Combine(Saved, route.Request.Url.Split("/saved/")[^1]) })
+            route.FulfillAsync(new() { Path = Path.Combine(SavedPagesFolder, route.Request.Url.Split("/saved/")[^1]) })
         );
         return page;
     }
 
-    private static void ShouldStayLight(string name, List<ErrorWeight> errors)
+    private static void ShouldNotGrowMuch(string name, List<ErrorWeight> errors)
     {
         var lines = errors.Select(error =>
             FormattableString.Invariant($"{error.Name}\t{error.Before}\t{error.After}\t{error.Growth:0.00}")
         );
-        Directory.CreateDirectory(Results);
-        File.WriteAllLines(Path.Combine(Results, $"{name}.tsv"), lines.Prepend("page\tbefore\tafter\tgrowth"));
+        Directory.CreateDirectory(ResultsFolder);
+        File.WriteAllLines(Path.Combine(ResultsFolder, $"{name}.tsv"), lines.Prepend("page\tbefore\tafter\tgrowth"));
         errors.ShouldNotBeEmpty();
         errors.Where(error => error.Growth > ErrorWeight.MostGrowth).ShouldBeEmpty();
     }
 
-    /// <summary>The secretary does his steps on the screen. The steps of others are done over the API.</summary>
-    private async Task<List<WeighedStep>> WalkAsync(AppHost app, Onlooker onlooker, string id, string name)
+    /// <summary>Completes the secretary's steps in the browser, and all other steps over the API.</summary>
+    private async Task<List<WeighedStep>> WalkAsync(AppHost app, Onlooker api, string id, string name)
     {
         var official = await Official.AtAsync(browser, app.Url, Widths.Phone);
         var page = (await official.SignInAsync(Accounts.CellSecretary)).Page;
         var steps = new List<WeighedStep>();
-        while (await onlooker.NextAsync(id) is var (item, step, user))
+        while (await api.NextAsync(id) is var (item, step, user))
         {
             if (user != Accounts.CellSecretary)
             {
-                await onlooker.DoAsync(item, user);
+                await api.DoAsync(item, user);
                 continue;
             }
-            var thumb = new Thumb(page);
+            var phone = new Thumb(page);
             if (!page.Url.Contains($"/work-items/{item}?", StringComparison.Ordinal))
-                thumb.Taps.Add("open the step");
+                phone.Taps.Add("open the step");
             await official.OpenAsync(item);
             var weight = await PageWeight.OfAsync(page);
             await page.ScreenshotAsync(
-                new() { Path = Path.Combine(Results, $"{name}-{steps.Count:00}-{step}.png"), FullPage = true }
+                new() { Path = Path.Combine(ResultsFolder, $"{name}-{steps.Count:00}-{step}.png"), FullPage = true }
             );
             if (step == "personnel")
-                await thumb.FillAsync(page.Locator("[name='f.deputy']"), Accounts.CellDeputyId);
-            await thumb.DoStepAsync(await onlooker.ReadAsync($"/api/work-items/{item}"));
-            steps.Add(new(step, weight, [.. thumb.Taps]));
+                await phone.FillAsync(page.Locator("[name='f.deputy']"), Accounts.CellDeputyId);
+            await phone.DoStepAsync(await api.ReadAsync($"/api/work-items/{item}"));
+            steps.Add(new(step, weight, [.. phone.Taps]));
             Report(name, steps);
         }
         return steps;
@@ -175,9 +177,9 @@ public sealed class WeightJourney(Browser browser)
                 string.Join(", ", step.Taps)
             )
         );
-        Directory.CreateDirectory(Results);
+        Directory.CreateDirectory(ResultsFolder);
         File.WriteAllLines(
-            Path.Combine(Results, $"{name}.tsv"),
+            Path.Combine(ResultsFolder, $"{name}.tsv"),
             lines.Prepend("page\tfields\twords\theight\trow\ttaps\twhich")
         );
     }
