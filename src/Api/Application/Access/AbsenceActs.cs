@@ -15,32 +15,32 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
     internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (From == default)
-            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
         if (To == default)
-            return Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+            return Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
         if (To < From)
             return Invalid(
                 "to",
                 "Ngày cuối không được ở trước ngày đầu.",
-                "The last day must not be before the first."
+                "The end date cannot be before the start date."
             );
         if (To < context.Today)
             return Invalid(
                 "to",
                 "Lần vắng mặt này đã qua, không cần ghi.",
-                "This absence is over; there is no need to note it."
+                "This absence is in the past, so you do not need to record it."
             );
         if (To > From.AddYears(MaxYears))
             return Invalid(
                 "to",
                 $"Mỗi lần vắng mặt nhiều nhất {MaxYears} năm.",
-                $"An absence has at most {MaxYears} years."
+                $"An absence cannot be longer than {MaxYears} years."
             );
         if (context.Directory.AbsencesOf(Person).FirstOrDefault(Overlaps) is { } other)
             return Invalid(
                 "from",
                 $"Trùng với lần vắng mặt từ {other.From.Print()} đến {other.To.Print()}.",
-                $"It overlaps the absence from {other.From.Print()} to {other.To.Print()}."
+                $"These dates overlap with the absence from {other.From.Print()} to {other.To.Print()}."
             );
         string? substituteName = null;
         if (Substitute is { } substitute)
@@ -55,20 +55,20 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                 return Invalid(
                     "substitute",
                     "Người này chưa có tài khoản đang mở. Đề nghị chọn người khác.",
-                    "This person has no enabled account. Choose somebody else."
+                    "This person has no active account. Choose someone else."
                 );
             substituteName = account.Name;
             if (context.Directory.AbsencesOf(substitute).Any(Overlaps))
                 context.Warn(
                     $"Đồng chí {substituteName} cũng vắng mặt trong thời gian này.",
-                    $"{substituteName} is away during that time too."
+                    $"{substituteName} is also away during this period."
                 );
         }
         else
         {
             context.Warn(
                 "Không có người làm thay: việc chuyển cho cấp phó, hoặc theo thứ tự của chức danh.",
-                "Without a substitute the work goes to the deputy, or along the order of the post."
+                "Without a substitute, tasks go to the deputy or to the next person in line for the post."
             );
         }
         context.WarnOfPast(From);
@@ -76,7 +76,8 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
         if (claimed > 0)
             context.Warn(
                 $"Đang giữ {claimed} việc đã nhận; những việc ấy không chuyển. Đề nghị trả lại trước khi vắng.",
-                $"{claimed} work items that were taken stay where they are. Give them back before."
+                $"{Plural.Of(claimed, "claimed task")} will not be transferred. Release claimed tasks before "
+                    + "the absence starts."
             );
         context.Changes.Add(new Absence(Person, From, To, Substitute, substituteName));
         context.Entry = new(First: From, Last: To, Other: substituteName);
@@ -97,15 +98,15 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
         if (context.Directory.AbsencesOf(Person).FirstOrDefault(candidate => candidate.From == From) is not { } absence)
             return new(Refusals.NotFound);
         if (absence.To < context.Today)
-            return new(new Refusal("already-ended", "Lần vắng mặt này đã qua.", "This absence is over."));
+            return new(new Refusal("already-ended", "Lần vắng mặt này đã qua.", "This absence has already ended."));
         if (To == default)
-            return new(Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026."));
+            return new(Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026."));
         if (To > absence.To)
             return new(
                 Invalid(
                     "to",
                     $"Lần vắng mặt này đến {absence.To.Print()}; muốn dài hơn, đề nghị ghi thêm một lần.",
-                    $"This absence lasts until {absence.To.Print()}; note another to make it longer."
+                    $"This absence ends on {absence.To.Print()}. To extend it, add another absence."
                 )
             );
         context.Changes.End(absence, To);

@@ -44,11 +44,11 @@ public sealed class AccessMails(
         var content = new MailContent
         {
             Language = language,
-            Subject = language.Say("Thư thử", "A trial mail"),
+            Subject = language.Say("Thư thử", "Test email"),
             Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
             Lead = language.Say(
                 "Thư này đến nơi nghĩa là hệ thống gửi được thư nhắc việc.",
-                "That this arrives means that reminders will too."
+                "This email confirms that the system can send reminders."
             ),
             Footer = Footer,
         };

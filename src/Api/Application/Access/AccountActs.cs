@@ -11,7 +11,8 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
     internal static readonly Refusal BadUserName = Invalid(
         "userName",
         "Tên đăng nhập gồm 3 đến 50 chữ cái không dấu, số, dấu chấm, gạch nối hoặc gạch dưới; bắt đầu bằng chữ cái.",
-        "A user name has 3 to 50 plain letters, figures, dots, hyphens or underscores and begins with a letter."
+        "A username must start with a letter and have 3 to 50 characters: unaccented letters, digits, dots, "
+            + "hyphens or underscores."
     );
 
     public override string Name => UserAudit.AccountCreated.Code;
@@ -34,9 +35,9 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
             return Invalid(
                 "userName",
                 $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
-                $"The user name {wanted} is taken. Choose another."
+                $"The username {wanted} is already taken. Choose another."
             );
-        context.RequestRerouting($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} has an account now.");
+        context.RequestRerouting($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} now has an account.");
         if (context.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
             context.Changes.WorksOnPaper(Person, false);
         return context.PutOneTimePassword(new(UserNames.Reserve(wanted, usedNames), null, Person, true, context.Name));
@@ -52,7 +53,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
         if (context.Account is not { Enabled: true } account)
             return context.Account is null
                 ? NoAccount
-                : new("already-disabled", "Tài khoản này đã khóa.", "This account is disabled already.");
+                : new("already-disabled", "Tài khoản này đã khóa.", "This account is already disabled.");
         if (context.By.Person == Person)
             return new(
                 "own-account",
@@ -71,11 +72,12 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
         if (context.Directory.PostsOf(Person, context.Today).Any())
             context.Warn(
                 "Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.",
-                "The posts remain and work still goes to this person. End the posts, or note an absence, if that is meant."
+                "This person keeps their posts and will still be assigned tasks. To prevent this, end the "
+                    + "posts or record an absence."
             );
         context.RequestRerouting(
             $"Tài khoản của đồng chí {context.Name} đã khóa.",
-            $"The account of {context.Name} was disabled."
+            $"{context.Name}'s account has been disabled."
         );
         context.Entry = new(Reason: Reason.Trim());
         return context.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
@@ -92,7 +94,7 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
             return new(
                 context.Account is null
                     ? NoAccount
-                    : new("already-enabled", "Tài khoản này đang mở.", "This account is enabled already.")
+                    : new("already-enabled", "Tài khoản này đang mở.", "This account is already enabled.")
             );
         if (Remarks.TooLong(Reason) is { } tooLong)
             return new(tooLong);
@@ -100,7 +102,7 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
             return new(NoReason);
         context.RequestRerouting(
             $"Tài khoản của đồng chí {context.Name} đã mở lại.",
-            $"The account of {context.Name} was enabled again."
+            $"{context.Name}'s account has been re-enabled."
         );
         context.Entry = new(Reason: Reason.Trim());
         return new(context.Put(account with { Enabled = true }));
@@ -132,25 +134,25 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
             return Invalid(
                 "issuer",
                 "Đề nghị nhập địa chỉ của hệ thống đăng nhập, ví dụ https://dangnhap.example.",
-                "Give the address of the identity provider, e.g. https://sign-in.example."
+                "Enter the identity provider's address, such as https://sign-in.example."
             );
         if (string.IsNullOrWhiteSpace(Sub) || Sub.Length > 255)
             return Invalid(
                 "sub",
                 "Đề nghị nhập mã định danh (sub) của người dùng ở hệ thống đăng nhập.",
-                "Give the provider's own name of the person (sub)."
+                "Enter the user's ID at the identity provider (sub)."
             );
         if (await context.Changes.AccountAsync(Issuer, Sub) is { } other && other.UserName != account.UserName)
             return Invalid(
                 "sub",
                 $"Mã này đã gắn với tài khoản {other.UserName}.",
-                $"This is linked to the account {other.UserName}."
+                $"This ID is already linked to the account {other.UserName}."
             );
         if (IsOwn && account.Sub is not null && (account.Issuer, account.Sub) != (Issuer, Sub))
             return Invalid(
                 "userName",
                 "Tài khoản này đã gắn với một tài khoản cơ quan khác. Đề nghị báo người quản trị.",
-                "This account is linked to another office account. Tell the administrator."
+                "This account is linked to a different office account. Contact your administrator."
             );
         context.Entry = new(Other: Issuer, Reason: Sub);
         var linked = account with
@@ -184,7 +186,7 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
         if (context.Account is not { PasswordHash: not null } account)
             return new(NoAccount);
         if (!PasswordHashes.Matches(account, Old))
-            return new(Invalid("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
+            return new(Invalid("old", "Mật khẩu hiện tại không đúng.", "The current password is incorrect."));
         if (Passwords.FaultOf(New, account.UserName, context.Name) is { } fault)
             return new(Refusal.At("new", "weak-password", fault));
         if (Credentials.Normalized(New) == Credentials.Normalized(Old))
@@ -192,7 +194,7 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
                 Invalid(
                     "new",
                     "Mật khẩu mới phải khác mật khẩu hiện tại.",
-                    "The new password must differ from the present one."
+                    "The new password must be different from the current one."
                 )
             );
         return new(context.PutChosenPassword(account));

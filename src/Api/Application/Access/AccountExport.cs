@@ -25,9 +25,9 @@ internal sealed class AccountExport(UserQueries users) : IListExport
             new ExportTable(
                 null,
                 [
-                    new(language.Say("Tên đăng nhập", "User name"), 20),
+                    new(language.Say("Tên đăng nhập", "Username"), 20),
                     new(language.Say("Họ và tên", "Name"), 30),
-                    new(language.Say("Tình trạng", "State"), 22),
+                    new(language.Say("Tình trạng", "Status"), 22),
                     new(language.Say("Chi bộ", "Cell"), 32),
                     new(language.Say("Chức danh đang giữ", "Posts held"), 80),
                 ],

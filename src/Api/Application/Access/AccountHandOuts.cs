@@ -59,7 +59,7 @@ public sealed class AccountHandOuts(
                 Refusal.At(
                     "way",
                     "invalid",
-                    new("Đề nghị chọn cách giao tài khoản.", "Choose how the accounts are handed out.")
+                    new("Đề nghị chọn cách giao tài khoản.", "Choose how to deliver the sign-in details.")
                 )
             );
         if (rows.Count == 0)
@@ -72,8 +72,8 @@ public sealed class AccountHandOuts(
                     "rows",
                     "invalid",
                     new(
-                        $"Mỗi lần nhiều nhất {MaxRows.ToString("#,0", Vietnamese.Culture)} người.",
-                        $"At most {MaxRows:N0} people at a time."
+                        $"Mỗi lần nhiều nhất {Numbers.Of(MaxRows).Vi} người.",
+                        $"You can select up to {Numbers.Of(MaxRows).En} people at a time."
                     )
                 )
             );

@@ -29,9 +29,9 @@ internal sealed class AuditLogExport(UserQueries users) : IListExport
                 null,
                 [
                     new(language.Say("Số", "No."), 10),
-                    new(language.Say("Lúc", "At"), 17),
-                    new(language.Say("Ai làm", "By whom"), 28),
-                    new(language.Say("Việc", "What"), 90),
+                    new(language.Say("Lúc", "Time"), 17),
+                    new(language.Say("Ai làm", "User"), 28),
+                    new(language.Say("Việc", "Action"), 90),
                     new(language.Say("Lý do, mục đích", "Reason or purpose"), 50),
                 ],
                 Paged
@@ -47,7 +47,7 @@ internal sealed class AuditLogExport(UserQueries users) : IListExport
                 Title = new("Nhật ký", "Audit log"),
                 Filters = act switch
                 {
-                    _ when act == ListExporter.Act.Code => [new("danh sách đã tải về", "lists taken")],
+                    _ when act == ListExporter.Act.Code => [new("danh sách đã tải về", "exports")],
                     SignInActs.Filter => [new("đăng nhập", "sign-ins")],
                     _ => [],
                 },

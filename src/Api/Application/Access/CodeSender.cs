@@ -43,10 +43,10 @@ public sealed class CodeSender(
         {
             (true, true) => new(
                 "Đề nghị ghi địa chỉ thư hoặc số di động.",
-                "Give an e-mail address or a mobile number."
+                "Enter an email address or a mobile number."
             ),
-            (true, false) => new("Đề nghị ghi địa chỉ thư điện tử.", "Give an e-mail address."),
-            _ => new("Đề nghị ghi số di động có 10 chữ số.", "Give a mobile number of 10 digits."),
+            (true, false) => new("Đề nghị ghi địa chỉ thư điện tử.", "Enter an email address."),
+            _ => new("Đề nghị ghi số di động có 10 chữ số.", "Enter a 10-digit mobile number."),
         };
         return (null, Refusal.At("address", "invalid", hint));
     }
@@ -67,7 +67,7 @@ public sealed class CodeSender(
 #pragma warning restore CA1031
             {
                 // its message may name the address
-                log.LogError("A code could not be written: {Fault}", fault.GetType().Name);
+                log.LogError("Could not create the message for a code: {Fault}", fault.GetType().Name);
             }
         }
     }

@@ -21,13 +21,14 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
         "invalid",
         new(
             $"Mỗi người một dòng, nhiều nhất {MaxRows} dòng.",
-            $"Send one row for each person, and {MaxRows} rows at most."
+            $"Send one row per person, up to {Plural.Of(MaxRows, "row")}."
         )
     );
 
     private static readonly Text ConfirmFirst = new(
         "Tài khoản chưa được xác nhận nên chưa tự đổi được địa chỉ thư đã có. Đồng chí chọn Mở nội dung hạn chế ở Tài khoản của tôi, hoặc báo người quản trị.",
-        "An unconfirmed account cannot replace its email address. Choose Unlock restricted content under My account, or ask the administrator."
+        "You cannot change your email address until your account is confirmed. Choose Unlock restricted "
+            + "content under My account, or ask your administrator."
     );
 
     /// <summary>Saves all changes or none.</summary>
@@ -99,10 +100,10 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
     {
         var people = Array.ConvertAll(changed, change => stored[change.Person]);
         Text title = people is [var only]
-            ? new($"Ghi thư điện tử, số di động của đồng chí {only.Name}", $"Change the contact details of {only.Name}")
+            ? new($"Ghi thư điện tử, số di động của đồng chí {only.Name}", $"Change contact details for {only.Name}")
             : new(
                 $"Ghi thư điện tử, số di động của {people.Length} đồng chí",
-                $"Change the contact details of {people.Length} people"
+                $"Change contact details for {Plural.Of(people.Length, "person", "people")}"
             );
         var lines = changed.SelectMany(change => ContactWords.Lines(change, stored[change.Person].Name));
         return new(

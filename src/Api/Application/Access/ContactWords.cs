@@ -10,7 +10,7 @@ internal static class ContactWords
 
     public static readonly Text WrongPhone = new(
         "Đề nghị ghi số di động có 10 chữ số, bắt đầu bằng 0.",
-        "Give a mobile number of 10 digits that begins with 0."
+        "Enter a 10-digit mobile number starting with 0."
     );
 
     /// <summary>"0912345678"</summary>
@@ -20,12 +20,12 @@ internal static class ContactWords
     public static IEnumerable<Text> Lines(ContactChange change, string name)
     {
         if (change.Email is "")
-            yield return new($"{name}: bỏ địa chỉ thư điện tử", $"{name}: no email address any more");
+            yield return new($"{name}: bỏ địa chỉ thư điện tử", $"{name}: email address removed");
         else if (change.Email is { } email)
             yield return new($"{name}: thư điện tử mới {email}", $"{name}: new email address {email}");
 
         if (change.Phone is "")
-            yield return new($"{name}: bỏ số di động", $"{name}: no mobile number any more");
+            yield return new($"{name}: bỏ số di động", $"{name}: mobile number removed");
         else if (InNationalFormat(change.Phone) is { } phone)
             yield return new($"{name}: số di động mới {phone}", $"{name}: new mobile number {phone}");
     }

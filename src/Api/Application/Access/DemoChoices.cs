@@ -29,36 +29,39 @@ public sealed class DemoChoices(
             Roles.CellSecretary,
             new(
                 "Lập hồ sơ kết nạp, ghi kết quả họp chi bộ và lễ kết nạp.",
-                "Opens admissions, enters the cell's votes and ceremonies."
+                "Starts admission cases and records the cell's votes and ceremonies."
             )
         ),
         (
             Roles.OrganisationOfficer,
             new(
                 "Thẩm định hồ sơ của các chi bộ, yêu cầu bổ sung chỗ thiếu.",
-                "Appraises the cells' dossiers and asks for what is missing."
+                "Appraises dossiers from cells and requests anything missing."
             )
         ),
         (
             Roles.StandingDeputySecretary,
-            new("Ghi kết quả ban thường vụ xét, quyết định kết nạp.", "Enters how the standing committee decides.")
+            new("Ghi kết quả ban thường vụ xét, quyết định kết nạp.", "Records the standing committee's decisions.")
         ),
         (
             Roles.Clerk,
             new(
                 "Ra quyết định, công văn: lấy số, xem trước, in.",
-                "Issues decisions and letters: number, preview, print."
+                "Numbers, previews and prints decisions and letters."
             )
         ),
         (
             Roles.CommitteeSecretary,
-            new("Chứng nhận lý lịch khi đã đọc ý kiến của các nơi.", "Certifies a CV after reading what others said.")
+            new(
+                "Chứng nhận lý lịch khi đã đọc ý kiến của các nơi.",
+                "Certifies CVs after reviewing the comments received."
+            )
         ),
         (
             Roles.Administrator,
             new(
                 "Vẽ quy trình, cấp tài khoản, xem thư đã gửi.",
-                "Draws procedures, gives out accounts, reads the mails sent."
+                "Designs procedures, creates accounts and checks sent emails."
             )
         ),
     ];

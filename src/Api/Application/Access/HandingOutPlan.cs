@@ -68,9 +68,8 @@ internal sealed class HandingOutPlan(
             return new(
                 "no-address",
                 $"Có {withoutEmail} người không có thư điện tử; chọn phiếu in cho những người này.",
-                withoutEmail == 1
-                    ? "One person has no e-mail address; choose a slip for him."
-                    : $"{withoutEmail} people have no e-mail address; choose slips for them."
+                $"{Plural.Of(withoutEmail, "person has", "people have")} no email address. Choose printed "
+                    + "slips for them."
             );
         foreach (var row in rows.DistinctBy(row => (row.Person, row.Role, row.Organisation)))
         {
@@ -126,7 +125,7 @@ internal sealed class HandingOutPlan(
             return Refusal.At(
                 "from",
                 "invalid",
-                new("Đề nghị ghi hôm nay hoặc một ngày đã qua.", "Enter today or an earlier day.")
+                new("Đề nghị ghi hôm nay hoặc một ngày đã qua.", "Enter today's date or an earlier one.")
             );
         var (name, state, _) = known.People[row.Person];
         return PostRules.FaultOf(directory, row, name, state, today)
@@ -214,7 +213,10 @@ internal sealed class HandingOutPlan(
         if (Accounts.Count > 0 && way != HandOutMethods.Paper)
             changes.Reroute(
                 Accounts.Select(handedOut => handedOut.Person),
-                new($"{Accounts.Count} đồng chí đã có tài khoản.", $"{Accounts.Count} people have an account now.")
+                new(
+                    $"{Accounts.Count} đồng chí đã có tài khoản.",
+                    $"{Plural.Of(Accounts.Count, "person now has", "people now have")} an account."
+                )
             );
     }
 }

@@ -18,10 +18,14 @@ internal static class Passwords
         if (password.Length < Shortest)
             return new(
                 $"Mật khẩu cần ít nhất {Shortest} ký tự: càng dài càng khó đoán. Một câu ngắn dễ nhớ là tốt.",
-                $"A password has at least {Shortest} characters: the longer, the harder to guess. A short sentence is good."
+                $"Use at least {Shortest} characters. Longer passwords are harder to guess, so a short "
+                    + "sentence works well."
             );
         if (password.Length > Longest)
-            return new($"Mật khẩu dài nhất {Longest} ký tự.", $"A password has at most {Longest} characters.");
+            return new(
+                $"Mật khẩu dài nhất {Longest} ký tự.",
+                $"The password cannot be longer than {Longest} characters."
+            );
         if (password.Distinct().Count() < 5)
             return new(
                 "Mật khẩu lặp lại vài ký tự nên dễ đoán.",
@@ -32,12 +36,12 @@ internal static class Passwords
         if (letters.Length > 0 && HasOnlyCommonWords(letters))
             return new(
                 "Mật khẩu là một từ hay dùng, thêm số hoặc ký hiệu vẫn dễ đoán.",
-                "The password is a common word; figures and signs around it do not help."
+                "This password is a common word, which is easy to guess even with numbers or symbols added."
             );
         if (letters.Length < 3 && IsDigitSequence(password))
             return new(
                 "Mật khẩu là một dãy số liền nhau nên dễ đoán.",
-                "The password is a row of figures and easy to guess."
+                "This password is a sequence of digits and is easy to guess."
             );
         var ownNames = new[]
         {

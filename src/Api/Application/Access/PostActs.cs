@@ -19,12 +19,12 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
         foreach (var other in context.Directory.PostAt(Organisation, Role, From).Take(3))
             context.Warn(
                 $"Đồng chí {other.Name} đang giữ chức danh này; cả hai sẽ cùng nhận việc.",
-                $"{other.Name} holds this post; both will get its work."
+                $"{other.Name} already holds this post. Both people will receive its tasks."
             );
         if (context.Account is not { Enabled: true })
             context.Warn(
                 "Đồng chí này chưa có tài khoản đang mở, chưa tự xử lý việc được.",
-                "This person has no enabled account and cannot act yet."
+                "This person has no active account, so they cannot work on tasks yet."
             );
         await context.Changes.AssignPostAsync(Person, context.Name, Role, Organisation, From);
         context.Entry = new(Role: Role, Organisation: Organisation, First: From);
@@ -42,18 +42,18 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
         if (context.Directory.AllPostsOf(Person).FirstOrDefault(post => post.Id == Position) is not { } post)
             return Refusals.NotFound;
         if (post.To is { } lastDate && lastDate < context.Today)
-            return new("already-ended", "Chức danh này đã kết thúc.", "This post has ended already.");
+            return new("already-ended", "Chức danh này đã kết thúc.", "This post has already ended.");
         if (To == default)
             return Invalid(
                 "to",
                 "Đề nghị nhập ngày cuối cùng giữ chức danh, ví dụ 05/02/2026.",
-                "Give the last day, e.g. 05/02/2026."
+                "Enter the end date, such as 05/02/2026."
             );
         if (To < post.From.AddDays(-1))
             return Invalid(
                 "to",
                 $"Chức danh bắt đầu từ {post.From.Print()}; ngày cuối không ở trước đó.",
-                $"The post begins on {post.From.Print()}; it cannot end before."
+                $"The post starts on {post.From.Print()} and cannot end before then."
             );
         if (
             post.Role == Roles.Administrator
@@ -64,7 +64,7 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
         )
             return LastAdministrator;
         if (To < post.From)
-            context.Warn("Chức danh chưa bắt đầu sẽ được hủy.", "The post has not begun and will be taken back.");
+            context.Warn("Chức danh chưa bắt đầu sẽ được hủy.", "The post has not started yet and will be cancelled.");
         else
             context.WarnOfPast(To.AddDays(1));
         context.Changes.End(post, To);

@@ -28,8 +28,8 @@ internal sealed class PostExport(PostQueries posts) : IListExport
                 [
                     new(language.Say("Chức danh", "Post"), 30),
                     new(language.Say("Tổ chức", "Organisation"), 44),
-                    new(language.Say("Người giữ", "Holder"), 30),
-                    new(language.Say("Tên đăng nhập", "User name"), 18),
+                    new(language.Say("Người giữ", "Held by"), 30),
+                    new(language.Say("Tên đăng nhập", "Username"), 18),
                     new(language.Say("Tài khoản", "Account"), 24),
                 ],
                 Paged
@@ -54,8 +54,8 @@ internal sealed class PostExport(PostQueries posts) : IListExport
             {
                 Filters = query.State switch
                 {
-                    PostQueries.Open => [new("chưa có người hoặc tài khoản", "without holder or account")],
-                    PostQueries.Waiting => [new("chưa đặt mật khẩu", "password not chosen yet")],
+                    PostQueries.Open => [new("chưa có người hoặc tài khoản", "vacant or without an account")],
+                    PostQueries.Waiting => [new("chưa đặt mật khẩu", "password not set")],
                     _ => [],
                 },
             }

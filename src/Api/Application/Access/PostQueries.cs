@@ -244,9 +244,9 @@ public sealed class PostQueries(
         {
             "none" => context.Say("Chưa có tài khoản", "No account"),
             Unconfirmed => context.Say("Chưa xác nhận", "Unconfirmed"),
-            "paper" => context.Say("Không dùng máy", "On paper"),
+            "paper" => context.Say("Không dùng máy", "Works on paper"),
             "disabled" => context.Say("Đã khóa", "Disabled"),
-            "one-time" => context.Say("Chưa đặt mật khẩu", "Password not chosen yet"),
+            "one-time" => context.Say("Chưa đặt mật khẩu", "Password not set"),
             _ => context.Say("Đang dùng", "Enabled"),
         };
 }

@@ -21,32 +21,33 @@ internal static class PostRules
         if (directory.Find(post.Organisation) is not { } organisation)
             return Invalid("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         if (from == default)
-            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.");
+            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
         if (!organisation.Exists(from))
             return Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này.",
-                $"{organisation.NameEn} does not exist on that day."
+                $"{organisation.NameEn} is not active on that date."
             );
         var type = directory.TypeAt(post.Organisation, from);
         if (!directory.Roles.At(type).Contains(post.Role))
             return Invalid(
                 "role",
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
-                $"There is no {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} at a {OrganisationTypes.LabelOf(type).En.ToLowerInvariant()}."
+                $"The post of {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} does not exist in "
+                    + $"this type of organisation ({OrganisationTypes.LabelOf(type).En.ToLowerInvariant()})."
             );
         if (MemberStates.HasLeft(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var visibleState)
             return new(
                 "not-a-member",
                 $"{MemberStates.NameOf(visibleState)}: không giao chức danh được.",
-                $"{MemberStates.LabelOf(visibleState).En}: no post can be given."
+                $"{MemberStates.LabelOf(visibleState).En}: this person cannot be assigned a post."
             );
         return directory
             .AllPostsOf(post.Person)
             .Any(held =>
                 held.Role == post.Role && held.Organisation == post.Organisation && (held.To is null || held.To >= from)
             )
-            ? Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} holds this post already.")
+            ? Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} already holds this post.")
             : null;
     }
 

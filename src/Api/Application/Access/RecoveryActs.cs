@@ -46,13 +46,14 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
     public static readonly Refusal WrongCode = Invalid(
         "code",
         "Tên đăng nhập và mã này không khớp với tài khoản nào đang chờ xác nhận. Đề nghị hỏi lại chủ tài khoản.",
-        "No account waits with this user name and code. Ask its owner again."
+        "No account awaiting confirmation matches this username and code. Check them with the account owner."
     );
 
     private static readonly Refusal NotAConfirmer = new(
         Refusal.NotAllowed.Code,
         "Đồng chí đã thấy mật khẩu hoặc không phụ trách tài khoản này, nên không xác nhận được. Màn hình của chủ tài khoản ghi tên người xác nhận.",
-        "You have seen this account's password, or are not in charge of it. Its owner's screen says who can confirm it."
+        "You cannot confirm this account, because you have seen its password or are not responsible for it. "
+            + "The owner's screen shows who can confirm it."
     );
 
     public override string Name => UserAudit.AccountConfirmed.Code;

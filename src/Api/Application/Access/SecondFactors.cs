@@ -31,12 +31,12 @@ public sealed class SecondFactors(
     public static readonly Refusal WrongCode = new(
         "wrong-code",
         "Mã không đúng hoặc đã dùng rồi. Đề nghị nhập mã mới.",
-        "The code is wrong or was used already. Enter a new one."
+        "The code is incorrect or has already been used. Enter a new one."
     );
     private static readonly Refusal Required = new(
         "second-factor-required",
         "Chức danh của đồng chí bắt buộc có xác thực hai bước.",
-        "Your post requires a second factor."
+        "Your post requires two-step verification."
     );
     private static readonly Refusal ChangedMeanwhile = new(
         "changed-meanwhile",

@@ -83,7 +83,7 @@ public sealed class Sessions(
     {
         var isDue = session.Kind != SessionKind.Token && Since(session.SeenAt) >= TouchInterval;
         if (isDue && !await store.TryTouchAsync(session.Id, clock.Real))
-            log.LogWarning("A session was not prolonged: the database refuses to write.");
+            log.LogWarning("Could not extend a session: the database is not accepting writes.");
     }
 
     private TimeSpan Since(Instant instant) =>

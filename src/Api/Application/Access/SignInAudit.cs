@@ -12,36 +12,36 @@ public static class SignInAudit
 
     public static readonly AuditAct Failed = Act(SignInActs.Failed, account =>
         account is null
-            ? new("Từ chối một tên đăng nhập không có trong hệ thống", "Refused an unknown user name")
-            : new($"Từ chối đăng nhập tài khoản {account}", $"Refused a sign-in as {account}")
+            ? new("Từ chối một tên đăng nhập không có trong hệ thống", "Failed sign-in with an unknown username")
+            : new($"Từ chối đăng nhập tài khoản {account}", $"Failed sign-in as {account}")
     );
 
     public static readonly AuditAct CodeFailed = Act(SignInActs.CodeFailed, account =>
         new(
             $"Từ chối đăng nhập tài khoản {account}: đúng mật khẩu, sai mã xác thực",
-            $"Refused a sign-in as {account}: the password was right, the code was wrong"
+            $"Failed sign-in as {account}: correct password, incorrect code"
         )
     );
 
     public static readonly AuditAct LockedOut = Act(SignInActs.LockedOut, account =>
         account is null
-            ? new("Tạm chặn một tên đăng nhập không có trong hệ thống", "Locked out an unknown user name")
+            ? new("Tạm chặn một tên đăng nhập không có trong hệ thống", "Locked out an unknown username")
             : new(
                 $"Tạm chặn đăng nhập tài khoản {account} vì nhập sai nhiều lần",
-                $"Locked out sign-ins as {account} after many failures"
+                $"Locked out {account} after too many failed sign-ins"
             )
     );
 
     public static readonly AuditAct FactorSet = Act(SignInActs.FactorSet, account =>
-        new($"Cài xác thực hai bước cho tài khoản {account}", $"Set up the second factor of {account}")
+        new($"Cài xác thực hai bước cho tài khoản {account}", $"Set up two-step verification for {account}")
     );
 
     public static readonly AuditAct FactorRemoved = Act(SignInActs.FactorRemoved, account =>
-        new($"Tắt xác thực hai bước của tài khoản {account}", $"Removed the second factor of {account}")
+        new($"Tắt xác thực hai bước của tài khoản {account}", $"Turned off two-step verification for {account}")
     );
 
     public static readonly AuditAct RecoveryCodeUsed = Act(SignInActs.RecoveryCodeUsed, account =>
-        new($"Dùng một mã dự phòng của tài khoản {account}", $"Used a recovery code of {account}")
+        new($"Dùng một mã dự phòng của tài khoản {account}", $"Used a recovery code for {account}")
     );
 
     /// <summary>"Chrome, Windows, 10.0.0.7"</summary>

@@ -11,12 +11,12 @@ internal static class UserAccess
 {
     private static readonly Text PasswordToApprover = new(
         "Mật khẩu dùng một lần chỉ hiện cho người duyệt; người duyệt chuyển tận tay cho chủ tài khoản.",
-        "Only the approver sees the one-time password, and hands it to the owner of the account."
+        "Only the approver sees the one-time password. They give it to the account owner in person."
     );
 
     private static readonly Text MayPassToRequester = new(
         "Người đề nghị giữ chức danh có thể nhận thay việc của đồng chí này.",
-        "The person who asks holds a post to which this person's work may pass."
+        "The requester holds a post that could receive this person's tasks."
     );
 
     public static bool IsOwnGrant(UserAct act, AccessGuard guard) =>
@@ -37,7 +37,7 @@ internal static class UserAccess
         {
             GivePost given when isOwn || guard.Posts.Contains(given.Role) => Change(
                 $"Giao chức danh cho đồng chí {name}",
-                $"Give a post to {name}",
+                $"Assign a post to {name}",
                 guard.NameOfPost(given.Role, given.Organisation),
                 RequestLines.From(given.From)
             ) with
@@ -54,32 +54,32 @@ internal static class UserAccess
             ),
             GiveOneTimePassword => Change(
                 $"Cấp lại mật khẩu cho đồng chí {name}",
-                $"Give a new password to {name}",
+                $"Reset the password for {name}",
                 PostOrCell(),
                 PasswordToApprover
             ),
             EnableAccount enabled => Change(
                 $"Mở lại tài khoản của đồng chí {name}",
-                $"Enable the account of {name}",
+                $"Enable {name}'s account",
                 PostOrCell(),
                 RequestLines.Because(enabled.Reason)
             ),
             LinkSubject { Sub: not null } link => Change(
                 $"Gắn tài khoản của đồng chí {name} với tài khoản cơ quan",
-                $"Link the account of {name} to an office account",
+                $"Link {name}'s account to an office account",
                 PostOrCell(),
                 new($"{link.Sub} ({link.Issuer})")
             ),
             DisableAccount disabled when MayInheritTasks(guard, place) => Change(
                 $"Khóa tài khoản của đồng chí {name}",
-                $"Disable the account of {name}",
+                $"Disable {name}'s account",
                 PostOrCell(),
                 RequestLines.Because(disabled.Reason),
                 MayPassToRequester
             ),
             NoteAbsence absence when MayInheritTasks(guard, place) => Change(
                 $"Ghi đồng chí {name} vắng mặt",
-                $"Note that {name} is away",
+                $"Record an absence for {name}",
                 PostOrCell(),
                 RequestLines.From(absence.From),
                 RequestLines.Until(absence.To),
@@ -103,11 +103,11 @@ internal static class UserAccess
                 return null;
             Text[] lines = [guard.NameOfPost(post.Role, post.Organisation), RequestLines.Until(ended.To)];
             if (ended.To > post.To)
-                return Change($"Kéo dài chức danh của đồng chí {name}", $"Extend a post of {name}", lines);
+                return Change($"Kéo dài chức danh của đồng chí {name}", $"Extend a post held by {name}", lines);
             return !isOwn && MayInheritTasks(guard, post.Organisation)
                 ? Change(
                     $"Kết thúc chức danh của đồng chí {name}",
-                    $"End a post of {name}",
+                    $"End a post held by {name}",
                     [.. lines, MayPassToRequester]
                 )
                 : null;
@@ -137,7 +137,7 @@ internal static class UserAccess
         return new(
             new(
                 $"Giao chức danh, tài khoản cho {people.Length} đồng chí",
-                $"Give posts and accounts to {people.Length} people"
+                $"Assign posts and accounts to {Plural.Of(people.Length, "person", "people")}"
             ),
             [
                 .. posts.Select(given => PostLine(given.Post, given.Name)),
@@ -167,7 +167,7 @@ internal static class UserAccess
             {
                 HandOutMethods.Mail => new(
                     $"gửi mật khẩu đến {account.Email}",
-                    $"the password goes to {account.Email}"
+                    $"the password is sent to {account.Email}"
                 ),
                 HandOutMethods.Slip => new("người duyệt in phiếu mật khẩu", "the approver prints the password"),
                 HandOutMethods.Paper => new("không dùng máy", "works on paper"),

@@ -27,7 +27,7 @@ public abstract record UserAct(PersonId Person)
     private protected static readonly Refusal LastAdministrator = new(
         "last-administrator",
         "Đây là người quản trị cuối cùng. Đề nghị giao chức danh quản trị cho người khác trước.",
-        "This is the last administrator. Give the post to somebody else first."
+        "This is the only administrator. Assign the post to someone else first."
     );
 
     /// <summary>The act's name in the audit log. It must never change.</summary>

@@ -49,7 +49,8 @@ internal sealed class UserActContext(
         var day = from.Print();
         Warn(
             $"Ngày {day} đã qua. Việc đã làm từ ngày đó giữ nguyên; việc đang mở theo người mới từ hôm nay.",
-            $"{day} is past. What was done since stays as it is; open work follows from today on."
+            $"{day} is in the past. Tasks completed since then are not affected, and open tasks are "
+                + "reassigned from today."
         );
     }
 
@@ -85,7 +86,7 @@ internal sealed class UserActContext(
         {
             Warn(
                 "Xác thực hai bước của tài khoản này cũng bị tắt.",
-                "The second factor of this account is removed too."
+                "Two-step verification will also be turned off for this account."
             );
             changes.Log(SignInAudit.FactorRemoved, new(person, name, stored.UserName));
         }

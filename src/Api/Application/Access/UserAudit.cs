@@ -16,35 +16,35 @@ internal static class UserAudit
     internal static readonly AuditAct AccountDisabled = new("account-disabled", (row, _) =>
         new(
             $"Khóa tài khoản {row.UserName} của đồng chí {row.PersonName}.",
-            $"Disabled the account {row.UserName} of {row.PersonName}."
+            $"Disabled the account {row.UserName} ({row.PersonName})."
         )
     );
 
     internal static readonly AuditAct AccountEnabled = new("account-enabled", (row, _) =>
         new(
             $"Mở lại tài khoản {row.UserName} của đồng chí {row.PersonName}.",
-            $"Enabled the account {row.UserName} of {row.PersonName} again."
+            $"Re-enabled the account {row.UserName} ({row.PersonName})."
         )
     );
 
     internal static readonly AuditAct OneTimePasswordGiven = new("one-time-password-given", (row, _) =>
         new(
             $"Cấp mật khẩu một lần cho tài khoản {row.UserName} của đồng chí {row.PersonName}.",
-            $"Gave a one-time password to the account {row.UserName} of {row.PersonName}."
+            $"Issued a one-time password for the account {row.UserName} ({row.PersonName})."
         )
     );
 
     internal static readonly AuditAct SubjectUnlinked = new("subject-unlinked", (row, _) =>
         new(
             $"Bỏ gắn tài khoản {row.UserName} của đồng chí {row.PersonName} với hệ thống đăng nhập.",
-            $"Unlinked the account {row.UserName} of {row.PersonName} from the identity provider."
+            $"Unlinked the account {row.UserName} ({row.PersonName}) from the identity provider."
         )
     );
 
     internal static readonly AuditAct SubjectLinked = new("subject-linked", (row, _) =>
         new(
             $"Gắn tài khoản {row.UserName} của đồng chí {row.PersonName} với {row.OtherName} ({row.Reason}).",
-            $"Linked the account {row.UserName} of {row.PersonName} to {row.OtherName} ({row.Reason})."
+            $"Linked the account {row.UserName} ({row.PersonName}) to {row.OtherName} ({row.Reason})."
         )
     )
     {
@@ -52,17 +52,17 @@ internal static class UserAudit
     };
 
     internal static readonly AuditAct PasswordChanged = new("password-changed", (row, _) =>
-        new($"Đồng chí {row.PersonName} đổi mật khẩu.", $"{row.PersonName} changed the password.")
+        new($"Đồng chí {row.PersonName} đổi mật khẩu.", $"{row.PersonName} changed their password.")
     );
 
     internal static readonly AuditAct SignedOutEverywhere = new("signed-out-everywhere", (row, _) =>
-        new($"Đồng chí {row.PersonName} đăng xuất ở mọi nơi.", $"{row.PersonName} signed out everywhere.")
+        new($"Đồng chí {row.PersonName} đăng xuất ở mọi nơi.", $"{row.PersonName} signed out on all devices.")
     );
 
     internal static readonly AuditAct PostGiven = new("post-given", (row, words) =>
         new(
             $"Giao cho đồng chí {row.PersonName} chức danh {words.Post} từ {words.From}.",
-            $"Gave {row.PersonName} the post of {words.Post} from {words.From}."
+            $"Assigned {row.PersonName} to the post of {words.Post} from {words.From}."
         )
     );
 
@@ -70,18 +70,19 @@ internal static class UserAudit
         row.LastDay < row.FirstDay
             ? new(
                 $"Hủy chức danh {words.Post} chưa bắt đầu của đồng chí {row.PersonName}.",
-                $"Took back the post of {words.Post} of {row.PersonName} before it began."
+                $"Cancelled {row.PersonName}'s post as {words.Post} before it started."
             )
             : new(
                 $"Kết thúc chức danh {words.Post} của đồng chí {row.PersonName}, ngày cuối {words.To}.",
-                $"Ended the post of {words.Post} of {row.PersonName}; its last day is {words.To}."
+                $"Ended {row.PersonName}'s post as {words.Post}, with an end date of {words.To}."
             )
     );
 
     internal static readonly AuditAct AbsenceNoted = new("absence-noted", (row, words) =>
         new(
             $"Ghi đồng chí {row.PersonName} vắng mặt từ {words.From} đến {words.To}{(row.OtherName is { } other ? $", đồng chí {other} làm thay" : ", không có người làm thay")}.",
-            $"Noted that {row.PersonName} is away from {words.From} to {words.To}{(row.OtherName is { } substitute ? $"; {substitute} stands in" : " without a substitute")}."
+            $"Recorded that {row.PersonName} is away from {words.From} to "
+                + $"{words.To}{(row.OtherName is { } substitute ? $"; {substitute} is the substitute" : " without a substitute")}."
         )
     );
 
@@ -89,37 +90,37 @@ internal static class UserAudit
         row.LastDay < row.FirstDay
             ? new(
                 $"Hủy lần vắng mặt từ {words.From} của đồng chí {row.PersonName}.",
-                $"Took back the absence of {row.PersonName} from {words.From}."
+                $"Cancelled {row.PersonName}'s absence starting on {words.From}."
             )
             : new(
                 $"Rút ngắn lần vắng mặt từ {words.From} của đồng chí {row.PersonName}, ngày cuối {words.To}.",
-                $"Shortened the absence of {row.PersonName} from {words.From} to {words.To}."
+                $"Shortened {row.PersonName}'s absence, which now runs from {words.From} to {words.To}."
             )
     );
 
     internal static readonly AuditAct RecoveryAddressSet = new("recovery-address-set", (row, _) =>
         new(
             $"Đồng chí {row.PersonName} ghi nơi nhận mã khi quên mật khẩu.",
-            $"{row.PersonName} said where the code for a forgotten password goes."
+            $"{row.PersonName} set an address for password recovery."
         )
     );
 
     internal static readonly AuditAct RecoveryAddressRemoved = new("recovery-address-removed", (row, _) =>
         new(
             $"Đồng chí {row.PersonName} bỏ nơi nhận mã khi quên mật khẩu.",
-            $"{row.PersonName} removed the address for a forgotten password."
+            $"{row.PersonName} removed their address for password recovery."
         )
     );
 
     internal static readonly AuditAct PasswordRecovered = new("password-recovered", (row, _) =>
         new(
             $"Đồng chí {row.PersonName} đặt lại mật khẩu bằng mã gửi đến địa chỉ của mình.",
-            $"{row.PersonName} replaced a forgotten password with a code."
+            $"{row.PersonName} used a code to reset their password."
         )
     );
 
     internal static readonly AuditAct AccountConfirmed = new("account-confirmed", (row, _) =>
-        new($"Xác nhận tài khoản của đồng chí {row.PersonName}.", $"Confirmed the account of {row.PersonName}.")
+        new($"Xác nhận tài khoản của đồng chí {row.PersonName}.", $"Confirmed {row.PersonName}'s account.")
     );
 
     internal static readonly AuditAct AdministratorCreated = new("administrator-created", (row, _) =>
@@ -133,37 +134,37 @@ internal static class UserAudit
         row.OtherName is HandOutMethods.Paper
             ? new(
                 $"Ghi đồng chí {row.PersonName}, {words.Post}, không dùng máy.",
-                $"Noted that {row.PersonName}, {words.Post}, works on paper."
+                $"Recorded that {row.PersonName}, {words.Post}, works on paper."
             )
             : new(
                 $"Giao tài khoản {row.UserName} cho đồng chí {row.PersonName}, {words.Post}: {HandOutMethodOf(row).Vi}.",
-                $"Handed out the account {row.UserName} to {row.PersonName}, {words.Post}: {HandOutMethodOf(row).En}."
+                $"Issued the account {row.UserName} to {row.PersonName}, {words.Post}: {HandOutMethodOf(row).En}."
             )
     );
 
     internal static readonly AuditAct EmailSet = new("email-set", (row, _) =>
         row.Detail is null
-            ? new($"Bỏ thư điện tử của đồng chí {row.PersonName}.", $"Removed the email address of {row.PersonName}.")
+            ? new($"Bỏ thư điện tử của đồng chí {row.PersonName}.", $"Removed {row.PersonName}'s email address.")
             : new(
                 $"Ghi thư điện tử của đồng chí {row.PersonName}: {row.Detail}.",
-                $"Set the email address of {row.PersonName} to {row.Detail}."
+                $"Set {row.PersonName}'s email address to {row.Detail}."
             )
     );
 
     internal static readonly AuditAct PhoneSet = new("phone-set", (row, _) =>
         row.Detail is null
-            ? new($"Bỏ số di động của đồng chí {row.PersonName}.", $"Removed the mobile number of {row.PersonName}.")
+            ? new($"Bỏ số di động của đồng chí {row.PersonName}.", $"Removed {row.PersonName}'s mobile number.")
             : new(
                 $"Ghi số di động của đồng chí {row.PersonName}, số cuối {row.Detail}.",
-                $"Set the mobile number of {row.PersonName}, which ends in {row.Detail}."
+                $"Set {row.PersonName}'s mobile number (ending in {row.Detail})."
             )
     );
 
     private static Text HandOutMethodOf(AuditLogRow row) =>
         row.OtherName switch
         {
-            HandOutMethods.Mail => new("gửi thư", "by mail"),
+            HandOutMethods.Mail => new("gửi thư", "by email"),
             HandOutMethods.Provider => new("đăng nhập của cơ quan", "office sign-in"),
-            _ => new("phiếu in", "on a slip"),
+            _ => new("phiếu in", "printed slip"),
         };
 }

@@ -66,7 +66,8 @@ public sealed class UserCommands(
                         new(
                             "administrator-exists",
                             "Đã có người quản trị; người quản trị tạo tài khoản cho người khác ở mục Người dùng. Không đăng nhập được nữa thì chạy reset-administrator.",
-                            "There is an administrator already, who creates further accounts on the page Users. If he cannot sign in any more, run reset-administrator."
+                            "An administrator already exists and can create more accounts on the Users page. "
+                                + "If they can no longer sign in, run reset-administrator."
                         )
                     );
             if (await changes.AccountAsync(wanted) is not null)
@@ -76,7 +77,7 @@ public sealed class UserCommands(
                         "invalid",
                         new(
                             $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
-                            $"The user name {wanted} is taken. Choose another."
+                            $"The username {wanted} is already taken. Choose another."
                         )
                     )
                 );
@@ -132,7 +133,7 @@ public sealed class UserCommands(
                 : new(
                     "which-administrator",
                     $"Đề nghị nêu người quản trị bằng --user-name: {names}.",
-                    $"Name the administrator with --user-name: {names}."
+                    $"Specify the administrator with --user-name: {names}."
                 )
         );
     }

@@ -125,7 +125,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                 .. items.Select(row => new AuditLogEntryView(
                     row.Number,
                     row.At.InVietnam,
-                    row.By is null ? context.Say("Máy chủ", "The server") : row.ByName,
+                    row.By is null ? context.Say("Máy chủ", "Server") : row.ByName,
                     row.Act,
                     row.Person.Value,
                     context.Say(AuditActs.Of(row.Act).Sentence(row, new(row, context, referenceData.Current))),

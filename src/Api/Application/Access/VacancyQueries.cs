@@ -14,7 +14,7 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
 {
     private const int MaxExamples = 3;
 
-    private static readonly Text Above = new(" cấp trên", " above");
+    private static readonly Text Above = new(" cấp trên", " at the level above");
 
     private sealed record CacheKey(long Version, DateOnly Day);
 

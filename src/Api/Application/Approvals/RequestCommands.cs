@@ -25,17 +25,17 @@ public sealed class RequestCommands(
     private static readonly Refusal AlreadyAnswered = new(
         "already-done",
         "Đề nghị này đã được trả lời hoặc đã rút lại.",
-        "This request was answered or withdrawn already."
+        "This request has already been answered or withdrawn."
     );
     private static readonly Refusal HasApprover = new(
         "has-approver",
         "Vẫn có người duyệt được đề nghị này trên trang Duyệt quyền.",
-        "Somebody can still answer this request on the page Approvals."
+        "An approver can still answer this request on the Approvals page."
     );
     private static readonly Refusal RequesterLostPermission = new(
         "changed-meanwhile",
         "Người đề nghị không còn quyền làm việc này. Đồng chí chọn Không đồng ý.",
-        "The person who asked may no longer do this. Decline the request."
+        "The requester no longer has permission to do this. Decline the request."
     );
 
     public async Task<ApprovalResult> ApproveAsync(Viewer viewer, int number)
@@ -67,7 +67,10 @@ public sealed class RequestCommands(
             return Refusal.At(
                 "reason",
                 "too-long",
-                new($"Lý do dài tối đa {LongestReason} ký tự.", $"A reason has at most {LongestReason} characters.")
+                new(
+                    $"Lý do dài tối đa {LongestReason} ký tự.",
+                    $"The reason cannot be longer than {LongestReason} characters."
+                )
             );
         return await CloseAsync(request with { State = AccessRequest.Declined, Reason = reason.Trim() }, viewer);
     }

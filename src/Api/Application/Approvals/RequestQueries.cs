@@ -112,7 +112,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
             MayWithdraw = isWaiting && request.By == viewer.Person,
             AnsweredAt = request.AnsweredAt?.InVietnam,
             AnsweredBy = request.AnsweredByName is ""
-                ? context.Say("Người vận hành máy chủ", "The server's operator")
+                ? context.Say("Người vận hành máy chủ", "Server operator")
                 : request.AnsweredByName,
             Reason = request.Reason,
         };

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Auditing;
 internal static class RegisterAudit
 {
     internal static readonly AuditAct RegisterImported = new("register-imported", (row, _) =>
-        new($"Nhập vào sổ từ tệp, đợt {row.OtherName}.", $"Imported a file into the register, number {row.OtherName}.")
+        new($"Nhập vào sổ từ tệp, đợt {row.OtherName}.", $"Imported a file into the register (import {row.OtherName}).")
     )
     {
         Title = new("Nhập từ tệp", "Imported from a file"),
@@ -37,16 +37,16 @@ internal static class RegisterAudit
         Act("member-changed", new("Ghi thay đổi", "Changed")),
         Act("organisation-changed", new("Ghi thay đổi", "Changed")),
         Act("member-moved", new("Chuyển sinh hoạt", "Moved to another cell")),
-        Act("member-recognised", new("Ghi công nhận chính thức", "Recognised")),
+        Act("member-recognised", new("Ghi công nhận chính thức", "Recognised as a full member")),
         Act("membership-ended", new("Đưa ra khỏi danh sách", "Membership ended")),
-        Act("death-noted", new("Ghi từ trần", "Death noted")),
+        Act("death-noted", new("Ghi từ trần", "Death recorded")),
         Act("member-act-undone", new("Hủy việc ghi nhầm", "Undone")),
-        Act("member-act-redated", new("Sửa ngày", "Day corrected")),
-        Act("member-removed", new("Bỏ mục ghi nhầm", "Removed as a mistake")),
-        Act("members-joined", new("Gộp vào mục khác", "Joined to another entry")),
+        Act("member-act-redated", new("Sửa ngày", "Date corrected")),
+        Act("member-removed", new("Bỏ mục ghi nhầm", "Removed (entered in error)")),
+        Act("members-joined", new("Gộp vào mục khác", "Merged with another entry")),
         Act("organisation-restored", new("Khôi phục tổ chức", "Organisation restored")),
         Act("organisation-founded", new("Thêm tổ chức", "Organisation added")),
-        Act("organisation-moved", new("Chuyển cấp trên", "Moved in the tree")),
+        Act("organisation-moved", new("Chuyển cấp trên", "Parent organisation changed")),
         Act("organisation-merged", new("Sáp nhập", "Merged")),
         Act("organisation-dissolved", new("Giải thể", "Dissolved")),
     ];
@@ -55,7 +55,7 @@ internal static class RegisterAudit
         {
             var context = words.Context;
             var since = row.FirstDay is null ? "" : context.Say($", từ {words.From}", $", from {words.From}");
-            var basis = row.OtherName is { } paper ? context.Say($", theo {paper}", $", by {paper}") : "";
+            var basis = row.OtherName is { } paper ? context.Say($", theo {paper}", $", under {paper}") : "";
             var details = $"{row.PersonName}{since}{basis}. {row.Detail}".TrimEnd();
             return new($"{title.Vi}: {details}", $"{title.En}: {details}");
         }) { Title = title, ChangesRegister = true };

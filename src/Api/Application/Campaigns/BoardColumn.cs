@@ -22,7 +22,7 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
         BoardColumn[] done =
         [
             new(name, null, SubCaseFilter.Done, counts => counts.Done),
-            new(new Text("Tỷ lệ", "Share").In(language), null, null, counts => counts.Done),
+            new(new Text("Tỷ lệ", "Percentage").In(language), null, null, counts => counts.Done),
         ];
         var columns = new List<BoardColumn>();
         foreach (var (index, milestone) in board.Milestones.Index())

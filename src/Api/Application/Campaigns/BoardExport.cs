@@ -16,7 +16,7 @@ public sealed class BoardExport(CampaignQueries campaigns, CampaignCaseExport ca
 
     public string Id => Campaign;
     public Text RowNoun { get; } = new("đơn vị", "units");
-    public Text Name { get; } = new("bảng theo dõi đợt công tác", "board of a campaign");
+    public Text Name { get; } = new("bảng theo dõi đợt công tác", "campaign progress table");
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -39,7 +39,7 @@ public sealed class BoardExport(CampaignQueries campaigns, CampaignCaseExport ca
                     column.Show is null ? $"{column.Name} (%)" : column.Name,
                     NarrowColumn
                 )),
-                new(language.Say("Quá hạn", "Late"), NarrowColumn),
+                new(language.Say("Quá hạn", "Overdue"), NarrowColumn),
                 .. board.Structure.Select(column => new SheetColumn(
                     column.IsOfPeople ? $"{column.Name} ({language.Say("người", "people")})" : column.Name,
                     NarrowColumn

@@ -12,7 +12,7 @@ public sealed class CampaignCaseExport(CampaignQueries campaigns) : IListExport
 
     public string Id => "campaign-cases";
     public Text RowNoun { get; } = new("trường hợp", "cases");
-    public Text Name { get; } = new("danh sách trong đợt công tác", "list of a campaign");
+    public Text Name { get; } = new("danh sách trong đợt công tác", "campaign case list");
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -34,8 +34,8 @@ public sealed class CampaignCaseExport(CampaignQueries campaigns) : IListExport
                     : Array.Empty<SheetColumn>(),
                 .. board.Table.Select(column => new SheetColumn(column.Name)),
                 new(language.Say("Đang ở bước", "Step"), WideColumn),
-                new(language.Say("Người giữ", "With"), 28),
-                new(language.Say("Tình trạng", "State"), WideColumn),
+                new(language.Say("Người giữ", "Assignee"), 28),
+                new(language.Say("Tình trạng", "Status"), WideColumn),
                 new(language.Say("Số hồ sơ", "Case"), 16),
             ],
             Paged

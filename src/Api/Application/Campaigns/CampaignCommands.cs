@@ -59,7 +59,7 @@ public sealed class CampaignCommands(
         if (!visible.IsManager)
             return Refusal.NotAllowed;
         if (to is not { } day)
-            return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new day."));
+            return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new date."));
         var actor = new Actor(
             viewer.Person,
             viewer.Name,

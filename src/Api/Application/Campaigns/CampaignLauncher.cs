@@ -268,7 +268,7 @@ public sealed class CampaignLauncher(
                 is RunResult.Refused refused
             )
                 log.LogWarning(
-                    "Case {Case} is no longer meant by its campaign and could not be ended: {Reason}",
+                    "Case {Case} is no longer in its campaign's scope and could not be closed: {Reason}",
                     @case,
                     refused.Refusal.Sentence.En
                 );

@@ -17,8 +17,14 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         /// </summary>
         public Text Words(bool ahead) =>
             ahead
-                ? new($"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”", $"cases have not reached “{Milestone.Label.En}”")
-                : new($"hồ sơ: {Milestone.LateWords.Vi.LowerFirst()}", $"cases: {Milestone.LateWords.En}");
+                ? new(
+                    $"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”",
+                    $"{Plural.Word(Count, "case has", "cases have")} not reached “{Milestone.Label.En}”"
+                )
+                : new(
+                    $"hồ sơ: {Milestone.LateWords.Vi.LowerFirst()}",
+                    $"{Plural.Word(Count, "case")}: {Milestone.LateWords.En}"
+                );
     }
 
     /// <summary>Returns the post that is responsible for a unit in a campaign.</summary>

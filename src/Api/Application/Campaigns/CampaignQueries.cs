@@ -191,7 +191,7 @@ public sealed class CampaignQueries(
                     CampaignWords.State(stored.State, context),
                     total.Scope,
                     total.Done,
-                    total.Share.Percent,
+                    total.Share.PercentIn(context.Language),
                     total.Late
                 )
                 {
@@ -449,7 +449,7 @@ public sealed class CampaignQueries(
                 .Where(indexed => BoardProcedures.Has(definition, opens, indexed.Item.Of))
                 .Select(indexed => indexed.Index),
         ];
-        CountsView Counts(Tally tally) => CountsOf(tally, definition, milestones, results);
+        CountsView Counts(Tally tally) => CountsOf(tally, definition, milestones, results, context.Language);
         var (page, next) = PageOfUnits(units, cursor, context);
         return new(
             stored.Id.ToString(),
@@ -499,7 +499,13 @@ public sealed class CampaignQueries(
         };
     }
 
-    private static CountsView CountsOf(Tally tally, Campaign definition, int[] milestones, ColumnView[] results) =>
+    private static CountsView CountsOf(
+        Tally tally,
+        Campaign definition,
+        int[] milestones,
+        ColumnView[] results,
+        Language language
+    ) =>
         new(
             tally.Scope,
             tally.ScopeAtLaunch,
@@ -508,7 +514,7 @@ public sealed class CampaignQueries(
             tally.Excluded,
             tally.Planned + tally.Open,
             tally.Done,
-            tally.Share.Percent,
+            tally.Share.PercentIn(language),
             tally.Late,
             [.. milestones.Select(at => tally.Reached[at])],
             [.. milestones.Select(at => tally.LateAt[at])],

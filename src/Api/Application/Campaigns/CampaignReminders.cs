@@ -234,5 +234,5 @@ public sealed class CampaignReminders(
     }
 
     private static string Describe(CampaignLetter.Line line, ViewContext context) =>
-        $"{line.Count.ToString("#,0", Vietnamese.Culture)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
+        $"{context.Number(line.Count)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
 }

@@ -78,7 +78,7 @@ public sealed class CampaignWeeklyEmails(
                 today,
                 total.Share.Fraction,
                 total.Share.Percent,
-                definition.Counted ?? new Text("hồ sơ hoàn thành", "cases are done"),
+                definition.Counted ?? new Text("hồ sơ hoàn thành", "cases completed"),
                 units,
                 [.. changed.Select(unit => unit.Unit)]
             );

@@ -18,10 +18,10 @@ internal static class CampaignWords
     public static string State(string state, ViewContext context) =>
         state switch
         {
-            CampaignStates.Preparing => context.Say("Đang lập danh sách", "Laying down the scope"),
-            CampaignStates.Opening => context.Say("Đang mở hồ sơ", "Opening the cases"),
-            CampaignStates.Stopped => context.Say("Đã dừng mở hồ sơ", "Opening was stopped"),
-            CampaignStates.Running => context.Say("Đang thực hiện", "Running"),
+            CampaignStates.Preparing => context.Say("Đang lập danh sách", "Preparing the list"),
+            CampaignStates.Opening => context.Say("Đang mở hồ sơ", "Opening cases"),
+            CampaignStates.Stopped => context.Say("Đã dừng mở hồ sơ", "Launch stopped"),
+            CampaignStates.Running => context.Say("Đang thực hiện", "In progress"),
             _ => context.Say("Đã kết thúc", "Ended"),
         };
 
@@ -32,9 +32,11 @@ internal static class CampaignWords
     {
         var counted = Counted(campaign);
         var moment = MomentOf(context);
+        var fraction = total.Share.FractionIn(context.Language);
+        var percent = total.Share.PercentIn(context.Language);
         return context.Say(
-            $"Đến {moment.Vi}: {total.Share.Fraction} {counted.Vi}, đạt {total.Share.Percent}",
-            $"By {moment.En}: {total.Share.Fraction} {counted.En}, {total.Share.Percent}"
+            $"Đến {moment.Vi}: {fraction} {counted.Vi}, đạt {percent}",
+            $"As of {moment.En}: {fraction} {counted.En}, {percent}"
         );
     }
 
@@ -43,11 +45,11 @@ internal static class CampaignWords
     {
         var counted = Counted(campaign);
         var moment = MomentOf(context);
-        return context.Say($"{counted.Vi} đến {moment.Vi}", $"{counted.En}, by {moment.En}");
+        return context.Say($"{counted.Vi} đến {moment.Vi}", $"{counted.En} as of {moment.En}");
     }
 
     private static Text Counted(Campaign campaign) =>
-        campaign.Counted ?? new Text("hồ sơ hoàn thành", "cases are done");
+        campaign.Counted ?? new Text("hồ sơ hoàn thành", "cases completed");
 
     private static Text MomentOf(ViewContext context)
     {
@@ -66,20 +68,18 @@ internal static class CampaignWords
     {
         if (total.Added == 0 && total.Removed == 0)
             return null;
-        var launched = DisplayFormat.Number(total.ScopeAtLaunch);
-        var now = DisplayFormat.Number(total.Scope);
+        var launched = context.Number(total.ScopeAtLaunch);
+        var now = context.Number(total.Scope);
         var changes = new List<Text>();
         if (total.Added > 0)
-            changes.Add(new($"thêm {DisplayFormat.Number(total.Added)}", $"{DisplayFormat.Number(total.Added)} added"));
+            changes.Add(new($"thêm {context.Number(total.Added)}", $"{context.Number(total.Added)} added"));
         if (total.Removed > 0)
-            changes.Add(
-                new($"bớt {DisplayFormat.Number(total.Removed)}", $"{DisplayFormat.Number(total.Removed)} removed")
-            );
+            changes.Add(new($"bớt {context.Number(total.Removed)}", $"{context.Number(total.Removed)} removed"));
         var vi = changes.Select(change => change.Vi);
         var en = changes.Select(change => change.En);
         return context.Say(
             $"Phạm vi lúc phát động {launched}, {string.Join(", ", vi)}, nay {now}",
-            $"Scope at the launch {launched}, {string.Join(", ", en)}, now {now}"
+            $"Scope at launch: {launched}, {string.Join(", ", en)}, now {now}"
         );
     }
 
@@ -207,7 +207,7 @@ internal static class CampaignWords
             .ToList();
         var others = total.Excluded - known.Sum(reason => reason.Count);
         if (others > 0)
-            known.Add(new("", context.Say("Không mở được hồ sơ", "No case could be opened"), others));
+            known.Add(new("", context.Say("Không mở được hồ sơ", "Case could not be opened"), others));
         return [.. known.OrderByDescending(reason => reason.Count)];
     }
 
@@ -331,7 +331,7 @@ internal static class CampaignWords
             return (
                 context.Say(
                     $"{overdue.Words}, quá hạn {overdue.Days} ngày",
-                    $"{overdue.Words}, {overdue.Days} days late"
+                    $"{overdue.Words}, {Plural.Of(overdue.Days, "day")} overdue"
                 ),
                 "late"
             );
@@ -353,12 +353,12 @@ internal static class CampaignWords
                 "paused"
             );
         if (row.NextDue is not { } due)
-            return (context.Say("Đang thực hiện", "Running"), "");
+            return (context.Say("Đang thực hiện", "In progress"), "");
         var daysLeft = calendar.WorkingDaysBetween(context.Today, due);
         return (
             daysLeft == 0
                 ? context.Say("Hạn hôm nay", "Due today")
-                : context.Say($"Còn {daysLeft} ngày", $"{daysLeft} days left"),
+                : context.Say($"Còn {daysLeft} ngày", $"{Plural.Of(daysLeft, "day")} left"),
             daysLeft <= 2 ? "soon" : ""
         );
     }

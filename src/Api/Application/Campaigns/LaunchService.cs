@@ -15,7 +15,7 @@ internal sealed class LaunchService(
     CaseClock clock,
     IClockAdvance advance,
     ILogger<LaunchService> log
-) : RepeatedWork("Carrying out campaigns", TimeSpan.FromSeconds(1), log)
+) : RepeatedWork("Running campaigns", TimeSpan.FromSeconds(1), log)
 {
     /// <summary>
     /// When many campaigns run, they are checked less often: one more second for every this many campaigns, but at least once a minute.

@@ -15,21 +15,21 @@ public static class SubCaseListTitles
         {
             SubCaseFilter.Open => language.Say("Chưa xong", "Open"),
             SubCaseFilter.Done => language.Say("Hoàn thành", "Done"),
-            SubCaseFilter.Missed or SubCaseFilter.Late => milestone?.LateName ?? language.Say("Chậm", "Late"),
+            SubCaseFilter.Missed or SubCaseFilter.Late => milestone?.LateName ?? language.Say("Chậm", "Overdue"),
             SubCaseFilter.Reached => milestone?.Name ?? language.Say("Đã đạt", "Reached"),
             SubCaseFilter.Result => board.Results.FirstOrDefault(column => column.Id == id)?.Name
                 ?? language.Say("Kết quả", "Result"),
             SubCaseFilter.Structure when structure is { IsOfPeople: true } => language.Say(
                 $"Nơi có: {structure.Name}",
-                $"Where there are: {structure.Name}"
+                $"Places with: {structure.Name}"
             ),
             SubCaseFilter.Structure => structure?.Name ?? language.Say("Cơ cấu", "Structure"),
-            SubCaseFilter.Undone => language.Say("Không còn tính là hoàn thành", "No longer done"),
-            SubCaseFilter.Added => language.Say("Thêm sau khi phát động", "Added after the launch"),
-            SubCaseFilter.Removed => language.Say("Đưa ra khỏi phạm vi", "Removed from the scope"),
+            SubCaseFilter.Undone => language.Say("Không còn tính là hoàn thành", "No longer counted as done"),
+            SubCaseFilter.Added => language.Say("Thêm sau khi phát động", "Added after launch"),
+            SubCaseFilter.Removed => language.Say("Đưa ra khỏi phạm vi", "Removed from scope"),
             SubCaseFilter.Excluded => board.Reasons.FirstOrDefault(reason => reason.Id == id)?.Words
-                ?? language.Say("Không mở hồ sơ", "Without a case"),
-            _ => language.Say("Tất cả trong phạm vi", "All in the scope"),
+                ?? language.Say("Không mở hồ sơ", "No case opened"),
+            _ => language.Say("Tất cả trong phạm vi", "All in scope"),
         };
     }
 }

@@ -37,7 +37,7 @@ internal static class UnitChoices
             .ToArray();
         var choices = new List<ChoiceView>();
         if (kinds.Length > 1)
-            choices.Add(new("kind", context.Say("Loại hình", "Kind"), kinds));
+            choices.Add(new("kind", context.Say("Loại hình", "Category"), kinds));
         if (areas.Length > 1)
             choices.Add(new("area", context.Say("Địa bàn", "Area"), areas));
         if (marks.Length > 0)
@@ -49,7 +49,7 @@ internal static class UnitChoices
                 .Select(milestone => new OptionView(milestone.Id, context.Say(milestone.Label))),
         ];
         if (conditionalMilestones.Length > 0)
-            choices.Add(new("only", context.Say("Chỉ xem", "Only"), conditionalMilestones));
+            choices.Add(new("only", context.Say("Chỉ xem", "Show only"), conditionalMilestones));
         return choices;
     }
 }

@@ -15,7 +15,7 @@ internal static class AssignmentReasons
         if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } assignment)
             return Waiting(assignees.Select(assignee => assignee.Role), context);
         return confirms
-            ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were named to confirm it")
+            ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were chosen to confirm it")
             : Of(assignment.Role, assignment.How, context);
     }
 
@@ -26,23 +26,23 @@ internal static class AssignmentReasons
         {
             Holder.AsSubstitute => context.Say(
                 $"vì đồng chí được phân công thay {post} đang vắng",
-                $"because you stand in for the {post}, who is away"
+                $"because you are standing in for the {post}, who is away"
             ),
             Holder.AsDeputy => context.Say(
                 $"vì đồng chí là {post}, làm thay cấp trưởng đang vắng",
-                $"because you are {post} and act for the head, who is away"
+                $"because you are the {post} and are acting for the head, who is away"
             ),
-            Holder.Colleague => context.Say("vì việc này được giao cho đồng chí", "because this was given to you"),
+            Holder.Colleague => context.Say("vì việc này được giao cho đồng chí", "because it was assigned to you"),
             Holder.OnBehalf => context.Say(
                 $"nhập thay, vì đồng chí là {post} và đơn vị chưa có người giữ việc này",
-                $"on behalf: you are {post}, and nobody there holds this post"
+                $"on the unit's behalf, because you are the {post} and the post there is vacant"
             ),
             AsPerson when context.Organisations.Roles.IsCasePerson(role) => context.Say(
                 $"vì đồng chí là {post} trong hồ sơ này",
                 $"because you are the {post} in this case"
             ),
-            AsPerson => context.Say("vì hồ sơ nêu tên đồng chí", "because the case names you"),
-            _ => context.Say($"vì đồng chí là {post}", $"because you are {post}"),
+            AsPerson => context.Say("vì hồ sơ nêu tên đồng chí", "because you are named in the case"),
+            _ => context.Say($"vì đồng chí là {post}", $"because you are the {post}"),
         };
     }
 

@@ -49,11 +49,7 @@ public sealed class CaseCommands(
     {
         if (definitions.Latest(request.Procedure ?? "") is not { } definition)
             return CommandResult.Refused(
-                Refusal.At(
-                    "procedure",
-                    "unknown-procedure",
-                    new("Không có quy trình này.", "There is no such procedure.")
-                )
+                Refusal.At("procedure", "unknown-procedure", new("Không có quy trình này.", "Procedure not found."))
             );
         if (viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
             return CommandResult.Refused(Refusals.Unconfirmed);
@@ -62,7 +58,7 @@ public sealed class CaseCommands(
                 Refusal.At(
                     "organisation",
                     "invalid",
-                    new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that opens the case.")
+                    new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that is opening the case.")
                 )
             );
         var context = views.Context(viewer, Language.Vietnamese);
@@ -74,7 +70,10 @@ public sealed class CaseCommands(
                 Refusal.At(
                     "organisation",
                     "not-allowed",
-                    new("Đồng chí không mở được hồ sơ tại tổ chức này.", "You cannot open a case at this organisation.")
+                    new(
+                        "Đồng chí không mở được hồ sơ tại tổ chức này.",
+                        "You do not have permission to open a case for this organisation."
+                    )
                 )
             );
         var (subject, refusal) = SubjectOf(definition.SubjectKind, request.Subject, new OrganisationId(organisation));
@@ -223,7 +222,7 @@ public sealed class CaseCommands(
                     "invalid",
                     new(
                         $"Quy trình này xét “{kind}”, không phải “{named}”.",
-                        $"This procedure is about “{kind}”, not “{named}”."
+                        $"This procedure applies to “{kind}”, not “{named}”."
                     )
                 )
             );

@@ -54,8 +54,8 @@ internal sealed class CaseExport(
                     new(context.Say("Quy trình", "Procedure"), 30),
                     new(context.Say("Đối tượng", "Subject"), 30),
                     new(context.Say("Tổ chức", "Organisation"), 36),
-                    new(context.Say("Bước đang chờ", "Waits at"), 34),
-                    new(context.Say("Người được giao", "With"), 36),
+                    new(context.Say("Bước đang chờ", "Current step"), 34),
+                    new(context.Say("Người được giao", "Assignee"), 36),
                     new(context.Say("Mở ngày", "Opened"), 12),
                     new(context.Say("Thời hạn", "Deadline"), 12),
                     new(context.Say("Còn lại (ngày làm việc)", "Working days left"), 12),
@@ -99,9 +99,9 @@ internal sealed class CaseExport(
                         ? [referenceData.Current.Definitions.Latest(procedure)?.Name ?? new Text(procedure)]
                         : Array.Empty<Text>(),
                     .. State(query.State, context),
-                    .. query.InTrouble ? [new Text("có lỗi", "in trouble")] : Array.Empty<Text>(),
+                    .. query.InTrouble ? [new Text("có lỗi", "with errors")] : Array.Empty<Text>(),
                     .. Day("mở từ", "opened from", query.From),
-                    .. Day("mở đến", "opened until", query.To),
+                    .. Day("mở đến", "opened up to", query.To),
                     .. filter.SearchLabels,
                 ],
             }

@@ -11,7 +11,7 @@ internal static class CaseLabels
     public static string State(CaseStatus status, ViewContext context) =>
         status switch
         {
-            CaseStatus.Running => context.Say("Đang xử lý", "Running"),
+            CaseStatus.Running => context.Say("Đang xử lý", "In progress"),
             CaseStatus.Suspended => context.Say("Tạm dừng", "Suspended"),
             CaseStatus.Finished => context.Say("Đã kết thúc", "Finished"),
             CaseStatus.Withdrawn => context.Say("Đã rút", "Withdrawn"),

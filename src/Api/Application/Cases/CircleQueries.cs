@@ -161,13 +161,13 @@ public sealed class CircleQueries(
             : null;
         return row.As switch
         {
-            Knower.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the body that handles it"),
-            Knower.Inspects => context.Say("Xem hồ sơ đã kết thúc", "Reads the closed case"),
-            Knower.Keeps => context.Say("Quản lý hồ sơ cán bộ", "Keeps the personnel cases"),
+            Knower.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the responsible body"),
+            Knower.Inspects => context.Say("Xem hồ sơ đã kết thúc", "Can view the closed case"),
+            Knower.Keeps => context.Say("Quản lý hồ sơ cán bộ", "Manages personnel cases"),
             Knower.Named => context.Say($"Tham gia bước “{step}”", $"Takes part in “{step}”"),
             _ => step is null
                 ? context.Say("Mở hồ sơ", "Opened the case")
-                : context.Say($"Xử lý bước “{step}”", $"Handles “{step}”"),
+                : context.Say($"Xử lý bước “{step}”", $"Assigned to “{step}”"),
         };
     }
 }

@@ -35,12 +35,12 @@ internal sealed class DeadlineExport(CaseQueries cases, ViewContexts views) : IL
                     new(context.Say("Đối tượng", "Subject"), 30),
                     new(context.Say("Tổ chức", "Organisation"), 36),
                     new(context.Say("Bước", "Step"), 34),
-                    new(context.Say("Loại", "Kind"), 12),
+                    new(context.Say("Loại", "Type"), 12),
                     new(context.Say("Từ ngày", "From"), 12),
                     new(context.Say("Hạn", "Due"), 12),
-                    new(context.Say("Ngày làm việc quá hạn", "Working days late"), 12),
-                    new(context.Say("Người được giao", "With"), 36),
-                    new(context.Say("Căn cứ", "Reckoned by"), 60),
+                    new(context.Say("Ngày làm việc quá hạn", "Working days overdue"), 12),
+                    new(context.Say("Người được giao", "Assignee"), 36),
+                    new(context.Say("Căn cứ", "Legal basis"), 60),
                 ],
                 Paged
                     .AllAsync(
@@ -67,7 +67,7 @@ internal sealed class DeadlineExport(CaseQueries cases, ViewContexts views) : IL
             {
                 Filters = query.State switch
                 {
-                    "late" => [new("quá hạn", "late")],
+                    "late" => [new("quá hạn", "overdue")],
                     "open" => [new("chưa đến hạn", "not yet due")],
                     _ => [],
                 },

@@ -54,7 +54,7 @@ internal static class DeadlineViews
             state == Paused && deadline.Length is null
                 ? context.Say(
                     $"Tạm dừng, vẫn là ngày {deadline.Due.Print()}",
-                    $"Paused, still on {deadline.Due.Print()}"
+                    $"Paused, still due on {deadline.Due.Print()}"
                 )
                 : Words(state, daysLeft, deadline.Due, context);
         // the legal due date still applies, but the text says that it passed before the case or the work existed
@@ -71,7 +71,7 @@ internal static class DeadlineViews
         )
             words = context.Say(
                 $"Hạn {deadline.Due.Print()} đã qua trước khi việc đến",
-                $"Due on {deadline.Due.Print()}, before the work came"
+                $"Due on {deadline.Due.Print()}, before the task was assigned"
             );
         return new DeadlineView(
             deadline.Id,
@@ -135,9 +135,9 @@ internal static class DeadlineViews
     private static string ShortText(string state, int daysLeft, ViewContext context) =>
         state switch
         {
-            Late => context.Say($"Quá hạn {-daysLeft} ngày", $"{Days(-daysLeft, "day")} late"),
+            Late => context.Say($"Quá hạn {-daysLeft} ngày", $"{Plural.Of(-daysLeft, "day")} overdue"),
             _ when daysLeft == 0 => context.Say("Hôm nay", "Today"),
-            _ => context.Say($"Còn {daysLeft} ngày", $"{Days(daysLeft, "day")} left"),
+            _ => context.Say($"Còn {daysLeft} ngày", $"{Plural.Of(daysLeft, "day")} left"),
         };
 
     /// <summary>The deadline that a case's clock shows: an overdue one first, then the statutory one, then the nearest.</summary>
@@ -152,15 +152,16 @@ internal static class DeadlineViews
     public static string Words(string state, int daysLeft, DateOnly due, ViewContext context) =>
         state switch
         {
-            Waiting => context.Say($"Chờ đến {due.Print()}", $"Waits until {due.Print()}"),
-            Reached => context.Say("Đã đến ngày", "The day has come"),
+            Waiting => context.Say($"Chờ đến {due.Print()}", $"Waiting until {due.Print()}"),
+            Reached => context.Say("Đã đến ngày", "Date reached"),
             Paused when daysLeft < 0 => context.Say(
                 $"Tạm dừng, đã quá hạn {-daysLeft} ngày làm việc",
-                $"Paused, {Days(-daysLeft)} late"
+                $"Paused, {Plural.Of(-daysLeft, "working day")} overdue"
             ),
-            Paused => context.Say($"Tạm dừng, còn {daysLeft} ngày làm việc", $"Paused, {Days(daysLeft)} left"),
+            Paused => context.Say(
+                $"Tạm dừng, còn {daysLeft} ngày làm việc",
+                $"Paused, {Plural.Of(daysLeft, "working day")} left"
+            ),
             _ => context.Say(LimitWords.Left(daysLeft)),
         };
-
-    private static string Days(int days, string unit = "working day") => days == 1 ? $"1 {unit}" : $"{days} {unit}s";
 }

@@ -42,25 +42,25 @@ internal static class DeliveryViews
         return delivery?.State switch
         {
             "gathering" => (Waiting, WhyItWaits(delivery.Reason)),
-            "queued" => (Waiting, new("Thư đã lập, chờ máy chủ thư nhận", "Written, and waiting for the mail server")),
-            "accepted" => (Sent, new($"Đã gửi trong thư ngày {day}", $"Sent in the email of {day}")),
+            "queued" => (Waiting, new("Thư đã lập, chờ máy chủ thư nhận", "Queued for the mail server")),
+            "accepted" => (Sent, new($"Đã gửi trong thư ngày {day}", $"Emailed on {day}")),
             "not-configured" => (
                 NotSent,
                 new(
                     $"Có trong thư ngày {day}, nhưng chưa có máy chủ thư để gửi",
-                    $"In the email of {day}, but there is no mail server"
+                    $"Included in the email for {day}, but no mail server is set up"
                 )
             ),
             "bounced" or "given-up" => (
                 Failed,
-                new("Gửi lỗi, người quản trị có thể gửi lại", "Failed; an administrator can send it again")
+                new("Gửi lỗi, người quản trị có thể gửi lại", "Failed; an administrator can resend it")
             ),
             "no-address" => (Failed, WhyNotSent(MailReasons.NoAddress)),
             "outdated" => (
                 delivery.Reason is MailReasons.NoAddress or MailReasons.Unreachable ? Failed : NotSent,
                 WhyNotSent(delivery.Reason)
             ),
-            _ => (Unknown, new("Khi đó hệ thống chưa ghi kết quả gửi", "The result was not recorded at that time")),
+            _ => (Unknown, new("Khi đó hệ thống chưa ghi kết quả gửi", "Delivery status was not recorded at the time")),
         };
     }
 
@@ -73,7 +73,7 @@ internal static class DeliveryViews
             ),
             MailReasons.Brief => new(
                 "Chờ thư kế tiếp, muộn nhất là bản tin đầu tuần",
-                "Waiting for the next email, at the latest the weekly brief"
+                "Waiting for the next email (the weekly brief at the latest)"
             ),
             _ => new("Chờ thư sáng của ngày làm việc tới", "Waiting for the next morning email"),
         };
@@ -85,19 +85,19 @@ internal static class DeliveryViews
             MailReasons.UrgentOnly => new("người nhận chỉ chọn thư gấp", "the recipient has chosen urgent emails only"),
             MailReasons.Unreachable => new(
                 "thiếu tài khoản dùng được hoặc địa chỉ thư",
-                "there is no working account or address"
+                "the recipient has no active account or email address"
             ),
             MailReasons.NoAddress => new("khi đó chưa có địa chỉ thư", "there was no email address"),
             MailReasons.Restricted => new(
                 "người nhận không được xem việc này",
-                "the recipient has no access to this work"
+                "the recipient has no access to this task"
             ),
-            MailReasons.Ended => new("việc đã kết thúc", "the work has ended"),
+            MailReasons.Ended => new("việc đã kết thúc", "the task is closed"),
             MailReasons.Moved => new("thời hạn đã đổi hoặc tạm dừng", "the deadline was moved or paused"),
-            MailReasons.TakenBack => new("bước này đã được lấy lại", "the step was taken back"),
+            MailReasons.TakenBack => new("bước này đã được lấy lại", "the step was undone"),
             MailReasons.SwitchedOff => new("quy trình đang tắt ở đơn vị này", "the procedure is switched off here"),
-            _ => new("nội dung không còn đúng", "it was no longer true"),
+            _ => new("nội dung không còn đúng", "it was no longer relevant"),
         };
-        return new($"Không gửi vì {why.Vi}", $"Not sent, because {why.En}");
+        return new($"Không gửi vì {why.Vi}", $"Not sent because {why.En}");
     }
 }

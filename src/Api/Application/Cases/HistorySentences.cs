@@ -87,14 +87,14 @@ internal sealed class HistorySentences(
             PartVoided voided => Line(
                 "part-voided",
                 $"Hủy phần đã xong của “{Step(voided.Step)}” để làm lại: {PartName(voided).Vi}.",
-                $"Voided a finished part of “{Step(voided.Step)}”, to be made anew: {PartName(voided).En}.",
+                $"Cancelled a completed part of “{Step(voided.Step)}” so that it can be redone: {PartName(voided).En}.",
                 voided.Reason,
                 voided.Step
             ),
             SheetRowMoved { Row.PutOff: { } day, Reason: { } why } moved => Line(
                 "work-item-put-off",
                 $"Hoãn “{Step(moved.Step)}” đến ngày {day.Print()}.",
-                $"Put “{Step(moved.Step)}” off to {day.Print()}.",
+                $"Postponed “{Step(moved.Step)}” until {day.Print()}.",
                 why,
                 moved.Step
             ),
@@ -108,14 +108,14 @@ internal sealed class HistorySentences(
             WorkItemRedrawn redrawn when redrawn.From != redrawn.Item.Step => Line(
                 "work-item-redrawn",
                 $"Việc đang làm nay thuộc bước “{Step(redrawn.Item.Step)}”, do {People(redrawn.Item.Assignees)} xử lý.",
-                $"The work is now at “{Step(redrawn.Item.Step)}”, with {People(redrawn.Item.Assignees)}.",
+                $"The task is now at “{Step(redrawn.Item.Step)}”, assigned to {People(redrawn.Item.Assignees)}.",
                 null,
                 redrawn.Item.Step
             ),
             TakenBack takenBack => Line(
                 "taken-back",
                 $"Lấy lại việc “{Step(takenBack.Step)}” vừa làm.",
-                $"Took back “{Step(takenBack.Step)}”.",
+                $"Undid “{Step(takenBack.Step)}”.",
                 null,
                 takenBack.Step
             ),
@@ -128,41 +128,41 @@ internal sealed class HistorySentences(
             SheetEntered entered => Line(
                 "vote-entered",
                 $"Đã nhập phiếu kiểm, chờ {People(entered.Second)} xác nhận.",
-                $"Entered the count; {People(entered.Second)} has to confirm it.",
+                $"Entered the vote count for {People(entered.Second)} to confirm.",
                 null,
                 stepByTask.GetValueOrDefault(entered.WorkItem)
             ),
             SheetDisputed { Unconfirmed: not null } unconfirmed => Line(
                 "vote-disputed",
                 $"Phiếu kiểm chưa được xác nhận, chuyển lại {People(unconfirmed.First)}.",
-                $"The count was not confirmed; it went back to {People(unconfirmed.First)}.",
+                $"The vote count was not confirmed and was returned to {People(unconfirmed.First)}.",
                 unconfirmed.Reason,
                 stepByTask.GetValueOrDefault(unconfirmed.WorkItem)
             ),
             SheetDisputed disputed => Line(
                 "vote-disputed",
                 $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.",
-                $"The second person disputed the count; it went back to {People(disputed.First)}.",
+                $"The second person disputed the vote count, and it was returned to {People(disputed.First)}.",
                 disputed.Reason,
                 stepByTask.GetValueOrDefault(disputed.WorkItem)
             ),
             AgendaChanged { Added: > 0 } agenda => Line(
                 "agenda-changed",
                 $"Đưa {agenda.Added} hồ sơ vào chương trình.",
-                $"Put {agenda.Added} cases on the agenda.",
+                $"Added {Plural.Of(agenda.Added, "case")} to the agenda.",
                 agenda.Reason
             ),
             PlacedAtSitting placed => Line(
                 "placed-at-sitting",
                 $"Đưa vào chương trình hội nghị {placed.Sitting.Number}.",
-                $"Put on the agenda of the sitting {placed.Sitting.Number}.",
+                $"Added to the agenda for sitting {placed.Sitting.Number}.",
                 placed.Reason,
                 placed.Step
             ),
             VotePutOff put => Line(
                 "vote-put-off",
                 $"Hội nghị {put.Sitting.Number} hoãn “{Step(put.Step)}” đến ngày {put.To.Print()}.",
-                $"The sitting {put.Sitting.Number} put “{Step(put.Step)}” off to {put.To.Print()}.",
+                $"Sitting {put.Sitting.Number} postponed “{Step(put.Step)}” until {put.To.Print()}.",
                 put.Reason,
                 put.Step
             ),
@@ -183,7 +183,8 @@ internal sealed class HistorySentences(
             Lapsed { Codes.IsEmpty: false } lapsed => Line(
                 "lapsed",
                 $"Hết hiệu lực: {string.Join(", ", lapsed.Codes)}. Số đã cấp được giữ, không dùng lại.",
-                $"Lapsed: {string.Join(", ", lapsed.Codes)}. Numbers already given are kept and never reused.",
+                $"No longer valid: {string.Join(", ", lapsed.Codes)}. Numbers already issued are kept and "
+                    + "never reused.",
                 lapsed.Reason
             ),
             PaperIssued { Amends: { } amendment } issued => Line(
@@ -197,14 +198,15 @@ internal sealed class HistorySentences(
             PaperScanned scanned => Line(
                 "paper-scanned",
                 $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.",
-                $"Added {scanned.Files.Length} photos or scans of {NameOf(scanned.Line).En}.",
+                $"Added {Plural.Of(scanned.Files.Length, "photo or scan", "photos or scans")} of "
+                    + $"{NameOf(scanned.Line).En}.",
                 null,
                 scanned.Line.Step
             ),
             ScanTakenOff removal => Line(
                 "scan-taken-off",
                 $"Bỏ một ảnh, bản quét của {NameOf(removal.Line).Vi}.",
-                $"Took a photo or scan of {NameOf(removal.Line).En} off.",
+                $"Removed a photo or scan of {NameOf(removal.Line).En}.",
                 removal.Reason,
                 removal.Line.Step
             ),
@@ -218,28 +220,28 @@ internal sealed class HistorySentences(
             CorrectionProposed { Reopens: true, Correction: var proposal } => Line(
                 "correction-proposed",
                 $"Đề nghị mở lại bước “{Step(proposal.Step)}” để sửa.",
-                $"Proposed to reopen “{Step(proposal.Step)}” and correct it.",
+                $"Proposed reopening “{Step(proposal.Step)}” to correct it.",
                 proposal.Reason,
                 proposal.Step
             ),
             CorrectionProposed { Correction: var proposal } => Line(
                 "correction-proposed",
                 $"Đề nghị đính chính “{Step(proposal.Step)}”.",
-                $"Proposed to correct “{Step(proposal.Step)}”.",
+                $"Proposed a correction to “{Step(proposal.Step)}”.",
                 proposal.Reason,
                 proposal.Step
             ),
             CorrectionDeclined declined => Line(
                 "correction-declined",
                 $"Không đồng ý đính chính “{Step(declined.Step)}”.",
-                $"Declined the correction of “{Step(declined.Step)}”.",
+                $"Declined the correction to “{Step(declined.Step)}”.",
                 declined.Reason,
                 declined.Step
             ),
             CaseRewound { Step: { } step } rewound => Line(
                 "case-rewound",
                 $"Mở lại hồ sơ từ bước “{Step(step)}”. Bước này và các việc sau đó không còn giá trị.",
-                $"Reopened the case from “{Step(step)}”. That step and all after it are void.",
+                $"Reopened the case at “{Step(step)}”. That step and all later steps are no longer valid.",
                 rewound.Reason,
                 step
             ),
@@ -263,21 +265,22 @@ internal sealed class HistorySentences(
             MeetingCalled called => Line(
                 "meeting-called",
                 $"{called.Words.Vi}: báo {called.To.Length} đồng chí qua thư{(called.Changed is { } changed ? $" ({changed.Vi})" : "")}.",
-                $"{called.Words.En}: told {called.To.Length} members by mail{(called.Changed is { } change ? $" ({change.En})" : "")}.",
+                $"{called.Words.En}: notified {Plural.Of(called.To.Length, "member")} by "
+                    + $"email{(called.Changed is { } change ? $" ({change.En})" : "")}.",
                 called.Reason,
                 called.Step
             ),
-            CommentAdded comment => Line("comment-added", "Ghi ý kiến vào hồ sơ.", "Left a remark.", comment.Text),
+            CommentAdded comment => Line("comment-added", "Ghi ý kiến vào hồ sơ.", "Added a comment.", comment.Text),
             QuestionAsked { Question.ColleagueName: var colleague } question => Line(
                 "question-asked",
                 $"Hỏi riêng đồng chí {colleague}.",
-                $"Asked {colleague} in private.",
+                $"Sent a private question to {colleague}.",
                 question.Text
             ),
             QuestionAnswered { Question.AskerName: var asker } answer => Line(
                 "question-answered",
                 $"Trả lời riêng đồng chí {asker}.",
-                $"Answered {asker} in private.",
+                $"Replied privately to {asker}.",
                 answer.Text
             ),
             QuestionWithdrawn { Question.ColleagueName: var colleague } => Line(
@@ -301,22 +304,22 @@ internal sealed class HistorySentences(
             RegisterUndone => Line(
                 "register-undone",
                 "Sổ đảng viên bỏ những gì các bước đó đã ghi.",
-                "The register took back what those steps had written."
+                "The register changes made by those steps were undone."
             ),
             DeathNoted { IsUndone: false } => Line(
                 DeathNoted.Name,
                 "Sổ đảng viên ghi đồng chí đã từ trần.",
-                "The register notes that the person has died."
+                "The person's death was recorded in the register."
             ),
             DeathNoted => Line(
                 DeathNoted.Name,
                 "Việc từ trần đã ghi nhầm và được hủy.",
-                "The death was noted by mistake and is undone."
+                "The death was recorded in error, and the record has been removed."
             ),
             SubjectJoined joined => Line(
                 "subject-joined",
                 $"Hồ sơ chuyển sang mục {joined.Name} của cùng người trong sổ.",
-                $"The case is about {joined.Name}, the other entry of the same person."
+                $"The case was moved to {joined.Name}, the same person's other entry in the register."
             ),
             _ => null,
         };
@@ -332,7 +335,7 @@ internal sealed class HistorySentences(
             CaseNamed named => Line(
                 "case-named",
                 $"Hồ sơ được gọi là “{named.Title}”.",
-                $"The case is called “{named.Title}”."
+                $"The case title was set to “{named.Title}”."
             ),
             InterruptRaised raised => Line(
                 "interrupt-raised",
@@ -349,7 +352,7 @@ internal sealed class HistorySentences(
             CaseSuspended { Suspension: var suspension } => Line(
                 "case-suspended",
                 $"Tạm dừng hồ sơ từ ngày {suspension.On.Print()}; thời hạn dừng theo.",
-                $"Suspended the case from {suspension.On.Print()}; its deadlines rest.",
+                $"Suspended the case from {suspension.On.Print()}; its deadlines are paused.",
                 suspension.Reason
             ),
             CaseResumed resumed => Line(
@@ -362,24 +365,24 @@ internal sealed class HistorySentences(
             CaseDiscarded discarded => Line(
                 "case-discarded",
                 "Hủy hồ sơ. Hồ sơ không được tính vào số liệu nào.",
-                "Discarded the case. It counts nowhere.",
+                "Discarded the case. It is excluded from all figures.",
                 discarded.Reason
             ),
             ClosedInBulk closed => Line(
                 ClosedInBulk.Name,
                 "Đóng hồ sơ cùng các hồ sơ tồn khác. Sổ đảng viên và văn bản giữ nguyên.",
-                "Closed the case together with other stale ones. The register and the papers stay as they are.",
+                "Closed the case along with other inactive cases. The register and papers are unchanged.",
                 closed.Note
             ),
             ClosingUndone => Line(
                 ClosingUndone.Name,
                 "Hoàn tác việc đóng hồ sơ. Hồ sơ trở lại như trước.",
-                "Undid the closing. The case is as it was before."
+                "Undid the closure and restored the case."
             ),
             CaseReopened => Line(
                 "case-reopened",
                 "Mở lại hồ sơ để nhập sau thời hạn của kỳ.",
-                "Opened the case again to enter it after its time."
+                "Reopened the case for late entry."
             ),
             _ => null,
         };
@@ -390,7 +393,7 @@ internal sealed class HistorySentences(
             TokenFaulted => Line(
                 "token-faulted",
                 "Hồ sơ gặp trục trặc ở một bước, đã chuyển quản trị xem xét. Các bước khác vẫn chạy.",
-                "A step got into trouble and waits for an administrator; the others go on."
+                "A step failed and needs an administrator. Other steps are not affected."
             ),
             TokenRepaired repaired => Line(
                 "token-repaired",
@@ -402,8 +405,8 @@ internal sealed class HistorySentences(
                 },
                 repaired.Act switch
                 {
-                    RepairAct.Retry => "An administrator ran the step in trouble again.",
-                    RepairAct.Skip => "An administrator skipped the step in trouble.",
+                    RepairAct.Retry => "An administrator retried the failed step.",
+                    RepairAct.Skip => "An administrator skipped the failed step.",
                     RepairAct.Move => $"An administrator moved the case to “{Step(repaired.To)}”.",
                 },
                 repaired.Reason
@@ -413,25 +416,25 @@ internal sealed class HistorySentences(
                 ? Line(
                     "circle-changed",
                     $"{access.Name} được biết hồ sơ đến {LastDay(until).Print()}.",
-                    $"{access.Name} may know the case until {LastDay(until).Print()}.",
+                    $"{access.Name} has access to the case until {LastDay(until).Print()}.",
                     access.Why
                 )
                 : null,
             ClassEased => Line(
                 "class-eased",
                 "Hồ sơ không còn hạn chế người biết.",
-                "The case is no longer need-to-know."
+                "The case is no longer restricted."
             ),
             CaseMigrated migrated => Line(
                 "case-migrated",
                 $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{ReplacedSteps(migrated)}",
-                $"Carried the case over to version {migrated.ToVersion} of the procedure.{ReplacedSteps(migrated)}",
+                $"Moved the case to version {migrated.ToVersion} of the procedure.{ReplacedSteps(migrated)}",
                 migrated.Reason
             ),
             MigrationUndone undone => Line(
                 "migration-undone",
                 $"Đưa hồ sơ trở lại phiên bản {undone.ToVersion} của quy trình như trước khi chuyển.",
-                $"Took the case back to version {undone.ToVersion} of the procedure, as it was before.",
+                $"Reverted the case to version {undone.ToVersion} of the procedure.",
                 undone.Reason
             ),
             _ => null,
@@ -457,19 +460,19 @@ internal sealed class HistorySentences(
             AskingEnded { Answered: false, Discarded: false } ended => Line(
                 "asking-ended",
                 "Không lấy ý kiến nữa; các hồ sơ đã mở kết thúc.",
-                "Nobody is asked any more; the cases that were opened end.",
+                "The consultation was stopped and its cases were closed.",
                 null,
                 ended.Step
             ),
             AnswersClosed closed => Line(
                 "answers-closed",
                 $"Đã tổng hợp ngày {closed.On.Print()}, không nhận thêm ý kiến.",
-                $"Summed up on {closed.On.Print()}; no more answers are taken."
+                $"Responses were summarised on {closed.On.Print()}; no more are accepted."
             ),
             CampaignChanged changed => Line(
                 "campaign-changed",
                 $"Đợt “{changed.Name}” đổi hạn các mốc.",
-                $"The limits of “{changed.Name}” were moved.",
+                $"The deadlines for “{changed.Name}” were changed.",
                 changed.Reason
             ),
             _ => null,
@@ -523,7 +526,7 @@ internal sealed class HistorySentences(
             : Line(
                 "work-item-opened",
                 $"Việc “{Step(item.Step)}” chuyển đến {People(item.Assignees)}.",
-                $"“{Step(item.Step)}” went to {People(item.Assignees)}.",
+                $"“{Step(item.Step)}” was assigned to {People(item.Assignees)}.",
                 null,
                 item.Step
             );
@@ -537,15 +540,15 @@ internal sealed class HistorySentences(
         if (done.Explanation is { } words)
             (vi, en) = ($"{vi}. {words.Vi.TrimEnd('.')}", $"{en}. {words.En.TrimEnd('.')}");
         if (done is { ReturnTo: { } to, Next: null })
-            (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, back to “{Step(to)}”");
+            (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, returned to “{Step(to)}”");
         if (done.How == Holder.OnBehalf)
-            (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on behalf)");
+            (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on someone's behalf)");
         if (done.Sitting is { } sitting)
-            (vi, en) = ($"{vi}, tại hội nghị {sitting.Number}", $"{en}, at the sitting {sitting.Number}");
+            (vi, en) = ($"{vi}, tại hội nghị {sitting.Number}", $"{en}, at sitting {sitting.Number}");
         if (done.OnSheet)
             (vi, en) = (
                 $"{vi}, theo phiếu chung ngày {done.On.Print()}",
-                $"{en}, on the shared sheet of {done.On.Print()}"
+                $"{en}, on the shared sheet dated {done.On.Print()}"
             );
         return Line("work-item-completed", vi + ".", en + ".", done.Comment, done.Step);
     }
@@ -567,7 +570,7 @@ internal sealed class HistorySentences(
         var changes = FormChanges.Of(corrected, definition, seesPrivate: false, context);
         var what = string.Concat(changes.Select(change => $" {change.Label}: {change.Was} → {change.Now}."));
         var proposer = corrected.ProposedBy is { } name
-            ? context.Say($" theo đề nghị của {name}", $" as {name} proposed")
+            ? context.Say($" theo đề nghị của {name}", $" as proposed by {name}")
             : "";
         var step = Step(corrected.Step);
         return Line(
@@ -600,7 +603,7 @@ internal sealed class HistorySentences(
             ),
             _ => (
                 $"Việc “{step}” nay do {People(assigned.Assignees)} xử lý.",
-                $"“{step}” is now with {People(assigned.Assignees)}."
+                $"“{step}” is now assigned to {People(assigned.Assignees)}."
             ),
         };
         return Line("work-item-assigned", vi, en, assigned.Reason, stepByTask.GetValueOrDefault(assigned.WorkItem));
@@ -614,12 +617,12 @@ internal sealed class HistorySentences(
     {
         var actor = entry.PersonName;
         if (released.ClaimedBy is not { } holder)
-            return ($"{actor} trả việc “{step}” về hàng đợi.", $"{actor} gave “{step}” back to the queue.");
+            return ($"{actor} trả việc “{step}” về hàng đợi.", $"{actor} released “{step}” to the queue.");
         if (holder == entry.Person)
-            return ($"{actor} lấy lại việc “{step}”.", $"{actor} took “{step}” back.");
+            return ($"{actor} lấy lại việc “{step}”.", $"{actor} reclaimed “{step}”.");
         return released.Assignees.FirstOrDefault(assignee => assignee.Person == holder) is { Name: var name }
-            ? ($"{actor} trả lại việc “{step}” cho {name}.", $"{actor} gave “{step}” back to {name}.")
-            : ($"{actor} trả lại việc “{step}”.", $"{actor} gave “{step}” back.");
+            ? ($"{actor} trả lại việc “{step}” cho {name}.", $"{actor} handed “{step}” back to {name}.")
+            : ($"{actor} trả lại việc “{step}”.", $"{actor} handed back “{step}”.");
     }
 
     private HistoryLineView DescribeTicks(params DossierTicked[] ticked)
@@ -627,7 +630,7 @@ internal sealed class HistorySentences(
         var codes = string.Join(", ", ticked.Select(tick => tick.Code));
         var name =
             ticked.Length > 1
-                ? new Text($"{ticked.Length} giấy tờ", $"{ticked.Length} papers")
+                ? new Text($"{ticked.Length} giấy tờ", Plural.Of(ticked.Length, "paper"))
                 : definition.DossierLine(codes)?.Name ?? new Text(codes);
         var state = CaseLabels.Dossier(ticked[0].Line.State, context);
         var date = ticked[0].Line.PaperDate is { } day
@@ -647,7 +650,7 @@ internal sealed class HistorySentences(
         return Line(
             "paper-issued",
             $"Ban hành {name.Vi} số {paper.Number} ngày {paper.Date.Print()}.",
-            $"Issued {name.En} no. {paper.Number} of {paper.Date.Print()}.",
+            $"Issued {name.En} no. {paper.Number}, dated {paper.Date.Print()}.",
             null,
             paper.Step
         );
@@ -670,25 +673,28 @@ internal sealed class HistorySentences(
         {
             "started" => (
                 $"Bắt đầu tính thời hạn “{name}”: hạn {due} ({deadline.Explanation.Vi})",
-                $"The deadline “{name}” began: due {due} ({deadline.Explanation.En})"
+                $"The deadline for “{name}” was set to {due} ({deadline.Explanation.En})"
             ),
             "restarted" => (
                 $"Tính lại thời hạn “{name}” từ đầu: hạn {due} ({deadline.Explanation.Vi})",
-                $"The deadline “{name}” began anew: due {due} ({deadline.Explanation.En})"
+                $"The deadline for “{name}” was reset to {due} ({deadline.Explanation.En})"
             ),
             "rested" when deadline.Length is null => (
                 $"Thời hạn “{name}” tạm dừng, vẫn là ngày {due}",
-                $"The deadline “{name}” rests and stays {due}"
+                $"The deadline for “{name}” was paused and remains {due}"
             ),
             "rested" when deadline.RestingWith < 0 => (
                 $"Thời hạn “{name}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc",
-                $"The deadline “{name}” rests, {-deadline.RestingWith} working days late"
+                $"The deadline for “{name}” was paused, {Plural.Of(-deadline.RestingWith ?? 0, "working day")} overdue"
             ),
             "rested" => (
                 $"Thời hạn “{name}” tạm dừng, còn {deadline.RestingWith} ngày làm việc",
-                $"The deadline “{name}” rests with {deadline.RestingWith} working days left"
+                $"The deadline for “{name}” was paused with {Plural.Of(deadline.RestingWith ?? 0, "working day")} left"
             ),
-            "resumed" => ($"Thời hạn “{name}” chạy tiếp: hạn {due}", $"The deadline “{name}” goes on: due {due}"),
+            "resumed" => (
+                $"Thời hạn “{name}” chạy tiếp: hạn {due}",
+                $"The deadline for “{name}” was resumed: due {due}"
+            ),
             "migrated" when keepsDay => (
                 $"“{name}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {due}",
                 $"“{name}” follows the new version's deadline and reminders: due {due}"
@@ -708,7 +714,7 @@ internal sealed class HistorySentences(
         Line(
             "deadline-changed",
             $"{Name(deadline)}: chờ đến {deadline.Due.Print()}.",
-            $"{Name(deadline)}: waits until {deadline.Due.Print()}."
+            $"{Name(deadline)}: waiting until {deadline.Due.Print()}."
         );
 
     private HistoryLineView? DescribeDeadlineEnd(DeadlineEnded ended)
@@ -718,14 +724,14 @@ internal sealed class HistorySentences(
             return Line(
                 "deadline-ended",
                 $"“{name}” xong sau hạn {ended.LateDays} ngày làm việc.",
-                $"“{name}” was {ended.LateDays} working days late.",
+                $"“{name}” was completed {Plural.Of(ended.LateDays, "working day")} late.",
                 ended.BreachReason
             );
         return ended.On is { } on && definition.Spans.Any(span => span.Id == ended.Of)
             ? Line(
                 "deadline-ended",
                 $"“{name}” xong đúng hạn ngày {on.Print()}.",
-                $"“{name}” was kept on {on.Print()}."
+                $"“{name}” was completed on time on {on.Print()}."
             )
             : null;
     }
@@ -737,20 +743,20 @@ internal sealed class HistorySentences(
             return Line(
                 "reminded",
                 $"Không gửi được lời nhắc hạn “{name}”: không ai giữ chức vụ của người nhận.",
-                $"Nobody was reminded of “{name}”: nobody holds the recipient's post."
+                $"No reminder was sent for “{name}” because the recipient's post is vacant."
             );
         var note = reminded.Note?.In(context.Language);
         return reminded.DaysLeft < 0
             ? Line(
                 "reminded",
                 $"Nhắc việc quá hạn “{name}” tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} that “{name}” is late.",
+                $"Reminded {Names(reminded.To)} that “{name}” is overdue.",
                 note
             )
             : Line(
                 "reminded",
                 $"Nhắc hạn “{name}” ({reminded.Due.Print()}) tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} of “{name}”, due {reminded.Due.Print()}.",
+                $"Reminded {Names(reminded.To)} about “{name}”, due {reminded.Due.Print()}.",
                 note
             );
     }

@@ -23,12 +23,12 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
     private static readonly Refusal SamePerson = new(
         "same-person",
         "Người đề nghị và người quản trị phải là hai đồng chí khác nhau.",
-        "Who asks and the administrator have to be two people."
+        "The requester and the administrator must be different people."
     );
     private static readonly Refusal NotRepaired = new(
         "not-repaired",
         "Chưa xử lý được. Người đề nghị xem được lý do trên trang hồ sơ.",
-        "It could not be repaired. Who asked for it can see why on the page of the case."
+        "The repair failed. The requester can see why on the case page."
     );
 
     /// <summary>Whether a viewer who knows the case may propose a repair.</summary>

@@ -9,7 +9,7 @@ public sealed class PersonLookup(AccountStore accounts)
     public static readonly Refusal Unknown = Refusal.At(
         "to",
         "unknown-person",
-        new("Không có người dùng này.", "There is no such user.")
+        new("Không có người dùng này.", "User not found.")
     );
 
     public async Task<PersonId?> FindAsync(JsonElement to) =>

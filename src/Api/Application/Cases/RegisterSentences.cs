@@ -41,18 +41,23 @@ internal static class RegisterSentences
             ),
             PostEnded { Everywhere: true } e => new(
                 $"{(e.Of is { } person ? context.NameOf(person) : "")} thôi {Post(e.Role, e.Body)} trong Đảng từ {from}.",
-                $"{(e.Of is { } who ? context.NameOf(who) : "")} leaves {Post(e.Role, e.Body)} in the Party on {from}."
+                $"{(e.Of is { } who ? context.NameOf(who) : "")} leaves {Post(e.Role, e.Body)} in the Party "
+                    + $"with effect from {from}."
             ),
             PostEnded e => new(
                 $"{(e.Of is { } person ? context.NameOf(person) : "Người đang giữ")} thôi {Post(e.Role, e.Body)} của {unit} từ {from}.",
-                $"{(e.Of is { } who ? context.NameOf(who) : "The holder")} leaves {Post(e.Role, e.Body)} of {unit} on {from}."
+                $"{(e.Of is { } who ? context.NameOf(who) : "The post holder")} leaves {Post(e.Role, e.Body)} "
+                    + $"of {unit} on {from}."
             ),
             SeatsSet e => new(
                 $"{context.Organisations.Bodies.NameOf(e.Body)} {unit} từ {from}: {Names(e, "không còn ai")}.",
-                $"{context.Organisations.Bodies.LabelOf(e.Body).En} of {unit} from {from}: {Names(e, "nobody any more")}."
+                $"{context.Organisations.Bodies.LabelOf(e.Body).En} of {unit} from {from}: {Names(e, "no members")}."
             ),
-            OrganisationFounded e => new($"Thành lập {e.Name} từ {from}.", $"{e.Name} is founded on {from}."),
-            OrganisationDissolved => new($"{unit} kết thúc hoạt động từ {from}.", $"{unit} ends on {from}."),
+            OrganisationFounded e => new($"Thành lập {e.Name} từ {from}.", $"{e.Name} is established on {from}."),
+            OrganisationDissolved => new(
+                $"{unit} kết thúc hoạt động từ {from}.",
+                $"{unit} ceases to operate on {from}."
+            ),
             _ => new($"{unit} thay đổi từ {from}.", $"{unit} changes on {from}."),
         };
     }
@@ -65,10 +70,10 @@ internal static class RegisterSentences
             : effect.Of is { } person ? context.NameOf(person)
             : "";
         return effect.Row.State == RegisterRecord.Annulled
-            ? new($"Hủy ghi nhận “{name.Vi}” của {owner}.", $"“{name.En}” of {owner} is annulled.")
+            ? new($"Hủy ghi nhận “{name.Vi}” của {owner}.", $"The record “{name.En}” for {owner} is annulled.")
             : new(
                 $"Ghi “{name.Vi}” của {owner} từ {effect.From.Print()}.",
-                $"“{name.En}” of {owner} is noted from {effect.From.Print()}."
+                $"“{name.En}” is recorded for {owner} from {effect.From.Print()}."
             );
     }
 
@@ -86,20 +91,20 @@ internal static class RegisterSentences
         {
             PersonBecameApplicant e => new(
                 $"Danh sách: người xin vào Đảng của {Cell(e.Cell)} từ {Day(e.From)}.",
-                $"Register: applicant of {Cell(e.Cell)} from {Day(e.From)}."
+                $"Register: applicant in {Cell(e.Cell)} from {Day(e.From)}."
             ),
             DetailsCorrected { Name: { } name } => new(
                 $"Danh sách: sửa họ tên thành {name}.",
-                $"Register: the name is corrected to {name}."
+                $"Register: name corrected to {name}."
             ),
-            DetailsCorrected => new("Danh sách: sửa thông tin cá nhân.", "Register: personal details are corrected."),
+            DetailsCorrected => new("Danh sách: sửa thông tin cá nhân.", "Register: personal details corrected."),
             ReturnedToSympathiser e => new(
                 $"Danh sách: trở lại cảm tình Đảng từ {Day(e.From)}.",
                 $"Register: sympathiser again from {Day(e.From)}."
             ),
             AdmissionDecided e => new(
                 $"Danh sách: quyết định kết nạp {e.DecisionNo} ngày {Day(e.DecisionDate)}.",
-                $"Register: admission decision {e.DecisionNo} of {Day(e.DecisionDate)}."
+                $"Register: admission decision {e.DecisionNo}, dated {Day(e.DecisionDate)}."
             ),
             AdmissionDecisionLapsed e => new(
                 $"Danh sách: quyết định kết nạp hết hiệu lực từ {Day(e.From)}.",
@@ -115,15 +120,15 @@ internal static class RegisterSentences
             ),
             BecameOfficial e => new(
                 $"Danh sách: đảng viên chính thức từ {Day(e.OfficialDate)}, có quyền biểu quyết từ {Day(e.VotingFrom)}.",
-                $"Register: official member from {Day(e.OfficialDate)}, votes from {Day(e.VotingFrom)}."
+                $"Register: full member from {Day(e.OfficialDate)}, eligible to vote from {Day(e.VotingFrom)}."
             ),
             StruckOffProbationary e => new(
                 $"Danh sách: xóa tên đảng viên dự bị theo {e.DecisionNo} từ {Day(e.From)}.",
-                $"Register: struck off as probationer by {e.DecisionNo} from {Day(e.From)}."
+                $"Register: probationary member struck off under {e.DecisionNo} from {Day(e.From)}."
             ),
             HelperAssigned e => new(
                 $"Danh sách: người giúp đỡ là {context.NameOf(e.Helper)} từ {Day(e.From)}.",
-                $"Register: helped by {context.NameOf(e.Helper)} from {Day(e.From)}."
+                $"Register: mentored by {context.NameOf(e.Helper)} from {Day(e.From)}."
             ),
             MovedToCell e => new(
                 $"Danh sách: chuyển đến {Cell(e.Cell)} từ {Day(e.From)}.",
@@ -143,7 +148,7 @@ internal static class RegisterSentences
             ),
             MovedOut e => new(
                 $"Danh sách: chuyển đi nơi khác từ {Day(e.From)}.",
-                $"Register: moved out on {Day(e.From)}."
+                $"Register: transferred out on {Day(e.From)}."
             ),
             MovedIn e => new(
                 $"Danh sách: về sinh hoạt tại {Cell(e.Cell)} từ {Day(e.From)}.",
@@ -153,7 +158,10 @@ internal static class RegisterSentences
                 $"Danh sách: khôi phục đảng tịch từ {Day(e.From)}.",
                 $"Register: membership restored from {Day(e.From)}."
             ),
-            _ => new($"Danh sách thay đổi từ {Day(effect.From)}.", $"The register changed from {Day(effect.From)}."),
+            _ => new(
+                $"Danh sách thay đổi từ {Day(effect.From)}.",
+                $"Register updated with effect from {Day(effect.From)}."
+            ),
         };
     }
 }

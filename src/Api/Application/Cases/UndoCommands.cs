@@ -107,7 +107,7 @@ public sealed class UndoCommands(
             var name = CaseLabels.Step(corrected, found.Definition, context).Name;
             return context.Say(
                 $"Đính chính của bước “{name}” vẫn có giá trị.",
-                $"The correction of “{name}” stays valid."
+                $"The correction to “{name}” remains valid."
             );
         }
     }
@@ -138,12 +138,12 @@ public sealed class UndoCommands(
         if (voided.OfType<OtherOpened>().Any())
             yield return context.Say(
                 "Hồ sơ khác đã mở từ các bước này vẫn tiếp tục.",
-                "Other cases that these steps have opened go on."
+                "Any other cases opened by these steps will continue."
             );
         if (voided.OfType<CampaignLaunched>().Any())
             yield return context.Say(
                 "Hồ sơ cấp dưới đã kết thúc giữ nguyên; hồ sơ còn mở bị hủy theo.",
-                "Sub-cases that have ended stay as they are. Those that are open are discarded too."
+                "Closed sub-cases are not affected. Open sub-cases will also be discarded."
             );
     }
 }

@@ -131,7 +131,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, ViewCo
             );
             notes.AddRange(secretaries.Select(post => context.Say($"Bí thư {post.Name}", $"Secretary {post.Name}")));
             if (size > 0)
-                notes.Add(context.Say($"{size} đảng viên", $"{size} members"));
+                notes.Add(context.Say($"{size} đảng viên", Plural.Of(size, "member")));
         }
         var name = directory.LabelOf(id).In(context.Language);
         return new Choice(id.Value, id, name, OrganisationSearch.ParentsOf(id, context), string.Join(" · ", notes));

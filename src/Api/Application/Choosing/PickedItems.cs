@@ -18,7 +18,7 @@ public static class PickedItems
         "too-many",
         new(
             $"Mỗi lần làm được từ 1 đến {Most} việc. Đồng chí chọn lại.",
-            $"From 1 to {Most} items can be done at once."
+            $"Select between 1 and {Most} tasks at a time."
         )
     );
 

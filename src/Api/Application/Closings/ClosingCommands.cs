@@ -26,14 +26,14 @@ public sealed class ClosingCommands(
         "too-many",
         new(
             $"Mỗi lần đóng nhiều nhất {ClosingPlanner.MostCases} hồ sơ.",
-            $"One closing takes {ClosingPlanner.MostCases} cases at most."
+            $"You can close up to {Plural.Of(ClosingPlanner.MostCases, "case")} at a time."
         )
     );
 
     private static readonly Refusal ChangedJustNow = new(
         ClosingRefusals.Changed.Code,
         "Một hồ sơ vừa thay đổi nên chưa hồ sơ nào được đóng. Đề nghị gửi lại.",
-        "A case has just changed, so none was closed. Send it again."
+        "No cases were closed, because one of them has just changed. Try again."
     );
 
     /// <returns>a refusal if no case was closed</returns>

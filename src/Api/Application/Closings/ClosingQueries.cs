@@ -25,7 +25,7 @@ public sealed class ClosingQueries(
         "invalid",
         new(
             $"Số ngày phải từ 0 đến {ClosingFilter.MostIdleDays}.",
-            $"The days must be between 0 and {ClosingFilter.MostIdleDays}."
+            $"The number of days must be between 0 and {Numbers.Of(ClosingFilter.MostIdleDays).En}."
         )
     );
 
@@ -34,7 +34,7 @@ public sealed class ClosingQueries(
         Refusal.NotAllowed.Code,
         new(
             "Người quản trị chỉ đóng được hồ sơ của quy trình đã thôi dùng. Đề nghị chọn một quy trình như vậy.",
-            "An administrator closes only the cases of a procedure that is not in use. Choose one of those."
+            "Administrators can only close cases for procedures that are no longer in use. Choose one of those."
         )
     );
 

@@ -25,7 +25,7 @@ public sealed class ClosingUndo(
     private static readonly Refusal NothingToUndo = new(
         "nothing-to-undo",
         "Lần đóng này không còn hồ sơ nào để hoàn tác.",
-        "This closing has no case left to bring back."
+        "There are no cases left to restore from this closure."
     );
 
     /// <param name="only">this case with its sub-cases; null: all</param>

@@ -14,11 +14,17 @@ public static class ClosingWords
         var count = CountOf(row);
         var reasonName = ClosingReasons.NameOf(ClosedCases.Read(row.Detail!).Reason)!;
         var reason = words.Context.Say(reasonName).ToLowerInvariant();
-        return new($"Đóng {count} hồ sơ tồn: {reason}.", $"Closed {count} stale cases: {reason}.");
+        return new(
+            $"Đóng {Numbers.Of(count).Vi} hồ sơ tồn: {reason}.",
+            $"Closed {Plural.Of(count, "inactive case")}: {reason}."
+        );
     });
 
     internal static readonly AuditAct Undone = new("closing-undone", (row, _) =>
-        new($"Hoàn tác việc đóng {CountOf(row)} hồ sơ tồn.", $"Undid the closing of {CountOf(row)} stale cases.")
+        new(
+            $"Hoàn tác việc đóng {Numbers.Of(CountOf(row)).Vi} hồ sơ tồn.",
+            $"Undid the closure of {Plural.Of(CountOf(row), "inactive case")}."
+        )
     );
 
     /// <summary>What a reason does to the figures.</summary>
@@ -27,29 +33,28 @@ public static class ClosingWords
         {
             ClosingReasons.DoneOnPaper => new(
                 "Số liệu đếm riêng, không tính là hoàn thành hay quá hạn.",
-                "Figures count it apart, neither as done nor as late."
+                "Counted separately in the figures, as neither done nor overdue."
             ),
             ClosingReasons.Lapsed => new(
                 "Số liệu vẫn tính là việc chưa làm.",
-                "Figures go on counting it as not done."
+                "Still counted as not done in the figures."
             ),
-            _ => new("Không tính vào số liệu nào.", "It counts in no figure."),
+            _ => new("Không tính vào số liệu nào.", "Excluded from all figures."),
         };
 
     /// <summary>Describes the filter for inactive cases.</summary>
     public static Text Idle(int days) =>
         days == 0
-            ? new("Mọi hồ sơ đang mở", "Every open case")
-            : new($"Không ai xử lý từ {days} ngày trở lên", $"Untouched for {days} days or more");
+            ? new("Mọi hồ sơ đang mở", "All open cases")
+            : new($"Không ai xử lý từ {days} ngày trở lên", $"Inactive for {Plural.Of(days, "day")} or more");
 
     /// <summary>"Đóng 264 hồ sơ: không thực hiện".</summary>
     public static Text Summary(ClosingView closing)
     {
-        var count = DisplayFormat.Number(closing.Count);
+        var count = Numbers.Of(closing.Count).Vi;
         var reason = closing.ReasonWords.ToLowerInvariant();
-        return new($"Đóng {count} hồ sơ: {reason}", $"Closed as {reason}: {count}");
+        return new($"Đóng {count} hồ sơ: {reason}", $"Closed {Plural.Of(closing.Count, "case")}: {reason}");
     }
 
-    private static string CountOf(AuditLogRow row) =>
-        DisplayFormat.Number(ClosedCases.Read(row.Detail!).Numbers.Length);
+    private static int CountOf(AuditLogRow row) => ClosedCases.Read(row.Detail!).Numbers.Length;
 }

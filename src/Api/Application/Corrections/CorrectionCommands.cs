@@ -236,8 +236,8 @@ public sealed class CorrectionCommands(
             ChangesPaper,
             $"Nội dung này đã ghi trong {paper.Definition.Name.Vi} số {paper.Number}. "
                 + "Đề nghị ban hành văn bản đính chính, hoặc đề nghị cấp trên mở lại hồ sơ từ bước này.",
-            $"{paper.Definition.Name.En} no. {paper.Number} says this. "
-                + "Issue a correcting paper, or ask the level above to reopen the case from this step."
+            $"This information appears in {paper.Definition.Name.En} no. {paper.Number}. Issue a correction, "
+                + "or ask the level above to reopen the case at this step."
         );
 
     private CorrectStep CommandOf(Viewer viewer, FoundCase found, StepCorrection correction)

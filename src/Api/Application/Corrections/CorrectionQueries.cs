@@ -179,12 +179,12 @@ public sealed class CorrectionQueries(
         var steps = string.Join("; ", voided.Steps);
         return
         [
-            context.Say($"Phải gửi lại: {steps}.", $"To be sent again: {steps}."),
-            .. voided.Papers.Select(paper => context.Say($"Hết hiệu lực: {paper}.", $"Loses its force: {paper}.")),
+            context.Say($"Phải gửi lại: {steps}.", $"Must be resubmitted: {steps}."),
+            .. voided.Papers.Select(paper => context.Say($"Hết hiệu lực: {paper}.", $"No longer valid: {paper}.")),
             .. voided.Register.Select(line =>
                 context.Say($"Bỏ việc đã ghi sổ. {line}", $"Undone in the register. {line}")
             ),
-            .. voided.Stays.Select(line => context.Say($"Giữ nguyên. {line}", $"Stays. {line}")),
+            .. voided.Stays.Select(line => context.Say($"Giữ nguyên. {line}", $"Unchanged. {line}")),
         ];
     }
 
@@ -225,7 +225,7 @@ public sealed class CorrectionQueries(
             follows.Add(
                 context.Say(
                     "Văn bản đã lập ở bước này giữ nguyên và có thêm trang đính chính.",
-                    "The paper of this step stays as it is and gets a correction sheet."
+                    "The paper from this step is kept, with a correction sheet attached."
                 )
             );
         return follows;

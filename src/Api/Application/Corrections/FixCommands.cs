@@ -19,7 +19,8 @@ public sealed class FixCommands(
     private static readonly Refusal PlanChanged = new(
         Refusal.StaleVersion.Code,
         "Hồ sơ vừa thay đổi nên cách sửa cũng khác. Nội dung đã nhập vẫn còn; đề nghị xem lại.",
-        "The case has just changed, and so has the way to correct it. What you typed is kept; look at it again."
+        "The case has just changed, which affects how it can be corrected. Your entries have been kept; "
+            + "please review them."
     );
 
     /// <summary>Returns the refusal, or null when it is done.</summary>

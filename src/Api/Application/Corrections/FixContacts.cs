@@ -29,11 +29,12 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
         var why = UndoCommands.RightsOf(found, context).IsDiscardable
             ? context.Say(
                 "Hồ sơ này do cán bộ tổ chức phụ trách hủy.",
-                "The responsible officer has to discard this case."
+                "Only the responsible officer can discard this case."
             )
             : context.Say(
                 "Hồ sơ này không hủy được. Nếu hồ sơ còn mở, đề nghị rút hồ sơ hoặc kết thúc theo quy trình.",
-                "This case cannot be discarded. If it is still open, withdraw it or end it as its procedure says."
+                "This case cannot be discarded. If it is still open, withdraw it or close it by following "
+                    + "the procedure."
             );
         var request = context.Say(
             "Hồ sơ này lập nhầm. Đề nghị đồng chí mở hồ sơ, bấm “Sửa” và hủy hồ sơ.",
@@ -61,10 +62,11 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
     internal Task<FixHelp> ForPaperAsync(AffectedPaper stating, string step, FoundCase found, ViewContext context)
     {
         var name = NameOf(stating.Paper, context);
-        var why = context.Say($"{name} do nơi ban hành đính chính.", $"{name} is corrected by its issuer.");
+        var why = context.Say($"{name} do nơi ban hành đính chính.", $"{name} must be corrected by its issuer.");
         var request = context.Say(
             $"Đề nghị đồng chí ban hành đính chính cho {name}.\nĐã ghi: {Truncate(stating.Wrong)}\nSửa thành: {Truncate(stating.Right)}",
-            $"Please issue a correction of {name}.\nIt says: {Truncate(stating.Wrong)}\nIt should say: {Truncate(stating.Right)}"
+            $"Please issue a correction to {name}.\nIt says: {Truncate(stating.Wrong)}\nIt should say: "
+                + $"{Truncate(stating.Right)}"
         );
         var isSecret = IsSecret(step, found) || IsSecret(stating.Paper.Step, found);
         return HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret);
@@ -87,7 +89,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
         [
             context.Say(
                 $"Bước “{name}” có chỗ sai. Đề nghị đồng chí mở hồ sơ và bấm “Sửa” ở bước này.",
-                $"“{name}” has a mistake. Please open the case and click “Correct” at that step."
+                $"There is a mistake in “{name}”. Please open the case and click “Correct” on that step."
             ),
             .. changes.Select(change => $"{change.Label}: {Truncate(change.Was)} → {Truncate(change.Now)}"),
         ];

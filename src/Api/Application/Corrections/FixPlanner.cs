@@ -75,7 +75,7 @@ public sealed class FixPlanner(
         if (proposal is not null)
             return await PlanCorrectionAsync(correction, proposal, found, context);
 
-        var why = context.Say("Chỗ này do cán bộ cấp trên sửa.", "An officer above has to correct this.");
+        var why = context.Say("Chỗ này do cán bộ cấp trên sửa.", "Only a higher-level officer can correct this.");
         return (await PlanRequestAsync(correction, why, IsOfficerAbove, found, context), null);
 
         bool IsOfficerAbove(PersonId person) =>
@@ -104,7 +104,8 @@ public sealed class FixPlanner(
                 .Select(name =>
                     context.Say(
                         $"{name} đã ghi nội dung này. Sau khi được đồng ý, nơi ban hành sẽ được đề nghị đính chính.",
-                        $"{name} states this. Once it is agreed, its issuer is asked to correct that paper."
+                        $"This information appears in {name}. Once the change is approved, the issuer will be "
+                            + "asked to correct that paper."
                     )
                 );
             var proposed = new FixPlan(FixMethod.Propose, preview with { Follows = [.. preview.Follows, .. later] });
@@ -155,11 +156,11 @@ public sealed class FixPlanner(
             (false, _) => context.Say(refusal.Sentence),
             (true, true) => context.Say(
                 "Phải làm lại bước này. Chỉ cán bộ cấp trên mới mở lại được.",
-                "This step has to be done again. Only an officer above can reopen it."
+                "This step must be redone. Only a higher-level officer can reopen it."
             ),
             (true, false) => context.Say(
                 "Bước này do người khác gửi. Người đã gửi hoặc cán bộ cấp trên sửa được.",
-                "Somebody else sent this step. Its author or an officer above can correct it."
+                "Someone else submitted this step. They or a higher-level officer can correct it."
             ),
         };
         return (await PlanRequestAsync(correction, why, MayFix, found, context), null);
@@ -201,7 +202,7 @@ public sealed class FixPlanner(
             .WorkItems.Values.Where(item => !((Accepted)decision).State.Waits(item.Id) && item.Step != correction.Step)
             .Select(item => CaseLabels.Step(item.Step, found.Definition, context).Name)
             .Select(name =>
-                context.Say($"Bước “{name}” chờ đến khi đồng chí gửi lại.", $"“{name}” waits until you send it again.")
+                context.Say($"Bước “{name}” chờ đến khi đồng chí gửi lại.", $"“{name}” is on hold until you resubmit.")
             );
         var preview = new CorrectionPreview(await ChangesAsync(correction, found, context), [.. stopped], []);
         return new(FixMethod.TakeBack, preview) { Item = new WorkItemKey(@case.Id, workItem) };

@@ -101,7 +101,8 @@ public sealed class MeetingCorrections(
     private static string OnlyInOwnCase(ViewContext context) =>
         context.Say(
             "Khi làm lại bước, thông tin chung của cuộc họp chỉ đổi trong hồ sơ này. Muốn sửa cho cả cuộc họp, đồng chí quay lại và sửa riêng mục đó trước.",
-            "Doing the step again changes the meeting's details in this case only. To correct them for the whole meeting, go back and correct them alone first."
+            "Redoing the step changes the meeting details in this case only. To change them for the whole "
+                + "meeting, go back and correct just those details first."
         );
 
     private static IEnumerable<string> Describe(int following, List<string> skipped, ViewContext context)
@@ -109,19 +110,20 @@ public sealed class MeetingCorrections(
         if (following > 0)
             yield return context.Say(
                 $"Sửa luôn cho {following} hồ sơ khác của cùng cuộc họp.",
-                $"Other cases of the same meeting that are corrected too: {following}."
+                $"Other cases from the same meeting that will also be corrected: {following}."
             );
         if (skipped.Count > 0)
         {
             var names = string.Join(", ", skipped.Take(MostNamed)) + (skipped.Count > MostNamed ? ", …" : "");
             yield return context.Say(
                 $"Không sửa cùng lúc được cho: {names}. Nếu cần, đồng chí sửa trong từng hồ sơ đó.",
-                $"These cannot be corrected with it: {names}. If necessary, correct each in its own case."
+                $"These cases cannot be corrected at the same time: {names}. If necessary, correct each one "
+                    + "separately."
             );
         }
         yield return context.Say(
             "Biên bản của cuộc họp sẽ ghi rõ chỗ đã sửa. Đề nghị in lại.",
-            "The minutes of the meeting will say what was corrected. Print them again."
+            "The minutes will show what was corrected. Print them again."
         );
     }
 }

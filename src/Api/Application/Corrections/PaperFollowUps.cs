@@ -78,7 +78,8 @@ public sealed class PaperFollowUps(
                 [],
                 context.Say(
                     $"{name} đã ghi nội dung này. Sau khi sửa, đồng chí mở văn bản đó và bấm “Sửa” để đính chính.",
-                    $"{name} states this. Afterwards, open that paper and click “Correct” to issue its correction."
+                    $"This information appears in {name}. Afterwards, open that paper and click “Correct” to "
+                        + "issue a correction."
                 )
             );
         var correct = new CorrectPaper(paper.Definition.Code, paper.Number!, stating.Wrong, stating.Right, reason)
@@ -90,7 +91,7 @@ public sealed class PaperFollowUps(
             [correct, .. await requests.ClosingAsync(found.State.Id, paper.Id, correct, shown: null)],
             context.Say(
                 $"Ban hành ngay văn bản đính chính cho {name}, lấy số tiếp theo trong sổ. Đề nghị in và ký.",
-                $"A correction of {name} is issued now, with the next number of the book. Print and sign it."
+                $"A correction to {name} will be issued now, with the next number in the book. Print and sign it."
             )
         );
     }
@@ -113,7 +114,7 @@ public sealed class PaperFollowUps(
             );
             var inPerson = context.Say(
                 $"{name} đã ghi nội dung này. Đề nghị báo trực tiếp để đính chính: {people}.",
-                $"{name} states this. Ask for its correction in person: {people}."
+                $"This information appears in {name}. To have it corrected, contact: {people}."
             );
             return new([], inPerson) { IsOfOthers = true };
         }
@@ -126,7 +127,7 @@ public sealed class PaperFollowUps(
         };
         var words = context.Say(
             $"{name} đã ghi nội dung này. Đồng chí {issuer.Name} sẽ nhận được đề nghị ban hành đính chính.",
-            $"{name} states this. {issuer.Name} will be asked to issue its correction."
+            $"This information appears in {name}. {issuer.Name} will be asked to issue a correction."
         );
         return new([ask], words) { IsOfOthers = true };
     }

@@ -30,8 +30,8 @@ public sealed record BuiltInNames(
         ["kind"] = Words(OrganisationKinds.All),
         ["object"] = Words(RatingQuery.Objects),
         ["target"] = [.. CompetenceTargets.All.Select(id => new WordView(id, CompetenceTargets.NameOf(id)))],
-        ["how"] = [new("review", new("Xem xét lại", "By review"))],
-        ["rows"] = [new(SeatsSet.Former, new("Cấp ủy khóa trước", "The former committee"))],
+        ["how"] = [new("review", new("Xem xét lại", "After review"))],
+        ["rows"] = [new(SeatsSet.Former, new("Cấp ủy khóa trước", "Previous committee"))],
     };
 
     public static BuiltInNames Of(IEnumerable<Definition> published)

@@ -34,11 +34,11 @@ public sealed class DraftReminders(
     );
     private static readonly Text TooEarly = new(
         "Ở hồ sơ mẫu, ngày nhắc này đã qua khi việc đến, nên không xem trước được thư.",
-        "In the sample case this reminder’s time has passed when the work arrives, so there is no preview."
+        "No preview is available: in the sample case, the reminder date passes before the task is assigned."
     );
     private static readonly Text NoRecipient = new(
         "Ở hồ sơ mẫu, không có ai nhận lần nhắc này.",
-        "In the sample case nobody gets this reminder."
+        "Nobody receives this reminder in the sample case."
     );
 
     /// <returns>null if the workflow has no such step or span</returns>

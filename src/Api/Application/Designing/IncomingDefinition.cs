@@ -201,7 +201,7 @@ public sealed class IncomingDefinition
                     (string?)step.Id,
                     new Text(
                         $"“{step.Label}”: mã của Elsa được thay bằng “{step.Id}”.",
-                        $"“{step.Label}”: Elsa's id gave way to “{step.Id}”."
+                        $"“{step.Label}”: the Elsa ID was replaced with “{step.Id}”."
                     )
                 )
             ),
@@ -212,7 +212,8 @@ public sealed class IncomingDefinition
                         Text(end["id"]),
                         new Text(
                             $"“{Label(end)}”: ở đây nhánh dừng và hồ sơ đi tiếp bằng các nhánh khác; Elsa dừng cả sơ đồ. Nếu muốn đóng hồ sơ, hãy dùng bước Kết thúc.",
-                            $"“{Label(end)}”: here the branch stops and the case goes on with the others; Elsa stops the whole flowchart. Use Finish to close the case."
+                            $"“{Label(end)}”: this ends only its own branch, whereas in Elsa it stops the "
+                                + "whole flowchart. Use Finish to close the case."
                         )
                     )
                 ),
@@ -223,7 +224,7 @@ public sealed class IncomingDefinition
                         Text(join["id"]),
                         new Text(
                             $"“{Label(join)}”: chưa ghi cách chờ, lấy “mọi nhánh còn chạy”.",
-                            $"“{Label(join)}”: no mode was given; “all that still run” is taken."
+                            $"“{Label(join)}”: no mode was set, so it waits for all active branches."
                         )
                     )
                 ),

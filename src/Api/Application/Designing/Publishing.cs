@@ -300,7 +300,8 @@ public sealed class PublishingCommands(
                 new Refusal(
                     "acted-since",
                     $"Không thu hồi được: {touched} hồ sơ đã mở hoặc đã được xử lý theo phiên bản này.",
-                    $"It cannot be undone: {touched} cases were opened or worked on under this version."
+                    $"This cannot be undone: {Plural.Of(touched, "case has", "cases have")} been opened or "
+                        + "worked on under this version."
                 )
             );
         if (await inForce.UndoAsync(publication, previous, viewer) is { } refusal)
@@ -448,7 +449,8 @@ public sealed class PublishingCommands(
             new Refusal(
                 "step-vanished",
                 "Có bước không còn trong phiên bản mới mà hồ sơ chuyển sang đang ở đó. Đề nghị chọn bước thay thế.",
-                "Cases that are to move wait at steps that the new version no longer has. Choose the steps that take their place."
+                "Some of the cases being moved are at steps that no longer exist in the new version. Choose "
+                    + "replacement steps."
             ) with
             {
                 Errors = missing.ToImmutableSortedDictionary(
@@ -457,7 +459,7 @@ public sealed class PublishingCommands(
                         ImmutableArray.Create(
                             new Text(
                                 $"Đề nghị chọn bước thay cho “{pair.Value.Vi}”.",
-                                $"Choose the step that takes the place of “{pair.Value.En}”."
+                                $"Choose a step to replace “{pair.Value.En}”."
                             )
                         ),
                     StringComparer.Ordinal

@@ -25,7 +25,7 @@ public sealed class RetirementCommands(
     );
 
     private static readonly AuditAct UsedAgain = new("procedure-used-again", (row, words) =>
-        new($"Dùng lại quy trình {row.OtherName}.", $"Took the procedure {words.ProcedureInEnglish} back into use.")
+        new($"Dùng lại quy trình {row.OtherName}.", $"Put the procedure {words.ProcedureInEnglish} back into use.")
     );
 
     private const int MaxReasonLength = 500;
@@ -37,7 +37,7 @@ public sealed class RetirementCommands(
     private static readonly Refusal NeverUsed = new(
         "never-used",
         "Quy trình này chưa từng được dùng; đồng chí công bố bản nháp.",
-        "This procedure was never in use; publish its draft."
+        "This procedure has never been in use. Publish its draft instead."
     );
 
     public async Task<Refusal?> RetireAsync(string procedure, string? reason, ActingUser by)
@@ -54,7 +54,7 @@ public sealed class RetirementCommands(
                 "too-long",
                 new(
                     $"Lý do dài quá {MaxReasonLength} chữ cái. Đề nghị viết ngắn lại.",
-                    $"The reason is longer than {MaxReasonLength} letters. Shorten it."
+                    $"The reason cannot be longer than {MaxReasonLength} characters."
                 )
             );
         return await SetInForceAsync(inForce, false, by, Stopped, reason.Trim()) ? null : NotInUse;

@@ -9,12 +9,12 @@ public static class UnsavedWorkflow
     private static readonly Refusal TooManySteps = new(
         "too-many-steps",
         "Quy trình có quá nhiều bước (tối đa 10.000) nên không kiểm tra được.",
-        "The procedure has too many steps (10,000 at most) to be checked."
+        "The procedure has too many steps to check (the limit is 10,000)."
     );
     private static readonly Refusal NoDefinition = new(
         "no-definition",
         "Thiếu quy trình cần kiểm tra.",
-        "The procedure to look at is missing."
+        "No procedure was provided to check."
     );
 
     private const int MaxSteps = 10_000;

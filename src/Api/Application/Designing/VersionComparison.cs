@@ -19,7 +19,7 @@ public sealed class VersionComparison(
 {
     private static readonly Text NewProcedure = new(
         "Quy trình mới, chưa có phiên bản nào được công bố.",
-        "A new procedure; no version of it was published."
+        "This is a new procedure with no published version."
     );
 
     /// <returns>null when one of the two is no version of this procedure</returns>

@@ -42,7 +42,7 @@ public sealed class VersionInForce(
     private static readonly AuditAct Undone = new("publication-undone", (row, words) =>
         new(
             $"Thu hồi phiên bản {row.Detail} của quy trình {row.OtherName}.",
-            $"Took back version {row.Detail} of the procedure {words.ProcedureInEnglish}."
+            $"Withdrew version {row.Detail} of the procedure {words.ProcedureInEnglish}."
         )
     )
     {
@@ -51,11 +51,12 @@ public sealed class VersionInForce(
 
     private static readonly Text NoLongerRestricted = new(
         "Hồ sơ mới sẽ không còn hạn chế: mọi cán bộ của đơn vị và cấp trên, kể cả người quản trị, đều xem được.",
-        "New cases will not be restricted: every official of the unit and above, and the administrator, can read them."
+        "New cases will not be restricted: administrators and all officials in the unit or above will be "
+            + "able to read them."
     );
     private static readonly Text OtherChange = new(
         "Các bước giữ nguyên; mô tả, tên hồ sơ hoặc văn bản in ra có thể khác trước.",
-        "The steps stay; the description, the title of cases or the printed papers may differ."
+        "The steps are unchanged, but the description, case titles or printed papers may differ."
     );
 
     /// <summary>Returns the version in force, or the last one of a retired procedure.</summary>
@@ -144,7 +145,8 @@ public sealed class VersionInForce(
         return new(
             "template-does-not-fit",
             $"Chưa thu hồi được, vì phiên bản trước sẽ in thiếu. {first.Sentence.Vi}",
-            $"It cannot be undone yet, because the previous version would print a gap. {first.Sentence.En}"
+            "This cannot be undone yet, because the previous version would print papers with missing "
+                + $"details. {first.Sentence.En}"
         );
     }
 
@@ -153,12 +155,12 @@ public sealed class VersionInForce(
         if (!act.Move.IsEmpty)
             yield return new(
                 "Hồ sơ đang xử lý, nếu có, chuyển sang phiên bản mới.",
-                "Running cases, if there are any, move to the new version."
+                "Any open cases will move to the new version."
             );
         foreach (var (from, to) in act.Mapping)
             yield return new(
                 $"Hồ sơ ở bước “{from}” chuyển sang bước “{to}”.",
-                $"Cases at the step “{from}” move to “{to}”."
+                $"Cases at “{from}” will move to “{to}”."
             );
         yield return RequestLines.Because(act.Reason);
     }
@@ -193,7 +195,7 @@ public sealed class VersionInForce(
             [
                 new(
                     "Quy trình mới này đọc thông tin kỷ luật hoặc giao chức danh.",
-                    "This new procedure reads sanctions or gives posts."
+                    "This new procedure reads sanctions or assigns posts."
                 ),
             ]
             : comparison.ChangesBetween(before, after).Select(change => change.Sentence);

@@ -106,17 +106,17 @@ public sealed record Vocabulary(
                     .Select(body => WordOf(body.Id, body.Name, body.Retired)),
                 new(
                     VotingBody.Proposer,
-                    new("Tập thể đề nghị theo bảng thẩm quyền", "The proposing body by the competence table")
+                    new("Tập thể đề nghị theo bảng thẩm quyền", "Proposing body in the competence table")
                 ),
                 new(
                     VotingBody.Decider,
-                    new("Tập thể quyết định theo bảng thẩm quyền", "The deciding body by the competence table")
+                    new("Tập thể quyết định theo bảng thẩm quyền", "Deciding body in the competence table")
                 ),
             ],
             [
                 new("A", new("Công khai", "Public")),
                 new("B", new("Nội bộ", "Internal")),
-                new("C", new("Cần biết mới được xem", "Need to know")),
+                new("C", new("Cần biết mới được xem", "Restricted")),
             ],
             [.. competence.Matters.Select(matter => new WordView(matter.Id, new(matter.Vi, matter.En)))],
             [.. published.Select(procedure => new WordView(procedure.Id, procedure.Name))],
@@ -210,7 +210,7 @@ public sealed record Vocabulary(
             GatesRule => "gates",
             CriteriaRule => "criteria",
             RecordRule => "record",
-            _ => throw new InvalidOperationException($"{content.GetType().Name} has no word."),
+            _ => throw new InvalidOperationException($"{content.GetType().Name} has no label."),
         };
 
     private static readonly ImmutableArray<WordView> Comparisons =
@@ -224,7 +224,7 @@ public sealed record Vocabulary(
         new("in", new("thuộc", "is one of")),
         new("not-in", new("không thuộc", "is none of")),
         new("is-empty", new("để trống", "is empty")),
-        new("is-not-empty", new("có giá trị", "is filled")),
+        new("is-not-empty", new("có giá trị", "is not empty")),
     ];
 }
 
@@ -232,7 +232,7 @@ public sealed record Vocabulary(
 internal sealed class BothLanguages : JsonConverter<Text>
 {
     public override Text Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        throw new NotSupportedException("Texts are only written.");
+        throw new NotSupportedException("Reading texts is not supported.");
 
     public override void Write(Utf8JsonWriter writer, Text value, JsonSerializerOptions options)
     {

@@ -20,7 +20,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     public static readonly AuditAct Act = new("list-exported", (row, _) =>
         new(
             $"Tải về Excel {row.OtherName ?? "danh sách đảng viên"}: {row.Detail}.",
-            $"Took as Excel {row.OtherName ?? "danh sách đảng viên"}: {row.Detail}."
+            $"Exported {row.OtherName ?? "danh sách đảng viên"} to Excel: {row.Detail}."
         )
     );
 
@@ -32,17 +32,17 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
     public static readonly Refusal PurposeMissing = Refusal.At(
         "purpose",
         "required",
-        new("Đề nghị ghi danh sách dùng vào việc gì.", "Say what the list is for.")
+        new("Đề nghị ghi danh sách dùng vào việc gì.", "Enter the purpose of the export.")
     );
     public static readonly Refusal PurposeTooLong = Refusal.At(
         "purpose",
         "too-long",
-        new("Đề nghị ghi ngắn gọn, tối đa 500 ký tự.", "Say it in 500 characters at most.")
+        new("Đề nghị ghi ngắn gọn, tối đa 500 ký tự.", "Use 500 characters or fewer.")
     );
     public static readonly Refusal TooManyLines = new(
         "too-many-lines",
         "Danh sách dài hơn một trang tính Excel (1.048.576 dòng). Đề nghị lọc bớt rồi tải lại.",
-        "The list is longer than a sheet of Excel (1,048,576 lines). Narrow it and take it again."
+        "The list exceeds Excel's limit of 1,048,576 rows. Filter it and export again."
     );
 
     private readonly Dictionary<string, IListExport> lists = lists.ToDictionary(list => list.Id);
@@ -152,7 +152,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
         yield return language.Say($"Số liệu tính đến ngày {now.Day.Print()}", $"As of {now.Day.Print()}");
         yield return language.Say(
             $"Người tải: {viewer.Name}, {DisplayFormat.Timestamp(now.InVietnam)}",
-            $"Taken by {viewer.Name}, {DisplayFormat.Timestamp(now.InVietnam)}"
+            $"Exported by {viewer.Name}, {DisplayFormat.Timestamp(now.InVietnam)}"
         );
     }
 

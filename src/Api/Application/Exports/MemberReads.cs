@@ -15,7 +15,7 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
     private static readonly AuditAct Act = new("members-read", (row, _) =>
         new(
             $"Xem thông tin của {row.Detail} đảng viên trên trang hoặc qua API.",
-            $"Read about {row.Detail} members on pages or over the API."
+            $"Viewed member details in the portal or through the API (members: {row.Detail})."
         )
     );
 

@@ -28,9 +28,9 @@ internal sealed class FigureBoardExport(FigureQueries figures) : IListExport
                 new(language.Say("Chỉ số", "Figure"), 38),
                 new(language.Say("Cách tính", "What is counted"), 48),
                 new(language.Say("Số lượng", "Number"), 14),
-                new(language.Say("Trên tổng số", "Of"), 14),
-                new(language.Say("Tỷ lệ", "Share"), 12),
-                new(language.Say("Cùng kỳ năm trước", "A year before"), 18),
+                new(language.Say("Trên tổng số", "Out of"), 14),
+                new(language.Say("Tỷ lệ", "Percentage"), 12),
+                new(language.Say("Cùng kỳ năm trước", "Previous year"), 18),
                 new(language.Say("Nguồn", "Source"), 30),
             ],
             board
@@ -62,7 +62,7 @@ internal sealed class FigureBoardExport(FigureQueries figures) : IListExport
 internal sealed class FigureListExport(FigureLists lists) : IListExport
 {
     public string Id => "figure-list";
-    public Text RowNoun { get; } = new("dòng", "lines");
+    public Text RowNoun { get; } = new("dòng", "rows");
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,

@@ -98,13 +98,13 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
 
     private static FigureHeadView HeadOf(string figure, ViewContext context) =>
         new(
-            figure == Figure.Informed ? context.Say("Văn bản", "Text") : context.Say("Hồ sơ", "Case"),
+            figure == Figure.Informed ? context.Say("Văn bản", "Document") : context.Say("Hồ sơ", "Case"),
             context.Say("Tổ chức", "Organisation"),
-            figure == Figure.Informed ? context.Say("Đã được quán triệt", "Told") : context.Say("Số", "Number"),
+            figure == Figure.Informed ? context.Say("Đã được quán triệt", "Briefed") : context.Say("Số", "Number"),
             figure switch
             {
                 Figure.Proposals => context.Say("Ngày kiến nghị", "Raised on"),
-                Figure.Congresses => context.Say("Hoàn thành", "Done on"),
+                Figure.Congresses => context.Say("Hoàn thành", "Completed on"),
                 _ => context.Say("Hạn", "Due"),
             }
         );

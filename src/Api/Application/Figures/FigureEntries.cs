@@ -25,7 +25,7 @@ public sealed class FigureEntries(
 )
 {
     private static readonly AuditAct FigureEntered = new("figure-typed", (row, _) =>
-        new($"Ghi số liệu của {row.OtherName}: {row.Detail}.", $"Wrote down a figure of {row.OtherName}: {row.Detail}.")
+        new($"Ghi số liệu của {row.OtherName}: {row.Detail}.", $"Entered a figure for {row.OtherName}: {row.Detail}.")
     );
 
     public const int LongestSource = 300;
@@ -34,7 +34,7 @@ public sealed class FigureEntries(
     private static readonly Refusal Locked = new(
         "locked",
         "Số liệu kỳ này đã chốt, không ghi thêm được.",
-        "The figures of this period are locked; nothing can be written any more."
+        "The figures for this period are locked and cannot be changed."
     );
 
     /// <inheritdoc cref="FigureEntryStore.OfAsync"/>
@@ -126,19 +126,19 @@ public sealed class FigureEntries(
             return Refusal.At(
                 "number",
                 "invalid",
-                new("Đề nghị nhập một số từ 0 trở lên, ví dụ 1.800.", "Give a number of 0 or more, e.g. 1.800.")
+                new("Đề nghị nhập một số từ 0 trở lên, ví dụ 1.800.", "Enter a number that is 0 or more, such as 1800.")
             );
         if (entry is { Number: not null, Source.Length: 0 })
             return Refusal.At(
                 "source",
                 "required",
-                new("Đề nghị ghi số này lấy từ đâu.", "Say where this number comes from.")
+                new("Đề nghị ghi số này lấy từ đâu.", "Enter the source of this number.")
             );
         if (entry.Source.Length > LongestSource)
             return Refusal.At(
                 "source",
                 "too-long",
-                new($"Đề nghị ghi ngắn hơn {LongestSource} chữ.", $"Write it in fewer than {LongestSource} letters.")
+                new($"Đề nghị ghi ngắn hơn {LongestSource} chữ.", $"Use fewer than {LongestSource} characters.")
             );
         return null;
     }

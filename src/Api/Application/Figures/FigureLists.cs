@@ -55,7 +55,7 @@ public sealed class FigureLists(
             null
         )
         {
-            Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Below")),
+            Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Parent organisation")),
         };
         if (FigureCaseStore.Has(figure))
             return await cases.OfAsync(view, unit, elapsed, cursor, size, context, cancel);
@@ -158,7 +158,7 @@ public sealed class FigureLists(
             Head = new(
                 context.Say("Họ và tên", "Name"),
                 context.Say("Chi bộ", "Cell"),
-                On: hasDay ? context.Say("Ngày", "Day") : null
+                On: hasDay ? context.Say("Ngày", "Date") : null
             ),
             Count = all.Length,
             Next = page.Length > size ? Cursor.Write(page[size - 1].Day.DayNumber, page[size - 1].Person) : null,
@@ -237,7 +237,7 @@ public sealed class FigureLists(
             Head = new(
                 context.Say("Thôn, tổ dân phố", "Village"),
                 context.Say("Chi bộ", "Cell"),
-                context.Say("Trưởng thôn, tổ trưởng", "Its head")
+                context.Say("Trưởng thôn, tổ trưởng", "Village head")
             ),
             Count = counted,
             Missing = all.Count - counted,

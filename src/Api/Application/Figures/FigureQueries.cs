@@ -119,16 +119,17 @@ public sealed class FigureQueries(
     {
         if (
             FigureEntry.BaseOf(found.Known.Period, found.Entries) is not { } start
-            || found.Known.Of(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number)) is not { } growth
+            || found.Known.Of(Figure.Members, found.Entries).Number.GrowthSince(new(start.Number), context.Language)
+                is not { } growth
         )
             return null;
         var year = start.Period.First.Year;
         return new(
             Figure.Growth,
-            context.Say($"Đảng viên so với năm {year}", $"Members since {year}"),
+            context.Say($"Đảng viên so với năm {year}", $"Members compared with {year}"),
             context.Say(
                 $"cuối năm {year} có {FigureNumber.Written(start.Number!.Value)}",
-                $"there were {FigureNumber.Written(start.Number.Value)}"
+                $"{Numbers.Of(start.Number.Value).En} at the end of {year}"
             ),
             growth,
             null,
@@ -198,7 +199,7 @@ public sealed class FigureQueries(
             context.Say(figure.Name),
             context.Say(figure.Counts) + partial,
             context.Say(line.Now.Words),
-            line.Now.Percent,
+            line.Now.PercentIn(context.Language),
             line.Before.IsKnown ? context.Say(line.Before.Words) + partialBefore : null,
             line.Change is { } change ? context.Say(change) : null,
             line.Later is { } later ? context.Say(later) : null,
@@ -282,7 +283,7 @@ public sealed class FigureQueries(
                 part.Before?.Admitted,
                 part.Now.StruckOff,
                 target,
-                new FigureNumber(part.Now.Admitted, target).Percent
+                new FigureNumber(part.Now.Admitted, target).PercentIn(context.Language)
             )
             {
                 AdmissionNotInUse = context.IsNotInUse(Figure.Admitted, part.Now.Admitted, id ?? unit),

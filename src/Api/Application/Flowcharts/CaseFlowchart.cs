@@ -47,10 +47,10 @@ internal static class CaseFlowchart
     private static string WordsOf(string state, int times, ViewContext context) =>
         state switch
         {
-            "faulted" => context.Say("gặp trục trặc", "in trouble"),
-            "waiting" => context.Say("đang ở đây", "the case is here"),
-            "done" when times > 1 => context.Say($"đã qua {times} lần", $"passed {times} times"),
-            "done" => context.Say("đã qua", "passed"),
+            "faulted" => context.Say("gặp trục trặc", "error"),
+            "waiting" => context.Say("đang ở đây", "current step"),
+            "done" when times > 1 => context.Say($"đã qua {times} lần", $"completed {Plural.Of(times, "time")}"),
+            "done" => context.Say("đã qua", "completed"),
             _ => context.Say("chưa đến", "not reached"),
         };
 

@@ -23,8 +23,8 @@ public sealed record DossierTickRequest(
             ? Refusal.At(
                 "state",
                 "invalid",
-                new("Trạng thái giấy tờ là none, have hoặc checked.", "A line is none, have or checked.")
+                new("Trạng thái giấy tờ là none, have hoặc checked.", "The status must be “none”, “have” or “checked”.")
             )
-        : KeptAt?.Length > 500 ? Refusal.At("keptAt", "invalid", new("Nơi lưu quá dài.", "The place is too long."))
+        : KeptAt?.Length > 500 ? Refusal.At("keptAt", "invalid", new("Nơi lưu quá dài.", "The location is too long."))
         : null;
 }

@@ -22,7 +22,7 @@ public sealed class ApprovalGuard(
     private static readonly Refusal IssuedNationally = new(
         "issued-nationally",
         "Văn bản này được ký và cho số trên hệ thống Điều hành tác nghiệp. Xem ở Sổ văn bản, mục Ban hành.",
-        "This paper is signed and numbered in the national system. See “Issue” in the register of papers."
+        "This paper is signed and numbered in the national system. See “Issue” in the paper register."
     );
 
     /// <summary>Returns the refusal of each command, or null if it may be written.</summary>
@@ -81,7 +81,7 @@ public sealed class ApprovalGuard(
             : new(
                 "paper-not-approved",
                 $"{words.Vi} Xem ở Sổ văn bản, mục Ban hành.",
-                $"{words.En} See “Issue” in the register of papers."
+                $"{words.En} See “Issue” in the paper register."
             );
     }
 }

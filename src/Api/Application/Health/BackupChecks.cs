@@ -21,15 +21,16 @@ internal sealed class BackupChecks(HealthStore store) : IHealthChecks
     private static Check CheckBackup(TimeSpan? age)
     {
         if (age <= MaxBackupAge)
-            return Check.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was taken within the last day");
+            return Check.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was made in the last 24 hours");
         Text state = age is { Days: var days }
-            ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {days} d old")
-            : new("Chưa sao lưu lần nào", "No backup was ever taken");
+            ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {Plural.Of(days, "day")} old")
+            : new("Chưa sao lưu lần nào", "No backup has been made yet");
         return new(Backup, Urgency.Now, state)
         {
             Remedy = new(
                 "Máy hỏng là mất dữ liệu. Trên máy chủ, chạy “procedures backup TỆP”, rồi xem “systemctl status procedures-backup”.",
-                "If the machine breaks, data is lost. On the server, run “procedures backup FILE”, then read “systemctl status procedures-backup”."
+                "If the server fails, data will be lost. On the server, run “procedures backup FILE”, then "
+                    + "check “systemctl status procedures-backup”."
             ),
         };
     }
@@ -43,8 +44,11 @@ internal sealed class BackupChecks(HealthStore store) : IHealthChecks
                 "A backup was verified within the last month"
             );
         Text state = age is { Days: var days }
-            ? new($"Đã {days} ngày chưa mở thử bản sao lưu", $"No backup was verified for {days} days")
-            : new("Chưa mở thử bản sao lưu nào", "No backup was ever verified");
+            ? new(
+                $"Đã {days} ngày chưa mở thử bản sao lưu",
+                $"No backup has been verified for {Plural.Of(days, "day")}"
+            )
+            : new("Chưa mở thử bản sao lưu nào", "No backup has been verified yet");
         return new(Verification, Urgency.ThisWeek, state)
         {
             Remedy = new(

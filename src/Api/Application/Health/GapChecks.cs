@@ -16,13 +16,13 @@ internal sealed class GapChecks(GapQueries gaps) : IHealthChecks
                 Check.Fine(
                     Id,
                     "Các quy trình đang dùng có đủ điều kiện để chạy",
-                    "The procedures in use have what they need"
+                    "All procedures in use are ready to run"
                 ),
             ];
 
         var state = new Text(
             "Quy trình đang dùng còn thiếu điều kiện để chạy",
-            "Procedures in use lack something that they need"
+            "Some procedures in use are not ready to run"
         );
         return
         [

@@ -25,13 +25,20 @@ internal sealed class OfficeChecks(
     private async Task<Check> CheckTasksAsync()
     {
         if (!await stranded.AnyAsync())
-            return Check.Fine(Work, "Việc nào cũng có người đăng nhập được", "All work has somebody who can sign in");
-        var state = new Text("Có việc đang chờ người chưa có tài khoản", "Work waits for somebody who has no account");
+            return Check.Fine(
+                Work,
+                "Việc nào cũng có người đăng nhập được",
+                "Every task has an assignee who can sign in"
+            );
+        var state = new Text(
+            "Có việc đang chờ người chưa có tài khoản",
+            "Some tasks are assigned to people without an account"
+        );
         return new(Work, Urgency.Now, state)
         {
             Remedy = new(
                 "Cấp hoặc mở lại tài khoản, hoặc giao chức danh cho người khác.",
-                "Give or enable an account, or give the post to somebody else."
+                "Create or enable their accounts, or assign the posts to someone else."
             ),
             Page = "/administration/trouble#stranded",
         };
@@ -41,16 +48,17 @@ internal sealed class OfficeChecks(
     {
         var active = (await rule.ProvinceApproversAsync()).Count(approver => approver.IsAble);
         if (active >= TwoPersonRule.ApproversNeeded)
-            return Check.Fine(Approvers, "Cấp tỉnh có đủ người duyệt quyền", "The province has its approvers");
+            return Check.Fine(Approvers, "Cấp tỉnh có đủ người duyệt quyền", "The province has enough approvers");
         Text state =
             active == 0
-                ? new("Cấp tỉnh không có ai duyệt quyền được", "Nobody at the province can approve")
+                ? new("Cấp tỉnh không có ai duyệt quyền được", "The province has no approvers")
                 : new("Cấp tỉnh chỉ có một người duyệt quyền", "The province has only one approver");
         return new(Approvers, active == 0 ? Urgency.Now : Urgency.ThisWeek, state)
         {
             Remedy = new(
                 "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh đều cần có tài khoản, tự đặt mật khẩu và được xác nhận.",
-                "The province's secretary and inspection head each need an account that has its own password and is confirmed."
+                "The provincial secretary and the head of inspection each need a confirmed account with a "
+                    + "password they set themselves."
             ),
             Page = "/administration/approvers",
         };
@@ -67,14 +75,15 @@ internal sealed class OfficeChecks(
             return Check.Fine(
                 Holidays,
                 $"Lịch nghỉ {DaysAhead} ngày tới đã theo thông báo chính thức",
-                $"The days off of the next {DaysAhead} days follow the official notice"
+                $"Holidays for the next {DaysAhead} days match the official notice"
             );
-        var state = new Text($"Lịch nghỉ năm {year} còn là tạm tính", $"The days off of {year} are provisional");
+        var state = new Text($"Lịch nghỉ năm {year} còn là tạm tính", $"Holidays for {year} are provisional");
         return new(Holidays, Urgency.ThisWeek, state)
         {
             Remedy = new(
                 "Thời hạn có thể lệch vài ngày. Khi có thông báo nghỉ của năm, xác nhận ở trang Lịch làm việc.",
-                "Deadlines may be a few days off. When the year's notice is out, confirm it in the working calendar."
+                "Deadlines may be out by a few days. Once the holiday notice is published, confirm it in the "
+                    + "working calendar."
             ),
             Page = $"/administration/calendar?year={year}",
         };

@@ -22,7 +22,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
     private static readonly Check StandbyMissing = new(
         Id,
         Urgency.Now,
-        new("Cơ sở dữ liệu đang chạy không có máy dự phòng", "The database runs without its standby")
+        new("Cơ sở dữ liệu đang chạy không có máy dự phòng", "The database is running without its standby")
     )
     {
         Remedy = new(
@@ -36,7 +36,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
         Urgency.Now,
         new(
             "Không ghi được việc nào: PostgreSQL đang chờ máy dự phòng không trả lời",
-            "Nothing can be saved: PostgreSQL waits for a standby that does not answer"
+            "Nothing can be saved: PostgreSQL is waiting for a standby that is not responding"
         )
     )
     {
@@ -54,7 +54,7 @@ internal sealed class ReplicationChecks(IDatabase database) : IHealthChecks
     {
         Remedy = new(
             "Trong Database:Postgres, ghi đủ các máy chủ và “Target Session Attributes=primary”, rồi khởi động lại.",
-            "In Database:Postgres, name every server and add “Target Session Attributes=primary”, then restart."
+            "In Database:Postgres, list every server and add “Target Session Attributes=primary”, then restart."
         ),
     };
 

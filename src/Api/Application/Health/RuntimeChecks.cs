@@ -17,12 +17,12 @@ internal sealed class RuntimeChecks : IHealthChecks
             ? Check.Fine(
                 Runtime,
                 $"Chương trình kèm sẵn {version}, chỉ được cập nhật khi cài gói mới",
-                $"The program includes {version}, which only a new package updates"
+                $"The application includes {version}, which is only updated when you install a new package"
             )
             : Check.Fine(
                 Runtime,
                 $"Chương trình dùng {version} của máy chủ",
-                $"The program uses the server's {version}"
+                $"The application uses the server's {version}"
             );
     }
 }

@@ -47,13 +47,13 @@ internal sealed class SendingChecks(
             Urgency.ThisWeek,
             new(
                 $"{emails} thư không gửi được vì người nhận chưa có địa chỉ",
-                $"Emails not sent for lack of an address: {emails}"
+                $"{Plural.Of(emails, "email")} not sent because the recipient has no address"
             )
         )
         {
             Remedy = new(
                 "Ghi địa chỉ thư của người nhận. Thư nào còn cần sẽ tự gửi tiếp.",
-                "Enter the recipients' addresses. The emails that still matter are then sent."
+                "Enter the recipients' addresses. Any emails that are still relevant will then be sent."
             ),
             Page = page,
         };
@@ -64,12 +64,15 @@ internal sealed class SendingChecks(
         var users = (await contacts.UsersWithoutEmailAsync()).Count;
         if (users > 0)
         {
-            var state = new Text($"{users} người dùng chưa có địa chỉ thư", $"Users without an email address: {users}");
+            var state = new Text(
+                $"{users} người dùng chưa có địa chỉ thư",
+                $"{Plural.Of(users, "user has", "users have")} no email address"
+            );
             return new(Addresses, Urgency.ThisWeek, state)
             {
                 Remedy = new(
                     "Các đồng chí này không nhận được thư nhắc việc. Ghi địa chỉ, hoặc nhắc từng người tự ghi ở Tài khoản của tôi.",
-                    "They get no reminders. Enter their addresses, or ask them to do so under My account."
+                    "They will not receive reminders. Enter their addresses, or ask them to do so under My account."
                 ),
                 Page = ContactQueries.MissingPage,
             };
@@ -83,11 +86,11 @@ internal sealed class SendingChecks(
     {
         if (!transport.IsConfigured)
         {
-            return new(Mail, Urgency.ThisWeek, new("Chưa có máy chủ thư", "There is no mail server"))
+            return new(Mail, Urgency.ThisWeek, new("Chưa có máy chủ thư", "No mail server is set up"))
             {
                 Remedy = new(
                     "Không ai nhận được thư nhắc việc. Ghi Smtp:Host và Smtp:From vào cấu hình, rồi khởi động lại.",
-                    "Nobody gets reminders. Put Smtp:Host and Smtp:From into the settings, then restart."
+                    "Reminders cannot be sent. Set Smtp:Host and Smtp:From, then restart."
                 ),
             };
         }
@@ -97,16 +100,16 @@ internal sealed class SendingChecks(
         if (stuck == 0 && unaddressed > 0)
             return Unaddressed(Mail, unaddressed, ContactQueries.MissingPage);
         if (stuck == 0)
-            return Check.Fine(Mail, "Thư gửi đi bình thường", "Mails leave");
+            return Check.Fine(Mail, "Thư gửi đi bình thường", "Emails are being sent");
         return new(
             Mail,
             isRefusing ? Urgency.Now : Urgency.ThisWeek,
-            new($"{stuck} thư chưa gửi được", $"Mails are stuck: {stuck}")
+            new($"{stuck} thư chưa gửi được", $"{Plural.Of(stuck, "email")} could not be sent")
         )
         {
             Remedy = new(
                 "Xem máy chủ thư trả lời gì. Sửa xong, thư tự gửi tiếp.",
-                "Read what the mail server answers. Once that is put right, the mails leave by themselves."
+                "Check the mail server's response. Once the problem is fixed, the emails will be sent automatically."
             ),
             Page = WaitingPage,
         };
@@ -118,12 +121,13 @@ internal sealed class SendingChecks(
             return Check.Fine(Gateway, "Không dùng cổng tin nhắn", "No gateway is in use");
         var stuck = await store.CountStuckAsync(messages: true, clock.Now + -LongestWait, orRefused: true);
         if (stuck == 0)
-            return Check.Fine(Gateway, "Tin nhắn gửi đi bình thường", "Short messages leave");
-        return new(Gateway, Urgency.Now, new("Cổng tin nhắn không nhận tin", "The gateway takes no messages"))
+            return Check.Fine(Gateway, "Tin nhắn gửi đi bình thường", "Text messages are being sent");
+        return new(Gateway, Urgency.Now, new("Cổng tin nhắn không nhận tin", "The gateway is not accepting messages"))
         {
             Remedy = new(
                 "Xem cổng trả lời gì, rồi kiểm tra Gateway:Url và Gateway:Secret. Sửa xong, tin tự gửi tiếp.",
-                "Read what it answers, then check Gateway:Url and Gateway:Secret. Once that is put right, the messages leave by themselves."
+                "Check the gateway's response, then Gateway:Url and Gateway:Secret. Once the problem is "
+                    + "fixed, the messages will be sent automatically."
             ),
             Page = $"{WaitingPage}&kind={MailKinds.Message}",
         };
@@ -135,17 +139,17 @@ internal sealed class SendingChecks(
             return Check.Fine(
                 Webhooks,
                 "Không có thông tin nào kẹt khi gửi sang hệ thống khác",
-                "No message to another system is stuck"
+                "No messages to other systems are stuck"
             );
         var state = new Text(
             "Có thông tin chưa gửi được sang hệ thống khác",
-            "A message has not reached another system"
+            "A message to another system could not be delivered"
         );
         return new(Webhooks, Urgency.Now, state)
         {
             Remedy = new(
                 "Xem hệ thống nhận trả lời gì, rồi gửi lại hoặc thôi gửi.",
-                "Read what that system answers, then send again or give up."
+                "Check that system's response, then resend or cancel the message."
             ),
             Page = "/administration/systems#trouble",
         };

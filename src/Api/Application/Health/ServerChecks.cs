@@ -30,17 +30,17 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
             return Check.Fine(
                 Disk,
                 "Ổ đĩa của PostgreSQL không xem được từ đây",
-                "PostgreSQL's disk cannot be seen from here"
+                "PostgreSQL's disk space cannot be checked from here"
             );
         var least = LeastFreeMegabytes(configuration);
         if (megabytes >= WarningFactor * least)
-            return Check.Fine(Disk, "Ổ đĩa còn đủ chỗ", "The disk has room");
+            return Check.Fine(Disk, "Ổ đĩa còn đủ chỗ", "There is enough disk space");
         var state = new Text($"Ổ đĩa chỉ còn {megabytes} MB", $"The disk has only {megabytes} MB left");
         return new(Disk, megabytes < least ? Urgency.Now : Urgency.ThisWeek, state)
         {
             Remedy = new(
                 "Chuyển các bản sao lưu cũ sang máy khác, hoặc tăng dung lượng ổ đĩa.",
-                "Move old backups to another machine, or enlarge the disk."
+                "Move old backups to another machine, or add disk space."
             ),
         };
     }
@@ -49,12 +49,12 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
     {
         // no timer runs in a demo, whose visitor moves the clock
         if (clock.IsMovable || await store.SinceAsync(HealthStore.Watch) <= MaxWatchAge)
-            return Check.Fine(Timers, "Nhắc hạn đang chạy", "The timers run");
-        return new(Timers, Urgency.Now, new("Nhắc hạn và gửi thư đang dừng", "Deadlines and mails have stopped"))
+            return Check.Fine(Timers, "Nhắc hạn đang chạy", "The scheduler is running");
+        return new(Timers, Urgency.Now, new("Nhắc hạn và gửi thư đang dừng", "Reminders and emails have stopped"))
         {
             Remedy = new(
                 "Trên máy chủ, đọc “journalctl -u procedures”, rồi chạy “systemctl restart procedures”.",
-                "On the server, read “journalctl -u procedures”, then run “systemctl restart procedures”."
+                "On the server, check “journalctl -u procedures”, then run “systemctl restart procedures”."
             ),
         };
     }
@@ -62,7 +62,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
     private Check CheckSettings()
     {
         if (KnownSettings.UnknownIn(configuration) is not [_, ..] unknown)
-            return Check.Fine(Settings, "Cấu hình không có mục lạ", "Every setting is understood");
+            return Check.Fine(Settings, "Cấu hình không có mục lạ", "All settings are recognised");
         var keys = string.Join(", ", unknown.Select(setting => setting.Key));
         var suggestions = string.Join("; ", unknown.Select(setting => $"{setting.Key} → {setting.Nearest}"));
         return new(
@@ -73,7 +73,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
         {
             Remedy = new(
                 $"Sửa tên hoặc xóa đi, rồi khởi động lại. Tên gần nhất: {suggestions}.",
-                $"Correct or remove them, then restart. The nearest names: {suggestions}."
+                $"Correct or remove them, then restart. Closest matches: {suggestions}."
             ),
         };
     }

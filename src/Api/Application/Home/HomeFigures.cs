@@ -16,9 +16,14 @@ internal static class HomeFigures
             return null;
         var due = work.Items.Count(item => item.BindingDeadline is { State: not DeadlineViews.Paused, DaysLeft: <= 0 });
         var detail =
-            due == 0 ? null : context.Say($"{due} việc đến hạn hôm nay hoặc đã quá hạn", $"{due} due today or late");
-        var words = context.Say("việc chờ đồng chí", work.Total == 1 ? "item waits for you" : "items wait for you");
-        return new("work", DisplayFormat.Number(work.Total), words, detail, "/work");
+            due == 0
+                ? null
+                : context.Say(
+                    $"{due} việc đến hạn hôm nay hoặc đã quá hạn",
+                    $"{Numbers.Of(due).En} due today or overdue"
+                );
+        var words = context.Say("việc chờ đồng chí", $"{Plural.Word(work.Total, "task")} waiting for you");
+        return new("work", context.Number(work.Total), words, detail, "/work");
     }
 
     public static HomeFigure? Late(LateGroup[] groups, OrganisationId unit, ViewContext context)
@@ -27,11 +32,11 @@ internal static class HomeFigures
             return null;
         var all = groups.Sum(group => group.Items.Count);
         var detail =
-            $"{DisplayFormat.Number(largest.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(largest.Filter.Unit).Name}";
-        var words = context.Say("việc quá hạn", all == 1 ? "item is late" : "items are late");
+            $"{context.Number(largest.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(largest.Filter.Unit).Name}";
+        var words = context.Say("việc quá hạn", Plural.Word(all, "overdue task"));
         return new(
             "late",
-            DisplayFormat.Number(all),
+            context.Number(all),
             words,
             groups is [{ Filter.Itself: true }] ? null : detail,
             new LateFilter(unit).Address
@@ -44,12 +49,12 @@ internal static class HomeFigures
             return null;
         var words = context.Say("kết nạp năm nay", "admitted this year");
         if (target.Now.Of is { } whole)
-            words += $", {target.Now.Percent} {context.Say("của", "of")} {FigureNumber.Written(whole)}";
+            words += $", {target.Now.Percent} {context.Say("của", "of")} {context.Number(whole)}";
         var before = target.Before.Number;
         var detail = target.Before.N is null
             ? null
-            : context.Say($"cùng ngày năm trước {before}", $"{before} by this day last year");
-        return new("admitted", FigureNumber.Written(admitted), words, detail, target.Now.Address ?? "/figures");
+            : context.Say($"cùng ngày năm trước {before}", $"{before} at this point last year");
+        return new("admitted", context.Number(admitted), words, detail, target.Now.Address ?? "/figures");
     }
 
     /// <summary>The campaign that needs attention most.</summary>

@@ -58,7 +58,7 @@ internal static class ControlTotals
                 .Sum(entry => entry.Members);
             return new(
                 $"Số đảng viên trong tệp tổ chức khớp với danh sách: {total}.",
-                $"The numbers of members in the list of organisations agree with the register: {total}."
+                $"The member counts in the organisation list match the register: {total}."
             );
         }
         var more = mismatches.Length - MaxNamed;

@@ -48,22 +48,22 @@ public sealed class ImportCommands(
     private static readonly Refusal StillReading = new(
         "still-reading",
         "Tệp đang được đọc. Đề nghị chờ xong rồi xem trước.",
-        "The file is still being read. Look at the preview when it is done."
+        "The file is still being read. Check the preview when it is ready."
     );
     private static readonly Refusal AlreadyEnded = new(
         "import-over",
         "Đợt nhập này đã kết thúc.",
-        "This import is over."
+        "This import has already ended."
     );
     private static readonly Refusal NothingToWrite = new(
         "nothing-to-write",
         "Không có dòng nào để ghi vào sổ.",
-        "There is nothing to write."
+        "There are no rows to import."
     );
     private static readonly Refusal OutOfDate = new(
         "stale-version",
         "Bản xem trước đã thay đổi. Đề nghị xem lại trước khi ghi.",
-        "The preview has changed. Look at it again before confirming."
+        "The preview has changed. Review it before confirming."
     );
 
     private MemberImports Members => new(database, reader.People(), clock);

@@ -9,14 +9,15 @@ internal static class ImportWords
 {
     public static Text Written(ListKind kind, int written, ImportCounts counts) =>
         new(
-            $"Ghi {FormatCount(written)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {FormatCount(counts.New)}, thay đổi {FormatCount(counts.Changed)}",
-            $"Wrote {FormatCount(written)} {(kind == ListKind.Members ? "members" : "organisations")}: {FormatCount(counts.New)} new, {FormatCount(counts.Changed)} changed"
+            $"Ghi {Numbers.Of(written).Vi} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}: mới {Numbers.Of(counts.New).Vi}, thay đổi {Numbers.Of(counts.Changed).Vi}",
+            $"Imported {Plural.Of(written, RowNoun(kind))}: {Numbers.Of(counts.New).En} new, "
+                + $"{Numbers.Of(counts.Changed).En} changed"
         );
 
     public static Text Undone(ListKind kind, ImportOutcome outcome) =>
         new(
-            $"Hoàn tác {FormatCount(outcome.TakenBack)} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {FormatCount(outcome.KeptCount)}",
-            $"Took back {FormatCount(outcome.TakenBack)} {(kind == ListKind.Members ? "members" : "organisations")}, kept {FormatCount(outcome.KeptCount)}"
+            $"Hoàn tác {Numbers.Of(outcome.TakenBack).Vi} {(kind == ListKind.Members ? "đảng viên" : "tổ chức")}, giữ lại {Numbers.Of(outcome.KeptCount).Vi}",
+            $"Undid changes to {Plural.Of(outcome.TakenBack, RowNoun(kind))}, kept {Numbers.Of(outcome.KeptCount).En}"
         );
 
     public static Text Field(string field, ListKind kind) =>
@@ -27,24 +28,24 @@ internal static class ImportWords
             Comparison.BirthDate => new("Ngày sinh", "Date of birth"),
             Comparison.Sex => new("Giới tính", "Sex"),
             Comparison.Ethnicity => new("Dân tộc", "Ethnicity"),
-            Comparison.State => new("Diện", "State"),
+            Comparison.State => new("Diện", "Status"),
             Comparison.Cell => new("Chi bộ", "Cell"),
             Comparison.JoinDate => new("Ngày vào Đảng", "Admitted"),
-            Comparison.DecisionDate => new("Ngày quyết định kết nạp", "Decision on admission"),
+            Comparison.DecisionDate => new("Ngày quyết định kết nạp", "Admission decision date"),
             Comparison.OfficialDate => new("Ngày chính thức", "Full member since"),
             Comparison.CardNumber => new("Số thẻ", "Card number"),
             Comparison.MemberNumber => new("Số lý lịch", "Member number"),
-            Comparison.PersonalId => new("Số định danh", "Personal number"),
-            Comparison.Email => new("Thư điện tử", "E-mail"),
-            Comparison.Mark => new("Ghi chú sinh hoạt", "Party life"),
+            Comparison.PersonalId => new("Số định danh", "Personal ID number"),
+            Comparison.Email => new("Thư điện tử", "Email"),
+            Comparison.Mark => new("Ghi chú sinh hoạt", "Party activities"),
             OrganisationMatching.Code => new("Mã", "Code"),
             OrganisationMatching.NameEn => new("Tên tiếng Anh", "English name"),
             OrganisationMatching.Type => new("Loại tổ chức", "Type"),
-            OrganisationMatching.Kind => new("Loại hình", "Kind"),
+            OrganisationMatching.Kind => new("Loại hình", "Category"),
             OrganisationMatching.Area => new("Khu vực", "Area"),
-            OrganisationMatching.Flags => new("Đặc điểm", "Marks"),
+            OrganisationMatching.Flags => new("Đặc điểm", "Attributes"),
             OrganisationMatching.Founded => new("Ngày thành lập", "Founded"),
-            OrganisationMatching.Parent => new("Trực thuộc", "Below"),
+            OrganisationMatching.Parent => new("Trực thuộc", "Parent organisation"),
             _ => new(field),
         };
 
@@ -65,7 +66,7 @@ internal static class ImportWords
             (OrganisationMatching.Kind, _) => OrganisationKinds.LabelOf(value).In(language),
             (OrganisationMatching.Area, "urban") => language.Say("đô thị", "urban"),
             (OrganisationMatching.Area, "rural") => language.Say("nông thôn", "rural"),
-            (OrganisationMatching.Area, "mountain") => language.Say("miền núi", "mountain"),
+            (OrganisationMatching.Area, "mountain") => language.Say("miền núi", "mountainous"),
             (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, language))),
             (Comparison.Mark, _) => Mark(value).In(language),
             _ => value,
@@ -76,7 +77,7 @@ internal static class ImportWords
         {
             OrganisationFlags.EthnicMinority => language.Say("đồng bào dân tộc thiểu số", "ethnic minority"),
             OrganisationFlags.Border => language.Say("biên giới", "border"),
-            OrganisationFlags.DelegatedToAdmit => language.Say("được ủy quyền kết nạp", "may admit"),
+            OrganisationFlags.DelegatedToAdmit => language.Say("được ủy quyền kết nạp", "authorised to admit members"),
             OrganisationFlags.NoStandingCommittee => language.Say("không có ban thường vụ", "no standing committee"),
             OrganisationFlags.OnlineMeeting => language.Say("được họp trực tuyến", "may meet online"),
             OrganisationFlags.PartyGroups => language.Say("có tổ đảng", "has Party groups"),
@@ -87,12 +88,12 @@ internal static class ImportWords
         mark switch
         {
             ListedMember.Exempt => new("miễn sinh hoạt", "excused"),
-            ListedMember.Suspended => new("không tính theo quy định", "not counted, as the rules say"),
-            ListedMember.TemporaryElsewhere => new("tạm thời sinh hoạt nơi khác", "for a time elsewhere"),
-            ListedMember.TemporaryHere => new("tạm thời sinh hoạt ở đây", "here for a time"),
+            ListedMember.Suspended => new("không tính theo quy định", "not counted under the rules"),
+            ListedMember.TemporaryElsewhere => new("tạm thời sinh hoạt nơi khác", "temporarily in another cell"),
+            ListedMember.TemporaryHere => new("tạm thời sinh hoạt ở đây", "temporarily in this cell"),
             ListedMember.TransferPending => new("chờ chuyển sinh hoạt", "transfer pending"),
             _ => new(mark),
         };
 
-    private static string FormatCount(int number) => Procedures.Api.Application.Shared.DisplayFormat.Number(number);
+    private static string RowNoun(ListKind kind) => kind == ListKind.Members ? "member" : "organisation";
 }

@@ -58,8 +58,8 @@ internal sealed class MemberLineMatcher(
     ];
     public static readonly ImmutableArray<RowChoice> DuplicateChoices =
     [
-        new(RowChoice.Follow, new("Lấy dòng này", "Take this line")),
-        new(RowChoice.Keep, new("Bỏ dòng này", "Leave this line out")),
+        new(RowChoice.Follow, new("Lấy dòng này", "Use this row")),
+        new(RowChoice.Keep, new("Bỏ dòng này", "Skip this row")),
     ];
 
     private readonly OrganisationDirectory directory = referenceData.Directory;
@@ -154,7 +154,7 @@ internal sealed class MemberLineMatcher(
                 line,
                 staged,
                 RowState.Conflict,
-                new("Có một dòng khác cũng về đồng chí này.", "Another line is about the same person."),
+                new("Có một dòng khác cũng về đồng chí này.", "Another row refers to the same person."),
                 DuplicateChoices
             ) with
             {
@@ -180,7 +180,7 @@ internal sealed class MemberLineMatcher(
                     IdentityQuestion(candidates, register, listed),
                     [
                         .. candidates.Select(person => Candidate(person, register[person])),
-                        new(RowChoice.New, new("Là người mới", "Is somebody new")),
+                        new(RowChoice.New, new("Là người mới", "Add as a new person")),
                     ]
                 );
         }
@@ -194,7 +194,8 @@ internal sealed class MemberLineMatcher(
                     RowState.Conflict,
                     new(
                         "Số này đã có trong sổ ở một tổ chức khác. Đề nghị cán bộ tổ chức cấp trên xem lại.",
-                        "This number is in the register at another organisation. Ask the organisation officer above."
+                        "This number is already registered at another organisation. Contact the organisation "
+                            + "officer at the level above."
                     )
                 );
         }
@@ -217,10 +218,10 @@ internal sealed class MemberLineMatcher(
                 line,
                 staged,
                 RowState.Skipped,
-                new("Đã chọn bỏ dòng này.", "It was chosen to leave this line out.")
+                new("Đã chọn bỏ dòng này.", "You chose to skip this row.")
             );
         if (listed.Cells.Length == 0)
-            return WithState(line, staged, RowState.Error, new("Chưa rõ chi bộ.", "The cell is unclear."));
+            return WithState(line, staged, RowState.Error, new("Chưa rõ chi bộ.", "The cell could not be identified."));
         var cell = listed.Cells is [var organisation]
             ? organisation
             : listed.Cells.FirstOrDefault(option => chosen == $"cell/{option}");
@@ -231,7 +232,7 @@ internal sealed class MemberLineMatcher(
                 RowState.Conflict,
                 new(
                     $"Có {listed.Cells.Length} chi bộ tên “{line.Cell}”. Đồng chí này thuộc chi bộ nào?",
-                    $"{listed.Cells.Length} cells are called “{line.Cell}”. Which is meant?"
+                    $"{listed.Cells.Length} cells are called “{line.Cell}”. Which one does this person belong to?"
                 ),
                 [.. listed.Cells.Select(option => RowChoice.Of(option, NameWithParent(option)))]
             );
@@ -240,7 +241,7 @@ internal sealed class MemberLineMatcher(
                 line,
                 staged,
                 RowState.Error,
-                new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach.")
+                new("Chi bộ này không thuộc phạm vi của đồng chí.", "You do not have access to this cell.")
             );
         var record = listed.Begin(default, cell, probationMonths);
         return staged with
@@ -276,7 +277,7 @@ internal sealed class MemberLineMatcher(
         };
 
     public static Text DuplicateReason(LinePlace at) =>
-        new($"Dòng {at.Row} cũng về đồng chí này.", $"Row {at.Row} is about the same person.");
+        new($"Dòng {at.Row} cũng về đồng chí này.", $"Row {at.Row} refers to the same person.");
 
     /// <summary>Returns a question for each post that the member holds in the cell that they leave.</summary>
     public IEnumerable<ReadQuestion> PostQuestions(MemberRecord before, MemberRecord after) =>
@@ -289,9 +290,10 @@ internal sealed class MemberLineMatcher(
                     $"post/{post.Id}",
                     new(
                         $"Đồng chí {before.Name} còn là {directory.Roles.NameOf(post.Role).LowerFirst()} {directory.NameOf(post.Organisation).LowerFirst()}; kết thúc chức danh?",
-                        $"{before.Name} still is {directory.Roles.LabelOf(post.Role).En.LowerFirst()} of {directory.LabelOf(post.Organisation).En}. End the post?"
+                        $"{before.Name} is still {directory.Roles.LabelOf(post.Role).En.LowerFirst()} of "
+                            + $"{directory.LabelOf(post.Organisation).En}. End the post?"
                     ),
-                    [new("keep", new("Vẫn giữ", "Keep it")), new("end", new("Kết thúc", "End it"))]
+                    [new("keep", new("Vẫn giữ", "Keep the post")), new("end", new("Kết thúc", "End the post"))]
                 ));
 
     private StagedLine Compare(IdentifiedLine line, StagedLine staged, FoundInRegister known, string? chosen)
@@ -328,7 +330,7 @@ internal sealed class MemberLineMatcher(
                 RemarksJson = RemarksJsonOf(
                     line,
                     [],
-                    new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach."),
+                    new("Chi bộ này không thuộc phạm vi của đồng chí.", "You do not have access to this cell."),
                     []
                 ),
             };
@@ -366,11 +368,11 @@ internal sealed class MemberLineMatcher(
         return SameWords.Are(record.Name, listed.Name)
             ? new(
                 $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",
-                $"Is it the same person, moved from {directory.LabelOf(record.Cell).En}?"
+                $"Is this the same person, transferred from {directory.LabelOf(record.Cell).En}?"
             )
             : new(
                 $"Có phải cùng một người, trong sổ là “{record.Name}”?",
-                $"Is it the same person, “{record.Name}” in the register?"
+                $"Is this the same person as “{record.Name}” in the register?"
             );
     }
 
@@ -379,7 +381,7 @@ internal sealed class MemberLineMatcher(
             person,
             new(
                 $"Là đồng chí ở {NameWithParent(found.Known.Record.Cell).Vi.LowerFirst()}",
-                $"Is the one of {NameWithParent(found.Known.Record.Cell).En}"
+                $"The person in {NameWithParent(found.Known.Record.Cell).En}"
             )
         );
 
@@ -453,12 +455,12 @@ internal static class SkipReasons
     public static Text Words(string skipReason) =>
         skipReason switch
         {
-            Twice => new("Giống hệt một dòng ở trên.", "The same as a row above."),
+            Twice => new("Giống hệt một dòng ở trên.", "Duplicate of an earlier row."),
             Gone => new(
                 "Theo tệp, đồng chí này không còn sinh hoạt ở đây.",
-                "By the file's own word he is no longer here."
+                "According to the file, this person is no longer a member here."
             ),
-            Example => new("Đây là dòng ví dụ.", "This is an example."),
-            _ => new("Dòng này không tính.", "This row does not count."),
+            Example => new("Đây là dòng ví dụ.", "This is an example row."),
+            _ => new("Dòng này không tính.", "This row is ignored."),
         };
 }

@@ -87,7 +87,7 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
                     [],
                     new(
                         "Đồng chí chỉ thêm, sửa được chi bộ trực thuộc tổ chức của mình.",
-                        "You may only add and change cells below your own organisation."
+                        "You can only add or change cells under your own organisation."
                     )
                 ),
             };

@@ -20,7 +20,7 @@ public sealed class IssueCommands(
     private static readonly Refusal IsList = new(
         "paper-is-list",
         "Văn bản kèm danh sách được ban hành trên phiếu chung.",
-        "A paper with a list is issued on its shared sheet."
+        "A paper that includes a list must be issued from its shared sheet."
     );
 
     private static readonly Refusal NumberByHand = new(
@@ -32,7 +32,7 @@ public sealed class IssueCommands(
     private static readonly Refusal OnlyToday = new(
         "only-today",
         "Văn bản này chỉ ghi được ngày hôm nay.",
-        "This paper can only bear today's date."
+        "This paper can only be dated today."
     );
 
     /// <param name="items">ids of tasks, in the order in which they are numbered</param>

@@ -100,7 +100,7 @@ public sealed class IssueQueries(
             return null;
         var warning = new Text(
             $"Có ký tự không in được, như {sign} trong “{around}”.",
-            $"It has signs that cannot be printed, such as {sign} in “{around}”."
+            $"The paper contains characters that cannot be printed, such as {sign} in “{around}”."
         );
         return warning.In(language);
     }

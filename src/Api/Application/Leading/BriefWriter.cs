@@ -45,20 +45,26 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         var monday = Weeks.MondayOf(context.Today);
         var moment = DisplayFormat.Timestamp(overview.Metrics.At.InVietnam);
         var changesTitle = lastWeek is null
-            ? context.Say("Tình hình hiện nay", "How things stand")
+            ? context.Say("Tình hình hiện nay", "Current status")
             : context.Say($"Thay đổi từ ngày {lastWeek.Day:dd/MM}", $"Changes since {lastWeek.Day:dd/MM}");
         return new(
             Unit: context.Organisation(overview.Unit).Name,
             Week: context.Say($"Tuần {monday:dd/MM}", $"Week of {monday:dd/MM}"),
             Headline: HeadlineOf(news, changes),
-            AsOf: context.Say($"Số liệu lúc {moment}", $"Figures at {moment}"),
-            Needs: new(context.Say($"{needs.Length} việc cần đồng chí", $"What needs you ({needs.Length})"), needs),
+            AsOf: context.Say($"Số liệu lúc {moment}", $"Figures as of {moment}"),
+            Needs: new(
+                context.Say($"{needs.Length} việc cần đồng chí", $"Needs your attention ({needs.Length})"),
+                needs
+            ),
             Changes: new(changesTitle, changes)
         )
         {
             MoreWork =
                 allTasks > own.Length
-                    ? context.Say($"Xem cả {allTasks} việc chờ đồng chí", $"See all {allTasks} of your tasks")
+                    ? context.Say(
+                        $"Xem cả {allTasks} việc chờ đồng chí",
+                        $"View all your tasks ({Numbers.Of(allTasks).En})"
+                    )
                     : null,
             News = news,
             Urged = situation.UrgingTally,
@@ -72,8 +78,8 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         if (!changes.IsEmpty)
             return string.Join("; ", changes.Take(ChangesInHeadline).Select(line => $"{line.Title}: {line.State}"));
         return overview.LateFigure.Number.N is > 0 and var late
-            ? context.Say($"Vẫn còn {late} việc quá hạn", $"Still late: {late}")
-            : context.Say("Số liệu không đổi", "No figure has changed");
+            ? context.Say($"Vẫn còn {late} việc quá hạn", $"{Plural.Of(late, "task is", "tasks are")} still overdue")
+            : context.Say("Số liệu không đổi", "No change in the figures");
     }
 
     /// <summary>The unit with the most overdue tasks, then the campaigns that are not on schedule, then further units.</summary>
@@ -101,17 +107,17 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private BriefLine LineOf(LateGroup group)
     {
-        var count = DisplayFormat.Number(group.Items.Count);
+        var count = Numbers.Of(group.Items.Count).Vi;
         var state = context.Say(
             $"{count} việc quá hạn, lâu nhất {group.Days} ngày làm việc",
-            $"{count} late, the oldest by {group.Days} working days"
+            $"{Plural.Of(group.Items.Count, "task")} overdue by up to {Plural.Of(group.Days, "working day")}"
         );
         var followUp = group.Filter.Unit == overview.Unit ? null : situation.FollowUps.NoteOn(group.Filter.Unit);
         return new(
             group.PlaceName(context),
             SituationWords.Joined(LateWords.CauseOf(group, overview.Late, context), followUp),
             state,
-            group.Filter.HeldAbove ? OpenLabel : context.Say("Đôn đốc", "Urge"),
+            group.Filter.HeldAbove ? OpenLabel : context.Say("Đôn đốc", "Follow up"),
             group.Filter.Address,
             IsPressing: true
         );
@@ -129,7 +135,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
             var now = context.Say(figure.Number.Words);
             if (figure.Id == Figure.Admitted)
                 now += context.Say(" người", " admitted");
-            var state = earlier is { } number ? $"{FigureNumber.Written(number)} → {now}" : now;
+            var state = earlier is { } number ? $"{context.Number(number)} → {now}" : now;
             var lapsed = figure.Id == UnitFigure.Late ? LapsedSinceLastBrief(overview.Unit) : 0;
             var note = lapsed > 0 ? LapseNote(lapsed) : NoteOf(figure);
             yield return new(
@@ -152,8 +158,8 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 
     private static Text LapseNote(int count) =>
         new(
-            $"Chưa kể {DisplayFormat.Number(count)} việc đã bị bỏ lỡ, không phải đã làm xong",
-            $"Another {DisplayFormat.Number(count)} have lapsed; they were not done"
+            $"Chưa kể {Numbers.Of(count).Vi} việc đã bị bỏ lỡ, không phải đã làm xong",
+            $"Excludes {Plural.Of(count, "task")} that lapsed without being completed"
         );
 
     private IEnumerable<BriefLine> GoodNews() =>
@@ -164,7 +170,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         select new BriefLine(
             context.Organisation(child.Unit).Name,
             "",
-            context.Say("Đã hết việc quá hạn", "Nothing is late any more"),
+            context.Say("Đã hết việc quá hạn", "All overdue tasks cleared"),
             OpenLabel,
             $"/units/{child.Unit}",
             IsPressing: false
@@ -181,7 +187,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
         return overview.Figures.Concat(done).Where(figure => figure.Number.IsKnown);
     }
 
-    private string OpenLabel => context.Say("Xem", "Look");
+    private string OpenLabel => context.Say("Xem", "View");
 
     private long? LastWeekValue(string key) =>
         lastWeek is not null && lastWeek.Numbers.TryGetValue(key, out var number) ? number : null;

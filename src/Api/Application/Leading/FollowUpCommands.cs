@@ -40,13 +40,14 @@ public sealed class FollowUpCommands(
     private static readonly Refusal NobodyLeft = new(
         "nobody-to-urge",
         "Chưa gửi: người được chọn đã được đôn đốc hôm nay hoặc không còn giữ việc này.",
-        "Nothing was sent: those chosen were urged today already, or no longer hold this work."
+        "Nothing was sent: the people you selected have already had a follow-up today, or are no longer "
+            + "assigned these tasks."
     );
 
     private static readonly Refusal FollowedUpToday = new(
         "nobody-to-urge",
         "Chưa gửi: người này đã được đôn đốc hôm nay. Đề nghị chọn người khác hoặc gửi vào ngày mai.",
-        "Nothing was sent: this person was urged today already. Choose somebody else, or send it tomorrow."
+        "Nothing was sent: this person has already had a follow-up today. Choose someone else, or try again tomorrow."
     );
 
     /// <returns>the number of recipients</returns>
@@ -174,10 +175,10 @@ public sealed class FollowUpCommands(
             return Refusal.At(
                 "asks",
                 "invalid",
-                new("Đề nghị chọn có cần trả lời không.", "Say whether you need an answer.")
+                new("Đề nghị chọn có cần trả lời không.", "Choose whether you need a reply.")
             );
         if (string.IsNullOrWhiteSpace(message))
-            return Refusal.At("message", "required", new("Đề nghị viết lời đôn đốc.", "Write the message."));
+            return Refusal.At("message", "required", new("Đề nghị viết lời đôn đốc.", "Enter a message."));
         return TooLong(message, "message");
     }
 
@@ -187,10 +188,10 @@ public sealed class FollowUpCommands(
             return Refusal.At(
                 "day",
                 "invalid",
-                new("Đề nghị hẹn một ngày từ hôm nay trở đi.", "Name a day from today on.")
+                new("Đề nghị hẹn một ngày từ hôm nay trở đi.", "Choose today or a later date.")
             );
         if (!answered.IsAnswered || answered is { Asks: FollowUpReplyKinds.Reason, Answer: null })
-            return Refusal.At("answer", "required", new("Đề nghị ghi lý do chậm.", "Give the reason."));
+            return Refusal.At("answer", "required", new("Đề nghị ghi lý do chậm.", "Enter the reason for the delay."));
         return TooLong(answered.Answer, "answer");
     }
 
@@ -199,7 +200,10 @@ public sealed class FollowUpCommands(
             ? Refusal.At(
                 field,
                 "too-long",
-                new($"Đề nghị viết gọn trong {LongestText} ký tự.", $"Write at most {LongestText} characters.")
+                new(
+                    $"Đề nghị viết gọn trong {LongestText} ký tự.",
+                    $"Use {Plural.Of(LongestText, "character")} or fewer."
+                )
             )
             : null;
 }

@@ -19,20 +19,20 @@ public static class FollowUpWords
 
     public static readonly Text Suggested = new(
         "Đề nghị đồng chí sớm giải quyết việc quá hạn, hoặc báo lại vướng mắc.",
-        "Please finish your late work soon, or say what is in the way."
+        "Please complete your overdue tasks as soon as possible, or let me know what is holding them up."
     );
 
     public static readonly Text SuggestedForFigures = new(
         "Đề nghị đồng chí kiểm tra, cho biết nguyên nhân và hướng khắc phục.",
-        "Please look into this, and tell me the cause and what you will do."
+        "Please look into this and let me know the cause and how you plan to address it."
     );
 
     public static Text Asks(string asks) =>
         asks switch
         {
-            FollowUpReplyKinds.Reason => new("Cần báo lý do chậm", "Give the reason"),
-            FollowUpReplyKinds.NewDay => new("Cần hẹn ngày xong", "Name a new day"),
-            _ => new("Không cần trả lời", "No answer is needed"),
+            FollowUpReplyKinds.Reason => new("Cần báo lý do chậm", "Reason for delay required"),
+            FollowUpReplyKinds.NewDay => new("Cần hẹn ngày xong", "Completion date required"),
+            _ => new("Không cần trả lời", "No reply needed"),
         };
 
     /// <param name="followUps">the latest first</param>
@@ -44,11 +44,11 @@ public static class FollowUpWords
                 continue;
             var latest = ofPerson.First();
             var pendingNote = latest is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing }
-                ? context.Say(", chưa trả lời", ", no answer yet")
+                ? context.Say(", chưa trả lời", ", no reply yet")
                 : "";
             yield return context.Say(
                 $"Đã đôn đốc {name} ngày {latest.Day:dd/MM}{pendingNote}",
-                $"{name} was urged on {latest.Day:dd/MM}{pendingNote}"
+                $"Followed up with {name} on {latest.Day:dd/MM}{pendingNote}"
             );
             if (ofPerson.FirstOrDefault(followUp => followUp.IsAnswered) is { } answered)
                 yield return Answer(answered, context.Language);
@@ -70,9 +70,9 @@ public static class FollowUpWords
 
     internal static string Answer(Urging followUp, Language language)
     {
-        var title = new Text("Trả lời đôn đốc:", "Answer:");
+        var title = new Text("Trả lời đôn đốc:", "Reply:");
         Text? promise = followUp.PromisedDay is { } day
-            ? new($"Hẹn xong ngày {day.Print()}.", $"To be done by {day.Print()}.")
+            ? new($"Hẹn xong ngày {day.Print()}.", $"Will be completed by {day.Print()}.")
             : null;
         string?[] parts = [title.In(language), promise?.In(language), followUp.Answer];
         return string.Join(' ', parts.OfType<string>());
@@ -83,12 +83,12 @@ public static class FollowUpWords
         var followUp = mail.Urging;
         var lead = language.Say(
             $"Đồng chí {followUp.LeaderName} đôn đốc {mail.Count} việc quá hạn",
-            $"{followUp.LeaderName} urges you about late work ({mail.Count})"
+            $"{followUp.LeaderName} is following up on {Plural.Of(mail.Count, "overdue task")}"
         );
         var button =
             followUp.Asks == FollowUpReplyKinds.Nothing
-                ? language.Say("Xem", "Read")
-                : language.Say("Xem và trả lời", "Read and answer");
+                ? language.Say("Xem", "View")
+                : language.Say("Xem và trả lời", "View and reply");
         var content = new MailContent
         {
             Language = language,
@@ -99,7 +99,7 @@ public static class FollowUpWords
             Button = new(button, addresses.Of("/urgings")),
             Footer = language.Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
-                "The urging and the answer are recorded in the cases."
+                "This follow-up and your reply are recorded in each case."
             ),
         };
         if (followUp.Figures is not [var first, ..])
@@ -107,12 +107,15 @@ public static class FollowUpWords
         return content with
         {
             Subject = language.Say($"Đôn đốc {first.Words}", $"Follow-up for {first.Words}"),
-            Lead = language.Say($"Đồng chí {followUp.LeaderName} đôn đốc về:", $"{followUp.LeaderName} follows up on:"),
+            Lead = language.Say(
+                $"Đồng chí {followUp.LeaderName} đôn đốc về:",
+                $"{followUp.LeaderName} is following up on:"
+            ),
             Paragraphs = [.. followUp.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
             Button = new(button, addresses.Of($"/urgings?day={DisplayFormat.Iso(followUp.Day)}")),
             Footer = language.Say(
                 "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
-                "Please answer in the system, not by email."
+                "Please reply in the system, not by email."
             ),
         };
     }

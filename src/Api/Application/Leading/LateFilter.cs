@@ -43,7 +43,7 @@ public sealed record LateFilter(OrganisationId Unit)
     {
         if (HeldAbove)
             return new("Đang chờ cấp trên", "Waiting at a higher level");
-        return Itself ? new($"Cán bộ của {unitName}", $"Officials of {unitName}") : new(unitName);
+        return Itself ? new($"Cán bộ của {unitName}", $"Officials at {unitName}") : new(unitName);
     }
 
     internal static string StepOf(OverdueItem item) => $"{item.Procedure}/{item.Of}";

@@ -87,7 +87,7 @@ public sealed class LateGroups(LateQueries late, FollowUpStore followUps, ViewCo
                 ? context.Say($"Đã đôn đốc ngày {day:dd/MM}", $"Followed up on {day:dd/MM}")
                 : context.Say(
                     $"Đã đôn đốc {share} việc, gần nhất ngày {day:dd/MM}",
-                    $"{share} followed up, last on {day:dd/MM}"
+                    $"{share} followed up, most recently on {day:dd/MM}"
                 );
         var answered = latest.Count(followUp => followUp.IsAnswered);
         return answered == 0

@@ -19,7 +19,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
     private static readonly Refusal NothingToHandOver = new(
         "nothing-to-hand-over",
         "Người này không còn giữ việc quá hạn.",
-        "This person holds no late work any more."
+        "This person no longer has any overdue tasks."
     );
 
     /// <summary>Null if the viewer can reassign none of this person's tasks.</summary>
@@ -44,7 +44,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
         if (AssignedTasksOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
             return NothingToHandOver;
         if (receiver is not { } to || !Colleagues(assigned, context).Contains(to))
-            return Refusal.At("to", "required", new("Đề nghị chọn người nhận.", "Choose the receiver."));
+            return Refusal.At("to", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
 
         var workItems = assigned
             .Items.Take(FollowUpQueries.MostItems)

@@ -19,9 +19,9 @@ internal static class LateWords
             1 when group.Items.Count == 1 => context.Say("đang", "it is"),
             1 => context.Say("việc lâu nhất", "the oldest is"),
             var count when count == group.Items.Count => context.Say("tất cả đều", "all are"),
-            var count => context.Say($"{DisplayFormat.Number(count)} việc", $"{DisplayFormat.Number(count)} are"),
+            var count => context.Say($"{context.Number(count)} việc", $"{context.Number(count)} are"),
         };
-        var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
+        var stuck = context.Say($"{which} ở bước {place}", $"{which} waiting at {place}");
         return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Of(largest), group, context));
     }
 
@@ -31,7 +31,7 @@ internal static class LateWords
         var assignees = AssigneeTasks.Of(group.Items);
         if (assignees.Length == 0)
             return "";
-        var people = DisplayFormat.Number(assignees.Length);
+        var people = context.Number(assignees.Length);
         return MainAssignee(assignees, group, context)
             ?? context.Say($"do {people} người giữ", $"assigned to {people} people");
     }
@@ -45,10 +45,10 @@ internal static class LateWords
         var count = listed.Items.Count(item => item.IsAssignedTo(largest.Person));
         var sentence = context.Say(
             $"{largest.Assignee.Name} giữ {count} việc",
-            $"{largest.Assignee.Name} holds {count}"
+            $"{largest.Assignee.Name} has {Plural.Of(count, "task")}"
         );
         return count == largest.Items.Count
             ? sentence
-            : sentence + context.Say(", kể cả ở bước khác", ", other steps included");
+            : sentence + context.Say(", kể cả ở bước khác", ", including those at other steps");
     }
 }

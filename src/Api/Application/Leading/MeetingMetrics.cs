@@ -97,7 +97,7 @@ internal sealed class MeetingMetrics(
     public UnitFigure NotMetFigure(OrganisationId unit, Period month) =>
         new(
             UnitFigure.NotMet,
-            new($"Chi bộ quá hạn mà chưa họp {month.Name.Vi}", $"Cells overdue with the meeting of {month.Name.En}"),
+            new($"Chi bộ quá hạn mà chưa họp {month.Name.Vi}", $"Cells whose {month.Name.En} meeting is overdue"),
             new(NotMet(unit, month).Count()),
             $"/units/{unit}/lists/{UnitFigure.NotMet}?month={month.Id}"
         )
@@ -112,7 +112,7 @@ internal sealed class MeetingMetrics(
         var figure = NotMetFigure(unit, month);
         return figure with
         {
-            Name = new("Chi bộ đang quá hạn họp", "Cells overdue with a meeting"),
+            Name = new("Chi bộ đang quá hạn họp", "Cells with an overdue meeting"),
             Note = figure.Number.N > 0 ? month.Name : null,
         };
     }
@@ -142,7 +142,7 @@ internal sealed class MeetingMetrics(
     public UnitFigure PausedFigure(OrganisationId unit)
     {
         var isKnown = closedMonths.TakeLast(2).All(month => Owed(unit, month).Any());
-        var name = new Text("Chi bộ không họp hai tháng liền", "Cells without a meeting for two months");
+        var name = new Text("Chi bộ không họp hai tháng liền", "Cells that have not met for two months");
         return new(
             UnitFigure.Paused,
             name,
@@ -150,7 +150,7 @@ internal sealed class MeetingMetrics(
             $"/units/{unit}/lists/{UnitFigure.Paused}"
         )
         {
-            Note = isKnown ? null : new("cần hai tháng đã hết hạn ghi mới tính được", "two closed months are needed"),
+            Note = isKnown ? null : new("cần hai tháng đã hết hạn ghi mới tính được", "needs two full months of data"),
         };
     }
 

@@ -27,7 +27,12 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         Children.Get(Tree, Context.Today, Tree.Root)[Unit].Select(child => this with { Unit = child });
 
     public UnitFigure LateFigure =>
-        new(UnitFigure.Late, new("Việc quá hạn", "Late work"), new(Late.Count(new(Unit))), new LateFilter(Unit).Address)
+        new(
+            UnitFigure.Late,
+            new("Việc quá hạn", "Overdue tasks"),
+            new(Late.Count(new(Unit))),
+            new LateFilter(Unit).Address
+        )
         {
             Note = Late.Count(new(Unit) { HeldAbove = true }) is > 0 and var above
                 ? new Text($"{above} việc đang chờ cấp trên", $"{above} waiting at a higher level")
@@ -110,7 +115,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         var name = Late.StepName(worstStep.First());
         return Link(
             worstStep.Count(),
-            new($"việc quá hạn dồn ở “{name.Vi}”", $"items are late at “{name.En}”"),
+            new($"việc quá hạn dồn ở “{name.Vi}”", $"tasks overdue at “{name.En}”"),
             new LateFilter(Unit) { Step = worstStep.Key }.Address
         );
     }
@@ -140,7 +145,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         {
             var words = new Text(
                 $"kết nạp, kế hoạch đến nay {pace.Planned}",
-                $"admitted, {pace.Planned} planned by now"
+                $"admitted, against {Context.Number(pace.Planned ?? 0)} planned to date"
             );
             yield return Link(pace.Done, words, Metrics.Find(Unit, Figure.Admitted).Address);
         }
@@ -156,10 +161,16 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         var delays = new List<CountLink>();
         if (campaign.Late > 0)
             delays.Add(
-                Link(campaign.Late, new("hồ sơ chậm mốc", "behind a milestone"), AddressOf(campaign, "/cases", "late"))
+                Link(
+                    campaign.Late,
+                    new("hồ sơ chậm mốc", $"{Plural.Word(campaign.Late, "case")} behind schedule"),
+                    AddressOf(campaign, "/cases", "late")
+                )
             );
         if (lateItems > 0)
-            delays.Add(Link(lateItems, new("việc quá hạn", "late"), lateWork.Address));
+            delays.Add(
+                Link(lateItems, new("việc quá hạn", $"{Plural.Word(lateItems, "task")} overdue"), lateWork.Address)
+            );
         var done = new UnitFigure(
             $"campaign/{campaign.Id}/{campaign.Step}",
             campaign.Names,
@@ -170,5 +181,5 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     }
 
     private CountLink Link(long count, Text words, string? address) =>
-        new($"{FigureNumber.Written(count)} {Context.Say(words)}", address);
+        new($"{Context.Number(count)} {Context.Say(words)}", address);
 }

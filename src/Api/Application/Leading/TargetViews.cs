@@ -27,11 +27,11 @@ internal static class TargetViews
                 : null;
         var planMethod = context.Say(
             "Kế hoạch chia đều chỉ tiêu theo ngày.",
-            "The plan spreads the target evenly over the days."
+            "The plan spreads the target evenly across the year."
         );
         var forecastMethod = context.Say(
             $"Dự báo giữ mức bình quân từ {window.First.Print()} đến nay cho những ngày còn lại.",
-            $"The forecast keeps the average since {window.First.Print()} for the remaining days."
+            $"The forecast assumes that the average rate since {window.First.Print()} continues."
         );
 
         return new(
@@ -69,24 +69,24 @@ internal static class TargetViews
     public static Text Verdict(Overview overview)
     {
         if (!overview.Metrics.ThisYear.Targets.TryGetValue(overview.Unit, out var target))
-            return new("Chưa ghi chỉ tiêu", "No target is entered");
+            return new("Chưa ghi chỉ tiêu", "No target set");
         if (target == 0)
             return new("Chỉ tiêu năm nay là 0", "This year's target is 0");
         var behind = overview.IsYearStart ? null : overview.Pace?.Behind;
-        var gap = FigureNumber.Written(Math.Abs(behind ?? 0));
+        var gap = overview.Context.Number(Math.Abs(behind ?? 0));
         return behind switch
         {
             null => new(
-                $"Chỉ tiêu {FigureNumber.Written(target)} người",
-                $"The target is {FigureNumber.Written(target)}"
+                $"Chỉ tiêu {overview.Context.Number(target)} người",
+                $"The target is {overview.Context.Number(target)}"
             ),
-            0 => new("Đúng tiến độ", "On plan"),
+            0 => new("Đúng tiến độ", "On track"),
             > 0 when overview.PaceSignal == Signal.Fine => new(
                 $"Sát tiến độ, còn thiếu {gap} người",
-                $"Close to the plan, {gap} short"
+                $"Nearly on track, {gap} short"
             ),
-            > 0 => new($"Chậm {gap} người so với tiến độ", $"{gap} behind the plan"),
-            < 0 => new($"Vượt {gap} người so với tiến độ", $"{gap} ahead of the plan"),
+            > 0 => new($"Chậm {gap} người so với tiến độ", $"{gap} behind plan"),
+            < 0 => new($"Vượt {gap} người so với tiến độ", $"{gap} ahead of plan"),
         };
     }
 
@@ -96,13 +96,10 @@ internal static class TargetViews
         var result = overview.Metrics.AdmittedLastYear(overview.Unit);
         if (!result.Number.IsKnown)
             return null;
-        var missing = FigureNumber.Written(result.Number.Of - result.Number.N ?? 0);
+        var missing = overview.Context.Number(result.Number.Of - result.Number.N ?? 0);
         var verdict = overview.LastYearSignal switch
         {
-            Signal.Fine when result.Number.N >= result.Number.Of => overview.Context.Say(
-                "Đạt chỉ tiêu",
-                "The target was reached"
-            ),
+            Signal.Fine when result.Number.N >= result.Number.Of => overview.Context.Say("Đạt chỉ tiêu", "Target met"),
             >= Signal.Fine => overview.Context.Say(
                 $"Thiếu {missing} người so với chỉ tiêu",
                 $"{missing} short of the target"

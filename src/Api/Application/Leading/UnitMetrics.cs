@@ -150,7 +150,7 @@ internal sealed class UnitMetrics(RegisterFigures register, DateOnly today)
         var count = OpenProposals[Tree.PathAt(unit, today)].Count();
         return new(
             UnitFigure.OpenProposals,
-            new("Kiến nghị chưa trả lời", "Proposals without an answer"),
+            new("Kiến nghị chưa trả lời", "Unanswered proposals"),
             new(count),
             $"{list}&missing=true"
         );

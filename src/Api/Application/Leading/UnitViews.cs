@@ -28,7 +28,7 @@ public sealed record UnitFigureView(
             figure.Id,
             context.Say(figure.Name),
             context.Say(figure.Number.Words),
-            figure.Number.Percent,
+            figure.Number.PercentIn(context.Language),
             figure.Note?.In(context.Language),
             figure.Number.IsKnown ? figure.Address : null
         )

@@ -13,12 +13,12 @@ internal static class HealthContent
             Language = language,
             Subject = mail.Lines[0].State.In(language) + more,
             Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
-            Lead = language.Say("Hệ thống cần người quản trị:", "The system needs its administrator:"),
+            Lead = language.Say("Hệ thống cần người quản trị:", "The system needs your attention:"),
             Paragraphs = [.. mail.Lines.Select(line => $"{line.State.In(language)}. {line.Remedy.In(language)}")],
-            Button = new(language.Say("Xem tình trạng hệ thống", "See the health of the system"), addresses.OfHealth),
+            Button = new(language.Say("Xem tình trạng hệ thống", "View system health"), addresses.OfHealth),
             Footer = language.Say(
                 "Mỗi việc chỉ báo một lần, cho đến khi được xử lý.",
-                "Each matter is reported once, until it is put right."
+                "You will not be notified about the same problem again while it remains unresolved."
             ),
         };
     }

@@ -75,9 +75,9 @@ internal static class InvitationContent
     {
         yield return new(context.Say("Đơn vị", "Organisation"), context.Organisation);
         if (meeting is { Place: { } place, News: not MeetingNews.CalledOff })
-            yield return new(context.Say("Nơi họp", "Place"), place);
+            yield return new(context.Say("Nơi họp", "Venue"), place);
         if (meeting.Changed is { } changed)
-            yield return new(context.Say("Thay đổi", "Changed"), changed.In(context.Language));
+            yield return new(context.Say("Thay đổi", "Changes"), changed.In(context.Language));
         if (meeting.Reason is { } reason && !context.IsRestricted)
             yield return new(context.Say("Lý do", "Reason"), reason);
     }

@@ -44,7 +44,7 @@ internal sealed record MailContext(
     /// <summary>The step name shown to people without access.</summary>
     public string NeutralNameOf(string step) =>
         (Definition?.Nodes.GetValueOrDefault(step) as HumanStep)?.Neutral?.In(Language)
-        ?? Say("Một việc của đồng chí", "A task of yours");
+        ?? Say("Một việc của đồng chí", "One of your tasks");
 
     /// <summary>Returns the task to link to: that of the deadline, or else one that the recipient has in this case.</summary>
     public int? WorkItemFor(int? deadline)

@@ -31,7 +31,7 @@ public sealed partial record MailMessage
     public required ImmutableArray<Mailbox> To
     {
         get;
-        init => field = value.IsDefaultOrEmpty ? throw new ArgumentException("A mail needs a recipient.") : value;
+        init => field = value.IsDefaultOrEmpty ? throw new ArgumentException("An email needs a recipient.") : value;
     }
     public required string Subject { get; init; }
     public required string TextBody { get; init; }

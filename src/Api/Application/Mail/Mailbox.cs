@@ -16,7 +16,7 @@ public sealed record Mailbox
     {
         ArgumentNullException.ThrowIfNull(address);
         if (!IsAddress(address))
-            throw new ArgumentException($"'{address}' is not an e-mail address.", nameof(address));
+            throw new ArgumentException($"'{address}' is not an email address.", nameof(address));
         Address = address;
         Name = name;
     }

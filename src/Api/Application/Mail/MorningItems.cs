@@ -94,7 +94,7 @@ internal sealed record MorningItems(
         return new(
             Lead: $"{similar[0].Kind?.In(Language) ?? Say("Nhắc thời hạn", "Deadlines")}: {similar.Length}",
             Text: Joined("\n", NotesOf(similar[0]), string.Join("; ", names.Take(MostNames)) + rest),
-            Button: new(Say("Xem tất cả", "See all"), Addresses.OfNotices)
+            Button: new(Say("Xem tất cả", "View all"), Addresses.OfNotices)
         );
     }
 
@@ -102,7 +102,7 @@ internal sealed record MorningItems(
         notice switch
         {
             { Item: { } item } => new(Say("Mở việc", "Open"), Addresses.OfWorkItem(notice.Case, item)),
-            { IsToMember: true } => new(Say("Xem", "Read"), Addresses.OfNotices),
+            { IsToMember: true } => new(Say("Xem", "View"), Addresses.OfNotices),
             _ => new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(notice.Case)),
         };
 

@@ -95,7 +95,7 @@ internal static class MorningNotices
             if (!news.IsOfWatchedDay)
                 yield return Deadline(context);
             else if (calendarDays > 0)
-                yield return context.Say($"{calendarDays} ngày nữa", $"Days to go: {calendarDays}");
+                yield return context.Say($"{calendarDays} ngày nữa", $"{Plural.Of(calendarDays, "day")} to go");
             foreach (var item in work)
                 yield return $"{context.Say("Đang chờ", "Waiting for")} {context.AssigneeNames(item)}: {context.NameOf(item.Step)}";
         }

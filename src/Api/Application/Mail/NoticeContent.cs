@@ -24,7 +24,7 @@ internal static class NoticeContent
                 Lines =
                 [
                     new(context.Say("Hồ sơ", "Case"), $"{context.Case.Number} · {context.ProcedureName}"),
-                    new(context.Say("Về", "About"), context.CaseName),
+                    new(context.Say("Về", "Subject"), context.CaseName),
                     new(context.Say("Đơn vị", "Organisation"), context.Organisation),
                 ],
                 Paragraphs =
@@ -45,7 +45,7 @@ internal static class NoticeContent
             Greeting = words.Say("greeting", ("name", context.Name)),
             Lead = context.Say(
                 "Có thông báo mới trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.",
-                "There is a new notice in this case. It can be read after signing in only."
+                "There is a new notice in this case. Sign in to read it."
             ),
             Lines = [new(context.Say("Hồ sơ", "Case"), context.Case.Number)],
             Button = context.Button(null),

@@ -13,12 +13,15 @@ internal static class QuestionContent
         var news = mail.IsAnswer
             ? context.Say(
                 $"Đồng chí {mail.From} đã trả lời về hồ sơ {number}",
-                $"{mail.From} answered about case {number}"
+                $"{mail.From} has replied to your question about case {number}"
             )
-            : context.Say($"Đồng chí {mail.From} hỏi về hồ sơ {number}", $"{mail.From} asks about case {number}");
+            : context.Say(
+                $"Đồng chí {mail.From} hỏi về hồ sơ {number}",
+                $"{mail.From} has a question about case {number}"
+            );
         var button = mail.IsAnswer
-            ? context.Say("Xem câu trả lời", "Read the answer")
-            : context.Say("Xem và trả lời", "Read and answer");
+            ? context.Say("Xem câu trả lời", "View the reply")
+            : context.Say("Xem và trả lời", "View and reply");
         return new()
         {
             Language = context.Language,
@@ -31,10 +34,7 @@ internal static class QuestionContent
                 new(context.Say("Đơn vị", "Organisation"), context.Organisation),
             ],
             Button = new(button, $"{context.Addresses.OfCase(context.Case.Id)}/talk"),
-            Footer = context.Say(
-                "Nội dung chỉ xem được sau khi đăng nhập.",
-                "The words can be read after signing in only."
-            ),
+            Footer = context.Say("Nội dung chỉ xem được sau khi đăng nhập.", "Sign in to read the message."),
         };
     }
 }

@@ -53,11 +53,11 @@ internal static class ReminderContent
         var (statutory, rule) = DeadlineRuleOf(reminder.Of, context);
         var lines = ImmutableArray.CreateBuilder<MailLine>();
         lines.Add(new(context.Say("Việc", "Task"), step));
-        lines.Add(new(context.Say("Về", "About"), context.CaseName));
+        lines.Add(new(context.Say("Về", "Subject"), context.CaseName));
         lines.Add(new(context.Say("Hồ sơ", "Case"), $"{context.Case.Number} · {context.ProcedureName}"));
         lines.Add(new(context.Say("Đơn vị", "Organisation"), context.Organisation));
         if (context.AssigneeNamesFor(reminder.Deadline) is { } handlers)
-            lines.Add(new(context.Say("Người xử lý", "Handled by"), handlers));
+            lines.Add(new(context.Say("Người xử lý", "Assignee"), handlers));
         var explanation =
             deadline is { Explanation: { Vi.Length: > 0 } words } && deadline.Due == reminder.Due
                 ? $" ({words.In(context.Language)})"
@@ -66,18 +66,18 @@ internal static class ReminderContent
         if (stage.DaysLate > 0)
             lines.Add(
                 new(
-                    context.Say("Đã quá hạn", "Late by"),
-                    context.Say($"{stage.DaysLate} ngày làm việc", Days(stage.DaysLate))
+                    context.Say("Đã quá hạn", "Overdue by"),
+                    context.Say($"{stage.DaysLate} ngày làm việc", Plural.Of(stage.DaysLate, "working day"))
                 )
             );
         lines.Add(
             new(
-                context.Say("Loại thời hạn", "Kind of deadline"),
+                context.Say("Loại thời hạn", "Deadline type"),
                 statutory ? context.Say("Pháp định", "Statutory") : context.Say("Nội bộ", "Internal")
             )
         );
         if (context.BasisOf(rule, deadline?.Start ?? reminder.Due) is { } basis)
-            lines.Add(new(context.Say("Căn cứ", "Basis"), basis));
+            lines.Add(new(context.Say("Căn cứ", "Legal basis"), basis));
         return lines.ToImmutable();
     }
 
@@ -158,7 +158,7 @@ internal static class ReminderContent
             Greeting = words.Say("greeting", ("name", context.Name)),
             Lead = context.Say(
                 "Đồng chí có một việc trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.",
-                "You have a task in this case. What it is about can be read after signing in only."
+                "You have a task in this case. Sign in to see the details."
             ),
             Lines =
             [
@@ -176,8 +176,6 @@ internal static class ReminderContent
         : context.Definition?.Spans.FirstOrDefault(span => span.Id == stepOrSpan) is { } foundSpan
             ? (foundSpan.Statutory, foundSpan.Rule)
         : (false, null);
-
-    private static string Days(int days) => days == 1 ? "1 working day" : $"{days} working days";
 
     /// <summary>The state of the deadline on the day of the email.</summary>
     private sealed record Stage(int DaysLeft, int DaysLate, bool Today)

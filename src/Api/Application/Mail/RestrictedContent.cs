@@ -15,7 +15,7 @@ internal static class RestrictedContent
             return ofTasks;
         var notices = new Text(
             $"Đồng chí có {mail.Notices} thông báo cần xem",
-            $"Notices for you to read: {mail.Notices}"
+            $"You have {Plural.Of(mail.Notices, "notice")} to read"
         ).In(language);
         if (mail.Count > 0)
             return ofTasks with { Paragraphs = [$"{notices}: {addresses.OfNotices}"] };
@@ -23,7 +23,7 @@ internal static class RestrictedContent
         {
             Subject = notices,
             Lead = $"{notices}.",
-            Button = new(new Text("Xem thông báo", "Read the notices").In(language), addresses.OfNotices),
+            Button = new(new Text("Xem thông báo", "View notices").In(language), addresses.OfNotices),
         };
     }
 
@@ -35,7 +35,7 @@ internal static class RestrictedContent
     {
         var headline = language.Say(
             $"Đồng chí có {count} việc cần xử lý",
-            count == 1 ? "You have 1 task to deal with" : $"You have {count} tasks to deal with"
+            $"You have {Plural.Of(count, "task")} to complete"
         );
         var greeting = day.InWords(language);
         return new MailContent
@@ -44,11 +44,12 @@ internal static class RestrictedContent
             Subject = headline,
             Greeting = greeting.UpperFirst(),
             Lead = headline + ".",
-            Lines = due is { } dueDate ? [new(language.Say("Ngày", "Day"), dueDate.InWords(language))] : [],
-            Button = new(language.Say("Mở Việc của tôi", "Open my work"), addresses.OfWork),
+            Lines = due is { } dueDate ? [new(language.Say("Ngày", "Date"), dueDate.InWords(language))] : [],
+            Button = new(language.Say("Mở Việc của tôi", "Open My tasks"), addresses.OfWork),
             Footer = language.Say(
                 "Nội dung chỉ xem được sau khi đăng nhập. Thư này chỉ đếm những việc không được nêu qua thư; các thư khác không tính những việc ấy.",
-                "What it is about can be read after signing in only. This email counts only work that no email may name; your other emails leave that work out."
+                "Sign in to see the details. This email counts only restricted tasks, which cannot be "
+                    + "described by email and are not included in your other emails."
             ),
         };
     }

@@ -43,7 +43,7 @@ internal static class MeetingCalendar
         return new MailCalendar(
             method,
             new CalendarSerializer().SerializeToString(calendar)
-                ?? throw new InvalidOperationException("A calendar without text.")
+                ?? throw new InvalidOperationException("The calendar has no text.")
         );
     }
 

@@ -38,7 +38,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
             [
                 new(language.Say("Chi bộ", "Cell"), 44),
                 .. view.Periods.Select(period => new SheetColumn(period.Name, 14)),
-                new(language.Say("Đủ các kỳ", "Kept all"), 10),
+                new(language.Say("Đủ các kỳ", "All meetings held"), 10),
             ],
             FilterCells(view, show)
                 .ToAsyncEnumerable()
@@ -57,9 +57,9 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
                 )
         )
         {
-            Title = new($"Sinh hoạt chi bộ năm {view.Year}", $"Cell meetings of {view.Year}"),
+            Title = new($"Sinh hoạt chi bộ năm {view.Year}", $"Cell meetings in {view.Year}"),
             Filters =
-                show == Kept ? [new("chi bộ duy trì nền nếp", "cells that keep their meetings")]
+                show == Kept ? [new("chi bộ duy trì nền nếp", "cells that meet regularly")]
                 : view.Periods.FirstOrDefault(figure => figure.Period == show) is { } period
                     ? [new($"đã họp {period.Name}", $"met in {period.Name}")]
                 : [],
@@ -80,7 +80,7 @@ public sealed class MeetingExport(MeetingFigures figures) : IListExport
         {
             PeriodMeeting.Held => new("Đã họp", "Held"),
             PeriodEnds.NotHeld => new("Không họp", "Not held"),
-            PeriodEnds.NoEntry => new("Chưa có thông tin", "No entry"),
+            PeriodEnds.NoEntry => new("Chưa có thông tin", "Not recorded"),
             null => new("Đang mở", "Open"),
             _ => ClosingReasons.NameOf(outcome) ?? new(outcome),
         };

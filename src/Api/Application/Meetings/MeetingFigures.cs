@@ -14,8 +14,8 @@ namespace Procedures.Api.Application.Meetings;
 /// <param name="Percent">truncated after two decimals; null if the whole is zero</param>
 public sealed record ShareView(int Part, int Whole, string? Percent)
 {
-    internal static ShareView Of(int part, int whole) =>
-        new(part, whole, whole == 0 ? null : Procedures.Percent.Of(part, whole));
+    internal static ShareView Of(int part, int whole, Language language) =>
+        new(part, whole, whole == 0 ? null : Procedures.Percent.Of(part, whole, language));
 }
 
 /// <param name="IsOver">the period can no longer be entered, so it counts</param>
@@ -101,7 +101,7 @@ public sealed class MeetingFigures(
         var definitions = referenceData.Current.Definitions;
         var unit = within ?? context.Organisations.Root;
         if (context.Organisations.Find(unit) is null)
-            return new(year, ShareView.Of(0, 0), ShareView.Of(0, 0), [], []);
+            return new(year, ShareView.Of(0, 0, language), ShareView.Of(0, 0, language), [], []);
         var path = context.Organisations.ReachAt(unit, context.Today);
         var regular = await store.OfAsync(
             viewer.ForReads(),
@@ -130,8 +130,12 @@ public sealed class MeetingFigures(
         var regularCells = rhythm.Keeping.Select(cell => cell.Cell).ToHashSet();
         return new MeetingFiguresView(
             year,
-            ShareView.Of(regularCells.Count, rhythm.Owing.Count()),
-            ShareView.Of(meetings.Sum(meeting => meeting.Attended), meetings.Sum(meeting => meeting.Expected)),
+            ShareView.Of(regularCells.Count, rhythm.Owing.Count(), language),
+            ShareView.Of(
+                meetings.Sum(meeting => meeting.Attended),
+                meetings.Sum(meeting => meeting.Expected),
+                language
+            ),
             [
                 .. periodsWithCases.Select(period =>
                     Figure(period, closedPeriods.Contains(period.Id), [.. rhythm.In(period.Id)], context)
@@ -164,7 +168,7 @@ public sealed class MeetingFigures(
             period.Id,
             context.Say(period.Name),
             isOver,
-            ShareView.Of(owed.Count(meeting => meeting.IsHeld), owed.Length),
+            ShareView.Of(owed.Count(meeting => meeting.IsHeld), owed.Length, context.Language),
             owed.Count(meeting => meeting.Outcome == PeriodEnds.NotHeld),
             owed.Count(meeting => meeting.Outcome == PeriodEnds.NoEntry),
             owed.Count(meeting => meeting.Outcome is null)

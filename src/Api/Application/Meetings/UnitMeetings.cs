@@ -22,7 +22,7 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
         return
         [
             .. units
-                .Select(cells => Sum(context.Organisation(cells.Key), [.. cells], figures.Periods))
+                .Select(cells => Sum(context.Organisation(cells.Key), [.. cells], figures.Periods, context.Language))
                 .OrderByDescending(unit => unit.Keeping.Whole - unit.Keeping.Part)
                 .ThenBy(unit => unit.Unit.Id),
         ];
@@ -34,7 +34,8 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
     private static UnitMeetings Sum(
         OrganisationReference unit,
         CellMeetingsView[] cells,
-        IReadOnlyList<PeriodFigureView> periods
+        IReadOnlyList<PeriodFigureView> periods,
+        Language language
     )
     {
         string[] over = [.. periods.Where(period => period.IsOver).Select(period => period.Period)];
@@ -42,10 +43,11 @@ public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping,
         var held = periods.Select(period =>
             ShareView.Of(
                 cells.Count(cell => cell.Results.GetValueOrDefault(period.Period) == PeriodMeeting.Held),
-                cells.Count(cell => cell.Results.ContainsKey(period.Period))
+                cells.Count(cell => cell.Results.ContainsKey(period.Period)),
+                language
             )
         );
-        return new(unit, ShareView.Of(cells.Count(cell => cell.Keeps), owingAll), [.. held]);
+        return new(unit, ShareView.Of(cells.Count(cell => cell.Keeps), owingAll, language), [.. held]);
     }
 }
 

@@ -33,7 +33,8 @@ internal static class BriefContent
             Lead = brief.News.Count == 0 ? brief.Headline : "",
             Sections = [.. sections.Where(section => !section.Items.IsEmpty)],
             Links = brief.MoreWork is { } more ? [new(more, addresses.OfWork), asOf] : [asOf],
-            Footer = $"{new Text("Đổi cách nhận thư", "Change your mails").In(language)}: {addresses.OfDigest}",
+            Footer =
+                $"{new Text("Đổi cách nhận thư", "Change your email preferences").In(language)}: {addresses.OfDigest}",
         };
 
         MailSection SectionOf(BriefPart part) => new(part.Title, [.. part.Lines.Select(ItemOf)]);
@@ -54,7 +55,7 @@ internal static class BriefContent
                     new(
                         followUps.Words,
                         followUps.LatestAnswers ?? "",
-                        new(new Text("Xem", "Look").In(language), addresses.Of(followUps.Address))
+                        new(new Text("Xem", "View").In(language), addresses.Of(followUps.Address))
                     ),
                 ]
                 : [];

@@ -19,14 +19,14 @@ internal static class CampaignContent
     {
         var late = mail.Lines.Sum(line => line.Count);
         string Line(CampaignMailLine line) =>
-            $"- {DisplayFormat.Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? language.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
+            $"- {language.Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? language.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
         return new MailContent
         {
             Language = language,
             Subject = words.Say(
                 "subject",
                 ("unit", mail.Unit),
-                ("count", DisplayFormat.Number(late)),
+                ("count", language.Number(late)),
                 ("campaign", mail.Campaign)
             ),
             Greeting = words.Say("greeting", ("name", name)),
@@ -36,7 +36,7 @@ internal static class CampaignContent
                 .. mail.Lines.Select(Line),
                 .. mail.Note is { Length: > 0 } note ? [note] : Array.Empty<string>(),
             ],
-            Button = new(language.Say("Xem danh sách", "See the list"), addresses.OfCampaign(mail.Id, mail.UnitId)),
+            Button = new(language.Say("Xem danh sách", "View the list"), addresses.OfCampaign(mail.Id, mail.UnitId)),
             Footer = words.Say("footer"),
         };
     }
@@ -51,15 +51,12 @@ internal static class CampaignContent
     {
         string Line(CampaignWeekUnit unit) =>
             language.Say(
-                $"- {unit.Name}: hoàn thành {DisplayFormat.Number(unit.Done)}/{DisplayFormat.Number(unit.Scope)}",
-                $"- {unit.Name}: {DisplayFormat.Number(unit.Done)} of {DisplayFormat.Number(unit.Scope)} done"
+                $"- {unit.Name}: hoàn thành {language.Number(unit.Done)}/{language.Number(unit.Scope)}",
+                $"- {unit.Name}: {language.Number(unit.Done)} of {language.Number(unit.Scope)} done"
             )
             + (
                 unit.Late > 0
-                    ? language.Say(
-                        $", {DisplayFormat.Number(unit.Late)} chậm",
-                        $", {DisplayFormat.Number(unit.Late)} late"
-                    )
+                    ? language.Say($", {language.Number(unit.Late)} chậm", $", {language.Number(unit.Late)} overdue")
                     : ""
             );
         return new MailContent
@@ -79,7 +76,7 @@ internal static class CampaignContent
                 ("share", mail.Percent)
             ),
             Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(Line)],
-            Button = new(language.Say("Xem bảng theo dõi", "See the board"), addresses.OfBoard(mail.Id)),
+            Button = new(language.Say("Xem bảng theo dõi", "View progress"), addresses.OfBoard(mail.Id)),
             Footer = words.Say("footer"),
         };
     }

@@ -41,7 +41,7 @@ internal static class DigestContent
                 )),
             ],
             Paragraphs = [.. ClosingParagraphs(mail, texts)],
-            Button = new(words.Say("Xem tất cả", "See everything"), addresses.OfDigest),
+            Button = new(words.Say("Xem tất cả", "View all"), addresses.OfDigest),
             Footer = texts.Say("footer", ("address", addresses.OfDigest)),
         };
     }
@@ -70,20 +70,35 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
     public string Title(Consequence consequence, int count) =>
         consequence switch
         {
-            Consequence.StatutoryLate => Say($"Quá hạn pháp định ({count})", $"Statutory deadlines late ({count})"),
-            Consequence.InternalLate => Say($"Quá hạn nội bộ ({count})", $"Internal deadlines late ({count})"),
+            Consequence.StatutoryLate => Say(
+                $"Quá hạn pháp định ({count})",
+                $"Past a statutory deadline ({Numbers.Of(count).En})"
+            ),
+            Consequence.InternalLate => Say(
+                $"Quá hạn nội bộ ({count})",
+                $"Past an internal deadline ({Numbers.Of(count).En})"
+            ),
             Consequence.DueSoon => Say($"Sắp đến hạn ({count})", $"Due soon ({count})"),
-            Consequence.Parked => Say($"Hồ sơ có bước gặp lỗi ({count})", $"Cases in trouble ({count})"),
+            Consequence.Parked => Say(
+                $"Hồ sơ có bước gặp lỗi ({count})",
+                $"Cases with errors ({Numbers.Of(count).En})"
+            ),
         };
 
     /// <summary>"2 quá hạn pháp định", for the subject.</summary>
     public string Count(Consequence consequence, int count) =>
         consequence switch
         {
-            Consequence.StatutoryLate => Say($"{count} quá hạn pháp định", $"{count} statutory late"),
-            Consequence.InternalLate => Say($"{count} quá hạn nội bộ", $"{count} internal late"),
+            Consequence.StatutoryLate => Say(
+                $"{count} quá hạn pháp định",
+                $"{Numbers.Of(count).En} past a statutory deadline"
+            ),
+            Consequence.InternalLate => Say(
+                $"{count} quá hạn nội bộ",
+                $"{Numbers.Of(count).En} past an internal deadline"
+            ),
             Consequence.DueSoon => Say($"{count} sắp đến hạn", $"{count} due soon"),
-            Consequence.Parked => Say($"{count} hồ sơ có lỗi", $"{count} in trouble"),
+            Consequence.Parked => Say($"{count} hồ sơ có lỗi", $"{Numbers.Of(count).En} with errors"),
         };
 
     public string Lead(DigestMailLine line) =>
@@ -91,20 +106,20 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
         {
             { Consequence: Consequence.Parked } => Say(
                 "Có bước dừng lại chờ quản trị",
-                "A step waits for an administrator"
+                "A step needs an administrator's attention"
             ),
             { Consequence: Consequence.DueSoon, Due: var due } when due == today => Say("Hôm nay đến hạn", "Due today"),
             { Consequence: Consequence.DueSoon, Days: 0, Due: var due } => Say(
                 $"Hạn {due.InWords(language)}, ngày nghỉ",
-                $"Due {due.InWords(language)}, a day off"
+                $"Due {due.InWords(language)}, a non-working day"
             ),
             { Consequence: Consequence.DueSoon } => Say(
                 $"Còn {line.Days} ngày làm việc, hạn {line.Due.InWords(language)}",
-                $"{Days(line.Days)} left, due {line.Due.InWords(language)}"
+                $"{Plural.Of(line.Days, "working day")} left, due {line.Due.InWords(language)}"
             ),
             _ => Say(
                 $"Quá hạn {line.Days} ngày làm việc, hạn {line.Due.InWords(language)}",
-                $"{Days(line.Days)} late, was due {line.Due.InWords(language)}"
+                $"{Plural.Of(line.Days, "working day")} overdue, was due {line.Due.InWords(language)}"
             ),
         };
 
@@ -135,6 +150,4 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
             : definition.Spans.FirstOrDefault(span => span.Id == stepOrSpan)?.Name.In(language)
                 ?? definition.Name.In(language);
     }
-
-    private static string Days(int days) => days == 1 ? "1 working day" : $"{days} working days";
 }

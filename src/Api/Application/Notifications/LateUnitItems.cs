@@ -9,7 +9,7 @@ internal sealed class LateUnitItems(MorningItems morning)
 {
     public MailItem Of(MorningUnit unit)
     {
-        var tasks = Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks");
+        var tasks = Say($"{unit.Late} việc", Plural.Of(unit.Late, "task"));
         var list = new LateFilter(unit.Unit)
         {
             Itself = unit.Itself,
@@ -20,10 +20,10 @@ internal sealed class LateUnitItems(MorningItems morning)
         return new(
             Lead: $"{place.In(morning.Language)}: {tasks}",
             Text: unit is { Holders: [var most, ..], Held: { } count }
-                ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
+                ? $"{Holder(most)} {Say($"giữ {count} việc", $"has {Plural.Of(count, "task")}")}"
                 : "",
-            Button: new(Say("Xem", "Look"), morning.Addresses.Of(list.Address)),
-            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"The longest: {unit.Days} working days"),
+            Button: new(Say("Xem", "View"), morning.Addresses.Of(list.Address)),
+            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Up to {Plural.Of(unit.Days, "working day")} overdue"),
             Pressing: true
         );
     }

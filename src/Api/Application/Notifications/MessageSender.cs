@@ -50,7 +50,7 @@ public sealed class MessageSender(
         var answer = await gateway.PostAsync(message, phone);
         if (answer.Pause is { } pause)
         {
-            log.LogWarning("The gateway takes no message ({Answer}). Messages wait.", answer.Words);
+            log.LogWarning("The gateway is not accepting messages ({Answer}). They remain queued.", answer.Words);
             await settings.SetAsync(PausedUntilSetting, $"{(Now + pause).Milliseconds}");
             await outbox.RetryAsync(message.Id, id, answer.Words, Now + pause, counts: false);
         }

@@ -71,13 +71,13 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
         foreach (var news in ordinary.Where(news => news.IsImportant))
             yield return news.Cause;
         foreach (var line in late.Where(IsNewlyLate))
-            yield return new(line.Item.Case, new("Vừa quá hạn", "Just late"));
+            yield return new(line.Item.Case, new("Vừa quá hạn", "Now overdue"));
         foreach (var news in ordinary)
             yield return news.Cause;
         foreach (var item in late.Select(line => line.Item))
             yield return new(
                 item.Case,
-                new($"Quá hạn {item.DaysLate(Today)} ngày", $"{item.DaysLate(Today)} days late")
+                new($"Quá hạn {item.DaysLate(Today)} ngày", $"{Plural.Of(item.DaysLate(Today), "day")} overdue")
             );
     }
 

@@ -22,7 +22,7 @@ public sealed class OutboxCommands(IDatabase database, MailServerStore server, T
     private static readonly Refusal WrongChoice = Refusal.At(
         "ids",
         "invalid",
-        new($"Đề nghị chọn từ 1 đến {MostChosen} thư.", $"Choose from 1 to {MostChosen} mails.")
+        new($"Đề nghị chọn từ 1 đến {MostChosen} thư.", $"Select between 1 and {Plural.Of(MostChosen, "email")}.")
     );
 
     public async Task<(SentAgainView? View, Refusal? Refusal)> SendAgainAsync(Viewer viewer, SendAgainRequest request)

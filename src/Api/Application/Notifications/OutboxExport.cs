@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Notifications;
 internal sealed class OutboxExport(Outbox outbox) : IListExport
 {
     public string Id => "outbox";
-    public Text RowNoun { get; } = new("thư", "mails");
+    public Text RowNoun { get; } = new("thư", "emails");
 
     public ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -32,14 +32,14 @@ internal sealed class OutboxExport(Outbox outbox) : IListExport
             new ExportTable(
                 null,
                 [
-                    new(language.Say("Lúc", "At"), 17),
+                    new(language.Say("Lúc", "Time"), 17),
                     new(language.Say("Gửi đến", "To"), 30),
                     new(language.Say("Địa chỉ", "Address"), 32),
-                    new(language.Say("Loại", "Kind"), 20),
+                    new(language.Say("Loại", "Type"), 20),
                     new(language.Say("Hồ sơ", "Case"), 16),
-                    new(language.Say("Tình trạng", "State"), 24),
+                    new(language.Say("Tình trạng", "Status"), 24),
                     new(language.Say("Số lần gửi", "Attempts"), 10),
-                    new(language.Say("Trả lời của máy chủ", "Answer of the server"), 60),
+                    new(language.Say("Trả lời của máy chủ", "Server response"), 60),
                 ],
                 Paged
                     .AllAsync<OutboxEnvelope>(

@@ -48,7 +48,7 @@ public sealed class OutboxMessages(
             catch (Exception e) when (e is not OperationCanceledException)
 #pragma warning restore CA1031
             {
-                log.LogError(e, "Mail {Key} could not be written.", mail.Key);
+                log.LogError(e, "Email {Key} could not be created.", mail.Key);
                 fault = $"Không lập được thư: {e.Message}";
             }
             yield return (mail, message, fault);

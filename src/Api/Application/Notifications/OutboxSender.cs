@@ -76,7 +76,7 @@ public sealed class OutboxSender(
             // the server's words may name an address, so they stay out of the log
             if (before.Fault is null && after.Fault is not null)
                 log.LogWarning(
-                    "The mail server takes no mail (reply {Code} at {Stage}). Mails wait.",
+                    "The mail server is not accepting emails (reply {Code} at {Stage}). They remain queued.",
                     round.Refusal!.Code,
                     round.Refusal.Stage
                 );

@@ -40,7 +40,7 @@ public sealed class SuggestedWork(
     private static readonly Refusal Gone = new(
         "already-done",
         "Việc này đã có hồ sơ, đã được bỏ qua hoặc không còn phù hợp.",
-        "There is a case already, it was dismissed, or nothing calls for it any more."
+        "This suggestion already has a case, has been dismissed or no longer applies."
     );
 
     /// <summary>What waits for the viewer, the oldest first.</summary>

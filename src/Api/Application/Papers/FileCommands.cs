@@ -12,7 +12,7 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
     private static readonly Refusal WrongType = new(
         "wrong-file-type",
         "Chỉ nhận tệp PDF, ảnh (PNG, JPEG) và văn bản (DOCX, XLSX, ODT).",
-        "Only PDF, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are taken."
+        "Only PDFs, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are accepted."
     );
 
     public long MaxBytes => configuration.GetValue("Files:MaxBytes", DefaultMaxBytes);

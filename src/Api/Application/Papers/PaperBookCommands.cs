@@ -28,7 +28,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
     private static readonly AuditAct LastNumbersSet = new("paper-books-set", (row, _) =>
         new(
             $"Ghi số văn bản cuối đã dùng của {row.OtherName}: {row.Detail}.",
-            $"Noted the last numbers of papers of {row.OtherName}: {row.Detail}."
+            $"Recorded the last paper numbers used by {row.OtherName}: {row.Detail}."
         )
     );
 
@@ -96,7 +96,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                             "invalid",
                             new(
                                 "Đề nghị nhập số, ví dụ 27. Chưa dùng số nào thì nhập 0.",
-                                "Give a number, e.g. 27; 0 where none was used."
+                                "Enter a number, such as 27, or 0 if none has been used."
                             )
                         );
                     var (book, before) = await CurrentBookAsync(session, organisation, series);
@@ -104,7 +104,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                         return Refusal.At(
                             series,
                             "invalid",
-                            new($"Sổ này đã đến số {before}.", $"This book has already come to {before}.")
+                            new($"Sổ này đã đến số {before}.", $"This book has already reached number {before}.")
                         );
                     calls.Add(PaperBookStore.Setting(book, used));
                 }

@@ -24,10 +24,10 @@ internal sealed record PaperUpdates(
 public sealed record PaperNotice(Text Title, Text? Detail = null)
 {
     private static readonly PaperNotice Reworded = new(
-        new Text("Lời văn có thể khác bản đã ký", "The signed original may read differently"),
+        new Text("Lời văn có thể khác bản đã ký", "The wording may differ from the signed original"),
         new Text(
             "Bản này được lưu sau một lần nâng cấp phần mềm, theo mẫu mới hơn. Bản đã ký là bản có giá trị.",
-            "This copy was stored after an upgrade, with a newer template. The signed original counts."
+            "This copy was stored after an upgrade, with a newer template. The signed original takes precedence."
         )
     );
 
@@ -49,7 +49,9 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
         if (fate.VoidRows.Count > 0)
             yield return PartlyVoid(fate.VoidRows);
         else if (paper.LapsedOn is { } day)
-            yield return new(new Text($"Hết hiệu lực từ ngày {day.Print()}", $"Not in force since {day.Print()}"));
+            yield return new(
+                new Text($"Hết hiệu lực từ ngày {day.Print()}", $"No longer in force as of {day.Print()}")
+            );
         if (fate.RevokedBy is { } other)
             yield return new(new Text($"Đã bị văn bản số {other} bãi bỏ", $"Revoked by no. {other}"));
         if (content.IsReworded)
@@ -64,8 +66,8 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
 
     internal static PaperNotice PartlyVoid(IReadOnlyList<VoidRow> rows) =>
         new(
-            new("Hết hiệu lực một phần", "Partly no longer in force"),
-            Joined([.. rows.Select(SentenceOf), new("Các phần khác vẫn có hiệu lực.", "The rest stays in force.")])
+            new("Hết hiệu lực một phần", "Parts no longer in force"),
+            Joined([.. rows.Select(SentenceOf), new("Các phần khác vẫn có hiệu lực.", "The rest remains in force.")])
         );
 
     private static Text SentenceOf(VoidRow row)
@@ -74,24 +76,27 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
         var instead = row.ReplacedBy is { } paper
             ? new Text(
                 $", được thay bằng văn bản số {paper.Number} ngày {paper.Date.Print()}",
-                $"; no. {paper.Number} of {paper.Date.Print()} replaces it"
+                $"; it was replaced by no. {paper.Number}, dated {paper.Date.Print()}"
             )
             : new Text("", "");
         return new(
             $"Phần về {row.Name} hết hiệu lực từ ngày {since}{instead.Vi}.",
-            $"The row of {row.Name} has not been in force since {since}{instead.En}."
+            $"The entry for {row.Name} ceased to apply on {since}{instead.En}."
         );
     }
 
     private static PaperNotice Changed(IReadOnlyList<MinutesChange> changes) =>
-        new(new("Biên bản đã được sửa", "These minutes were corrected"), Joined([.. changes.Select(SentenceOf)]));
+        new(new("Biên bản đã được sửa", "These minutes have been corrected"), Joined([.. changes.Select(SentenceOf)]));
 
     private static Text SentenceOf(MinutesChange corrected)
     {
         var (label, was, now) = corrected.Change;
         var what = corrected.Row is null ? label : $"{label} ({corrected.Row})";
         var day = corrected.On.Print();
-        return new($"{what}: “{was}” sửa thành “{now}” ngày {day}.", $"{what}: “{was}” became “{now}” on {day}.");
+        return new(
+            $"{what}: “{was}” sửa thành “{now}” ngày {day}.",
+            $"{what}: “{was}” was changed to “{now}” on {day}."
+        );
     }
 
     private static Text Joined(Text[] sentences) =>
@@ -104,10 +109,10 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     {
         var days = string.Join(", ", correctedOn.Distinct().Select(Dates.Print));
         return new(
-            new("Nội dung đã được sửa trong hồ sơ", "The case has corrected what this paper states"),
+            new("Nội dung đã được sửa trong hồ sơ", "Details in this paper have been corrected in the case"),
             new(
                 $"Sửa ngày {days}. Nội dung đúng ghi trong lịch sử hồ sơ.",
-                $"Corrected on {days}. The case's history has the right values."
+                $"Corrected on {days}. See the case history for the correct details."
             )
         );
     }
@@ -118,8 +123,11 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
         var vietnamese = string.Join("; ", names.Select(name => name.Vi));
         var english = string.Join("; ", names.Select(name => name.En));
         return new(
-            new("Văn bản đã được đính chính", "This paper was corrected"),
-            new($"Đọc cùng bản đính chính kèm theo ({vietnamese}).", $"Read it with its correction ({english}).")
+            new("Văn bản đã được đính chính", "This paper has been corrected"),
+            new(
+                $"Đọc cùng bản đính chính kèm theo ({vietnamese}).",
+                $"Read it together with the correction ({english})."
+            )
         );
     }
 
@@ -127,7 +135,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     {
         var day = correction.Date.Print();
         return correction.Number is { } number
-            ? new($"số {number} ngày {day}", $"no. {number} of {day}")
-            : new($"ngày {day}", $"of {day}");
+            ? new($"số {number} ngày {day}", $"no. {number}, dated {day}")
+            : new($"ngày {day}", $"dated {day}");
     }
 }

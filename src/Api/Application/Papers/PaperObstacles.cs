@@ -13,7 +13,7 @@ internal sealed class PaperObstacles
             ? null
             : new(
                 "papers-not-ready",
-                new("Chưa ghi gì: có văn bản chưa làm được.", "Nothing was written: some papers are not ready."),
+                new("Chưa ghi gì: có văn bản chưa làm được.", "Nothing was saved because some papers are not ready."),
                 ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add("items", [.. sentences])
             );
 

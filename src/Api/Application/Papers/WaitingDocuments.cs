@@ -55,13 +55,13 @@ public sealed class WaitingDocuments(
     private static readonly Refusal IssuesNothing = new(
         "issues-nothing",
         "Với nội dung và ngày này, bước chưa ra văn bản. Đề nghị mở việc để xem.",
-        "With this form and date the step issues no paper. Open the work to see why."
+        "This step does not issue a paper with these details and this date. Open the task to see why."
     );
 
     private static readonly Refusal NotHeld = new(
         Refusal.AlreadyDone.Code,
         "Có văn bản đã ban hành hoặc không còn do đồng chí giữ. Đề nghị chọn lại.",
-        "A paper is issued already, or you no longer hold it. Choose again."
+        "One of the papers has already been issued or is no longer assigned to you. Select the papers again."
     );
 
     /// <summary>Oldest first.</summary>

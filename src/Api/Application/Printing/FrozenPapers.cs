@@ -102,7 +102,7 @@ public sealed partial class FrozenPapers(
         catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsUnavailable(e))
 #pragma warning restore CA1031
         {
-            log.LogError(e, "A paper could not be frozen; that is tried again when it is read.");
+            log.LogError(e, "Could not freeze a paper. Will retry when it is next read.");
         }
     }
 

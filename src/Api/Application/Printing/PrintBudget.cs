@@ -13,12 +13,12 @@ internal sealed class PrintBudget : TextWriter
     private static readonly TemplateFault TooManyIterations = new(
         1,
         "các chỗ lặp chạy hơn 100.000 lượt. Bớt các chỗ lặp lồng trong nhau.",
-        "the repeats take more than 100,000 rounds. Put fewer of them within each other."
+        "the repeating sections run more than 100,000 times. Use fewer nested sections."
     );
     private static readonly TemplateFault TooLarge = new(
         1,
         "văn bản in ra dài hơn 10.000.000 ký tự. Bớt chữ trong các chỗ lặp.",
-        "the printed paper has more than 10,000,000 characters. Put less into the repeats."
+        "the printed paper has more than 10,000,000 characters. Shorten the repeating sections."
     );
 
     private readonly StringBuilder paper = new();

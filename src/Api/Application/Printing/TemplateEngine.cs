@@ -20,7 +20,8 @@ internal sealed partial class TemplateEngine
     private static readonly TemplateFault Unreadable = new(
         1,
         "không in được theo mẫu này. Xem lại các chỗ {{…}} vừa sửa, hoặc chọn lại trường trong danh sách.",
-        "this template cannot be printed. Check the marks {{…}} that you changed, or choose the fields from the list."
+        "this template cannot be printed. Check the {{…}} placeholders that you changed, or choose the "
+            + "fields from the list."
     );
 
     private readonly TemplateTexts texts;

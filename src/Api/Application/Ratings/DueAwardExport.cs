@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Ratings;
 internal sealed class DueAwardExport(RatingLists lists, ViewContexts views) : IListExport
 {
     public string Id => "awards-due";
-    public Text RowNoun { get; } = new("đảng viên xuất sắc nhiều năm liền", "members excellent years running");
+    public Text RowNoun { get; } = new("đảng viên xuất sắc nhiều năm liền", "members consistently excellent");
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -26,7 +26,7 @@ internal sealed class DueAwardExport(RatingLists lists, ViewContexts views) : IL
             [
                 new(context.Say("Đảng viên", "Member"), 30),
                 new(context.Say("Chi bộ", "Cell"), 40),
-                new(context.Say("Số năm liền", "Years running"), 12),
+                new(context.Say("Số năm liền", "Consecutive years"), 12),
                 new(context.Say("Kết quả", "Result"), 40),
             ],
             Paged

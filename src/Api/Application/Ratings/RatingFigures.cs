@@ -39,7 +39,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
     [
         (ByUnit, new("Đơn vị", "Unit")),
         (ByLevel, new("Cấp", "Level")),
-        (ByKind, new("Loại hình", "Kind")),
+        (ByKind, new("Loại hình", "Category")),
         (ByArea, new("Khu vực", "Area")),
     ];
 
@@ -207,9 +207,11 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
                     )
                     .Select(entry => new GradeCountView(
                         entry.Now,
-                        entry.IsGrade && rated > 0 ? new Share(entry.Now, rated).Percent : null,
+                        entry.IsGrade && rated > 0 ? new Share(entry.Now, rated).PercentIn(context.Language) : null,
                         entry.Then,
-                        entry.IsGrade && before > 0 && !isPartial ? new Share(entry.Then, before).Percent : null
+                        entry.IsGrade && before > 0 && !isPartial
+                            ? new Share(entry.Then, before).PercentIn(context.Language)
+                            : null
                     )),
             ],
             row.UnderReview
@@ -247,7 +249,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         {
             ByUnit => int.TryParse(key, out var id) ? context.OrganisationName(new(id)) : key,
             ByLevel => OrganisationTypes.LabelOf(key).In(context.Language),
-            _ when key.Length == 0 => context.Say("Chưa ghi", "Not noted"),
+            _ when key.Length == 0 => context.Say("Chưa ghi", "Not recorded"),
             ByKind => OrganisationKinds.LabelOf(key).In(context.Language),
             _ => OrganisationAreas.LabelOf(key).In(context.Language),
         };
@@ -268,7 +270,7 @@ internal static class NotRated
             "exempt" => new("Miễn sinh hoạt", "Excused"),
             "suspended" => new("Đình chỉ sinh hoạt", "Suspended"),
             "new" => new("Mới kết nạp", "Newly admitted"),
-            "gone" => new("Đã ra khỏi đảng bộ", "Gone"),
+            "gone" => new("Đã ra khỏi đảng bộ", "Left the organisation"),
             _ => new(reason, reason),
         };
 }

@@ -75,7 +75,7 @@ internal static class RatingGroups
                                 ? ""
                                 : context.Say(
                                     $", vượt {group.Over.Length} do xem xét lại",
-                                    $", {group.Over.Length} over by review"
+                                    $", {group.Over.Length} over quota after review"
                                 )
                         )
                 )),

@@ -99,20 +99,20 @@ public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewCont
             {
                 RegisterRecord.UnderReview => context.Say(
                     $"{on}: bắt đầu xem xét lại kết quả.",
-                    $"{on}: a review of the result begins."
+                    $"{on}: a review of the result was started."
                 ),
                 null => context.Say(
                     $"{on}: xem xét xong, giữ nguyên kết quả.",
-                    $"{on}: the review upholds the result."
+                    $"{on}: the result was upheld on review."
                 ),
-                _ => context.Say($"{on}: kết quả không còn hiệu lực.", $"{on}: the result no longer holds."),
+                _ => context.Say($"{on}: kết quả không còn hiệu lực.", $"{on}: the result ceased to apply."),
             };
             yield break;
         }
         if (previous is null && row.Self is { } self)
             yield return context.Say(
                 $"Tự nhận: {NameOf(self, row.Year, context)}.",
-                $"Own rating: {NameOf(self, row.Year, context)}."
+                $"Self-rating: {NameOf(self, row.Year, context)}."
             );
         if (previous is null && votes.Count == 0 && row.Cell is { } cell)
             yield return context.Say(
@@ -143,24 +143,22 @@ public sealed class RatingHistory(RatingStore store, CaseQueries cases, ViewCont
         if (isOnlySentence)
             return decided + ".";
         var points = row.Points is { } sum
-            ? context.Say(
-                $", {sum.ToString("0.##", Vietnamese.Culture)} điểm",
-                $", {sum.ToString("0.##", Vietnamese.Culture)} points"
-            )
+            ? context.Say($", {sum.ToString("0.##", Vietnamese.Culture)} điểm", $", {Plural.Of(sum, "point")}")
             : "";
         var quotaNote =
             row.How == GradedVote.ByQuota
-                ? context.Say(", vì mức trên đã đủ chỉ tiêu", ", because the places of the grade above are taken")
+                ? context.Say(", vì mức trên đã đủ chỉ tiêu", ", because the quota for the higher grade was full")
                 : "";
         return context.Say(
             $"{decided} {(previous is null ? "xếp loại" : "xếp loại lại")} {NameOf(row.Grade, row.Year, context)}{points}{quotaNote}.",
-            $"{decided}, {(previous is null ? "rated" : "rated again")} {NameOf(row.Grade, row.Year, context)}{points}{quotaNote}."
+            $"{decided}, {(previous is null ? "rated" : "re-rated")} "
+                + $"{NameOf(row.Grade, row.Year, context)}{points}{quotaNote}."
         );
     }
 
     private static string ResultOf(RatingHistoryRow row, ViewContext context) =>
         row.State is { } state && state != RegisterRecord.UnderReview
-            ? context.Say("Không còn hiệu lực", "No longer holds")
+            ? context.Say("Không còn hiệu lực", "No longer valid")
         : row.NotRated
             ? context.Say("Không xếp loại: ", "Not rated: ")
                 + context.Say(NotRated.NameOf(row.Grade)).ToLowerInvariant()

@@ -112,7 +112,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         {
             AwardStanding.Incomplete => context.Say(
                 $"thiếu kết quả năm {streak.Missing}",
-                $"the rating of {streak.Missing} is missing"
+                $"the rating for {streak.Missing} is missing"
             ),
             AwardStanding.Waits => context.Say(
                 $"{streak.Years} năm liền xuất sắc, đang xem xét lại",

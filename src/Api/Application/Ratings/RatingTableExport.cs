@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Ratings;
 internal sealed class RatingTableExport(RatingFigures figures) : IListExport
 {
     public string Id => "ratings";
-    public Text RowNoun { get; } = new("dòng", "lines");
+    public Text RowNoun { get; } = new("dòng", "rows");
     public Text Name { get; } = new("bảng kết quả xếp loại", "table of ratings");
 
     public async ValueTask<ExportTable?> OpenAsync(
@@ -31,14 +31,14 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
             [
                 new(RatingFigures.Rows.First(row => row.Id == by).Name.In(language), 40),
                 new(language.Say("Đã xếp loại", "Rated"), 12),
-                new(language.Say("Năm trước", "Year before"), 12),
+                new(language.Say("Năm trước", "Previous year"), 12),
                 .. table.Grades.SelectMany(grade =>
                     grade.IsGrade
                         ? new SheetColumn[]
                         {
                             new(grade.Name, 14),
                             new(Share(grade.Name), 14),
-                            new(language.Say($"{grade.Name}, năm trước (%)", $"{grade.Name}, year before (%)"), 14),
+                            new(language.Say($"{grade.Name}, năm trước (%)", $"{grade.Name}, previous year (%)"), 14),
                         }
                         : [new(language.Say($"Không xếp loại: {grade.Name}", $"Not rated: {grade.Name}"), 16)]
                 ),
@@ -86,7 +86,7 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
         );
 
     internal static Text TitleOf(RatingQuery query) =>
-        new($"Kết quả xếp loại năm {query.Year}", $"Ratings of {query.Year}");
+        new($"Kết quả xếp loại năm {query.Year}", $"Ratings for {query.Year}");
 
     internal static Text RatedKindOf(RatingQuery query) =>
         RatingQuery.Objects.First(kind => kind.Id == query.Object).Name;

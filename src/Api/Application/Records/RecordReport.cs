@@ -52,7 +52,7 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
     {
         foreach (var field in kind.Fields)
             yield return Say(field.Name);
-        yield return Say(kind.ListsEvents ? new("Ngày", "On") : new("Từ ngày", "From"));
+        yield return Say(kind.ListsEvents ? new("Ngày", "Date") : new("Từ ngày", "From"));
         if (ShowsLastDay)
             yield return Say(new("Đến hết ngày", "Until"));
     }
@@ -61,12 +61,13 @@ internal sealed class RecordReport(RecordScope scope, string id, RecordRule kind
 
     public RecordFigureView ViewOf(Text name, RecordCount count)
     {
-        var number = Value.Of(count.Number).Print();
+        var number = scope.Language.Number(count.Number);
         var words = count.Whole switch
         {
             null => number,
             0 => "–",
-            { } whole => $"{number}/{Value.Of(whole).Print()} ({Percent.InFull(count.Number, whole)})",
+            { } whole =>
+                $"{number}/{scope.Language.Number(whole)} ({Percent.InFull(count.Number, whole, scope.Language)})",
         };
         return new(Say(name), count.Number, count.Whole, words);
     }

@@ -139,13 +139,13 @@ public sealed class MemberQueries(
     private static string Cause(string cause, IEnumerable<CaseRowView> cases, Language language)
     {
         if (cause == "import")
-            return language.Say("Số liệu ban đầu", "First entry");
+            return language.Say("Số liệu ban đầu", "Initial data");
         if (!cause.Contains('/', StringComparison.Ordinal))
             return cause;
         var number = cases.FirstOrDefault(row => cause.StartsWith(row.Id, StringComparison.Ordinal))?.Number;
         return number is null
-            ? language.Say("Theo một hồ sơ", "By a case")
-            : language.Say($"Theo hồ sơ {number}", $"By case {number}");
+            ? language.Say("Theo một hồ sơ", "From a case")
+            : language.Say($"Theo hồ sơ {number}", $"From case {number}");
     }
 
     private static string StateOf(string state, OrganisationId cell, ViewContext context) =>

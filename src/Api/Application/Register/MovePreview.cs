@@ -32,15 +32,15 @@ public sealed class MovePreview(
         if (members + cases.Count == 0)
             return [];
         var summary = new Text(
-            $"{DisplayFormat.Number(members)} đảng viên, {DisplayFormat.Number(cases.Count)} hồ sơ đang mở chuyển theo",
-            $"{DisplayFormat.Number(members)} members and {DisplayFormat.Number(cases.Count)} open cases go along"
+            $"{Numbers.Of(members).Vi} đảng viên, {Numbers.Of(cases.Count).Vi} hồ sơ đang mở chuyển theo",
+            $"{Plural.Of(members, "member")} and {Plural.Of(cases.Count, "open case")} will also move"
         );
         if (cases.Count > MaxSimulatedCases)
             return
             [
                 new(
                     summary.Vi + "; việc đổi người nhận theo tổ chức mới.",
-                    summary.En + "; work finds its people anew."
+                    summary.En + "; tasks will be reassigned to match."
                 ),
             ];
         var rerouted = 0;
@@ -75,8 +75,8 @@ public sealed class MovePreview(
             rerouted == 0
                 ? new(summary.Vi + ".", summary.En + ".")
                 : new(
-                    $"{summary.Vi}; {DisplayFormat.Number(rerouted)} việc đổi người nhận.",
-                    $"{summary.En}; {DisplayFormat.Number(rerouted)} work items go to other people."
+                    $"{summary.Vi}; {Numbers.Of(rerouted).Vi} việc đổi người nhận.",
+                    $"{summary.En}; {Plural.Of(rerouted, "task")} will be reassigned."
                 ),
         ];
     }

@@ -150,16 +150,16 @@ public sealed class MyCellQueries(
         var missed = held.Count(meeting => meeting.Roll.GetValueOrDefault(member.Person) == RollStates.Absent);
         var notes = new List<Text>();
         if (missed > 0)
-            notes.Add(new($"Vắng {missed} kỳ không lý do", $"Missed {missed} without a reason"));
-        notes.AddRange(openCases.Select(name => new Text($"Đang làm: {name.Vi}", $"Under way: {name.En}")));
+            notes.Add(new($"Vắng {missed} kỳ không lý do", Plural.Of(missed, "unexcused absence")));
+        notes.AddRange(openCases.Select(name => new Text($"Đang làm: {name.Vi}", $"In progress: {name.En}")));
         if (member.State == MemberStates.Probationary)
-            notes.Add(new("Dự bị", "On probation"));
+            notes.Add(new("Dự bị", "Probationary"));
         if (member.Exempt)
             notes.Add(new("Được miễn sinh hoạt", "Excused from meetings"));
         if (member.TemporaryElsewhere)
-            notes.Add(new("Tạm sinh hoạt nơi khác", "Elsewhere for a time"));
+            notes.Add(new("Tạm sinh hoạt nơi khác", "Temporarily in another cell"));
         if (member.TemporaryHere)
-            notes.Add(new("Tạm sinh hoạt ở đây", "Here for a time"));
+            notes.Add(new("Tạm sinh hoạt ở đây", "Temporarily in this cell"));
         return new CellMember(member.Person, member.Name, missed, [.. notes.Select(context.Say)])
         {
             IsGuest = member.TemporaryHere,

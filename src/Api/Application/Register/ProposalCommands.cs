@@ -41,7 +41,7 @@ public sealed class ProposalCommands(
     internal static readonly Refusal AlreadyAnswered = new(
         "already-done",
         "Đề nghị này đã được trả lời.",
-        "This proposal has been answered."
+        "This proposal has already been answered."
     );
 
     /// <summary>Whether the viewer may only propose corrections of that cell's members, and not make them.</summary>

@@ -35,7 +35,7 @@ internal static class RegisterAccess
                 .. posts.Select(post => RequestLines.NewPost(post.Name, post.Role, post.Organisation, guard)),
                 .. addresses.Select(address => new Text(
                     $"{address.Name}: thư điện tử mới {address.Email}",
-                    $"{address.Name}: new e-mail address {address.Email}"
+                    $"{address.Name}: new email address {address.Email}"
                 )),
             ],
             moves.Length > 0 ? before.Root : guard.CommonAncestor(places),
@@ -58,12 +58,12 @@ internal static class RegisterAccess
             if (Differ(old.Parents, updated.Parents) && updated.Parents[^1].Value is { } parent)
                 yield return new(
                     $"{updated.Name} trực thuộc {after.NameOf(parent)}",
-                    $"{updated.NameEn} goes below {after.LabelOf(parent).En}"
+                    $"{updated.NameEn} moves under {after.LabelOf(parent).En}"
                 );
             if (Differ(old.Types, updated.Types) && updated.Types[^1].Value is var type)
                 yield return new(
                     $"{updated.Name} đổi loại: {OrganisationTypes.NameOf(type)}",
-                    $"{updated.NameEn} changes its type: {OrganisationTypes.LabelOf(type).En}"
+                    $"{updated.NameEn} changes type to: {OrganisationTypes.LabelOf(type).En}"
                 );
         }
     }

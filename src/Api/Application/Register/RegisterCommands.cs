@@ -147,7 +147,7 @@ public sealed class RegisterCommands(
             AddMember add => await AddMemberAsync(add, current, context),
             MemberAct member => await ChangeMemberAsync(member, context),
             OrganisationAct organisation => await ChangeOrganisationAsync(organisation, context),
-            _ => throw new InvalidOperationException($"Nobody does {act.Name}."),
+            _ => throw new InvalidOperationException($"There is no handler for {act.Name}."),
         };
     }
 
@@ -312,21 +312,21 @@ public sealed class RegisterCommands(
             sentences.Add(
                 new(
                     "Hồ sơ đang mở về đồng chí này, nếu có, kết thúc hoặc tạm dừng.",
-                    "Any open case about this person ends or is suspended."
+                    "Any open cases about this person will be closed or suspended."
                 )
             );
         if (before.State == MemberStates.Deceased && before.State != after.State)
             sentences.Add(
                 new(
                     "Hồ sơ và tài khoản đã đóng vì việc này, nếu có, được mở lại.",
-                    "Any case or account that was closed by it opens again."
+                    "Any cases or accounts that were closed as a result will be reopened."
                 )
             );
         if (
             MemberConsequences.DisablesAccount(before, after, directory, today)
             && await loader.LoadAsync(new AccountFact(after.Id)) is true
         )
-            sentences.Add(new("Tài khoản của đồng chí này bị khóa.", "The person's account is disabled."));
+            sentences.Add(new("Tài khoản của đồng chí này bị khóa.", "This person's account will be disabled."));
         return sentences;
     }
 
@@ -480,7 +480,7 @@ public sealed class RegisterCommands(
     private static readonly Refusal HasRecords = new(
         "has-records",
         "Mục này đã có ghi nhận (xếp loại, thẻ, khen thưởng …). Nếu trùng với mục khác, đề nghị gộp hai mục.",
-        "This entry has records (a rating, a card, an award …). If it doubles another entry, join the two."
+        "This entry has records, such as a rating, card or award. If it is a duplicate, merge the two entries."
     );
 
     private static readonly Refusal OwnRecord = new(
@@ -493,7 +493,7 @@ public sealed class RegisterCommands(
         new(
             "out-of-reach",
             $"{cell.Name} ngoài phạm vi của đồng chí; việc này do cán bộ tổ chức cấp trên ghi.",
-            $"{cell.NameEn} is out of your reach; the officer above notes this."
+            $"You do not have access to {cell.NameEn}. Ask the officer at the level above to record this."
         );
 
     private sealed record Request(

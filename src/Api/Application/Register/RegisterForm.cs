@@ -167,7 +167,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf)
             return valueOf(field) is null ? fallback : null;
         if (TypedDay.Read(text) is { } date)
             return date;
-        errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.")];
+        errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.")];
         return fallback;
     }
 
@@ -175,7 +175,7 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf)
     {
         if (ReadDate(field) is { } date)
             return date;
-        errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.")];
+        errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.")];
         return default;
     }
 
@@ -197,7 +197,8 @@ public sealed partial class RegisterForm(Func<string, string?> valueOf)
         [
             new(
                 $"{text} không phải là ngày. Đề nghị nhập như 25/09/1961; chỉ biết tháng hoặc năm thì nhập 9/1961 hoặc 1961.",
-                $"{text} is no day. Type it as 25/09/1961, or 9/1961 or 1961 when no more is known."
+                $"{text} is not a valid date. Use the format 25/09/1961, or 9/1961 or 1961 if you only know "
+                    + "the month or year."
             ),
         ];
         return fallback;

@@ -20,6 +20,6 @@ internal static class RegisterWords
             $"{context.Say(AuditActs.Of(row.Act).Title)} {context.Say("ngày", "on")} {row.At.Day.Print()}, {row.ByName}";
         if (row.Reason is { Length: > 0 } reason)
             return $"{summary}: {reason}";
-        return row.OtherName is { } paper ? $"{summary}: {context.Say("theo", "by")} {paper}" : summary;
+        return row.OtherName is { } paper ? $"{summary}: {context.Say("theo", "under")} {paper}" : summary;
     }
 }

@@ -92,7 +92,7 @@ public sealed class Rerouting(
             catch (Exception exception)
 #pragma warning restore CA1031
             {
-                log.LogError(exception, "Open work could not follow a change yet; it is tried again.");
+                log.LogError(exception, "Could not reassign open tasks after a change. Will retry.");
             }
         });
         await Task.WhenAny(rerouting, Task.Delay(MaxWait));
@@ -183,7 +183,7 @@ public sealed class Rerouting(
                 when (exception is not OperationCanceledException && !DatabaseFaults.IsUnavailable(exception))
 #pragma warning restore CA1031
             {
-                log.LogError(exception, "Case {Case} could not follow the register.", id);
+                log.LogError(exception, "Case {Case} could not be updated after a register change.", id);
             }
         return written;
     }
@@ -197,7 +197,7 @@ public sealed class Rerouting(
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the work of all others
         catch (Exception exception) when (exception is not OperationCanceledException && block.Length > 1)
         {
-            log.LogWarning(exception, "A block of {Cases} cases is routed again one by one.", block.Length);
+            log.LogWarning(exception, "Rerouting a batch of {Cases} cases one at a time.", block.Length);
             var written = 0;
             foreach (var command in block)
                 written += await RerouteBatchAsync([command], cancel);
@@ -207,7 +207,7 @@ public sealed class Rerouting(
             when (exception is not OperationCanceledException && !DatabaseFaults.IsUnavailable(exception))
 #pragma warning restore CA1031
         {
-            log.LogError(exception, "The work of case {Case} could not be routed again.", block[0].Case);
+            log.LogError(exception, "Could not reroute the tasks in case {Case}.", block[0].Case);
             return 0;
         }
     }
@@ -216,11 +216,7 @@ public sealed class Rerouting(
     {
         foreach (var (result, sent) in results.Zip(block))
             if (result is RunResult.Refused refused && refused.Refusal != Refusal.CaseClosed)
-                log.LogWarning(
-                    "The work of case {Case} was not routed again: {Reason}",
-                    sent.Case,
-                    refused.Refusal.Code
-                );
+                log.LogWarning("The tasks in case {Case} were not rerouted: {Reason}", sent.Case, refused.Refusal.Code);
         return results.Count(result => result is RunResult.Done { Wrote: true });
     }
 

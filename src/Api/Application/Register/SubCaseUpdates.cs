@@ -47,7 +47,11 @@ public sealed class SubCaseUpdates(
                 (await dryRuns.OfferInterruptAsync(state, command, cancel)).Interrupt is not null
                 && await runner.RunAsync(id, command, cancel: cancel) is RunResult.Refused refused
             )
-                log.LogWarning("Case {Case} could not follow the register: {Reason}", id, refused.Refusal.Sentence.En);
+                log.LogWarning(
+                    "Case {Case} could not be updated after a register change: {Reason}",
+                    id,
+                    refused.Refusal.Sentence.En
+                );
     }
 
     private IEnumerable<InterruptCommand> CommandsFor(CaseState @case, string? ground, MemberRecord after, Actor by)

@@ -23,12 +23,12 @@ public sealed class CalendarCommands(
     public static readonly Refusal NoSuchEntry = new(
         "not-found",
         "Không có dòng nào của ngày này để bỏ.",
-        "There is no row of this day to take away."
+        "There is no entry to remove for this date."
     );
     public static readonly Refusal OutsideOwnOrganisation = new(
         "not-allowed",
         "Đồng chí chỉ đổi được lịch của đơn vị mình và cấp dưới.",
-        "You change the calendar of your own organisation and below only."
+        "You can only change the calendar for your own organisation and those under it."
     );
 
     /// <summary>Returns the calendar of a year that applies to an organisation; null for an unknown organisation.</summary>
@@ -244,7 +244,7 @@ public sealed class CalendarCommands(
     }
 
     private static Text NameOf(DeadlineMove move, ReferenceData current) =>
-        move.IsOfWrittenVote ? new("Cho ý kiến bằng văn bản", "Answers in writing") : StepOrSpanName(move, current);
+        move.IsOfWrittenVote ? new("Cho ý kiến bằng văn bản", "Written responses") : StepOrSpanName(move, current);
 
     internal static Text StepOrSpanName(DeadlineMove move, ReferenceData current)
     {
@@ -269,7 +269,7 @@ public sealed class CalendarCommands(
     {
         var description = new Text(
             $"Lịch làm việc: bỏ dòng ngày {day.Print()}{OrganisationSuffix(organisation, current).Vi}",
-            $"Working calendar: the row of {day.Print()} is taken away{OrganisationSuffix(organisation, current).En}"
+            $"Working calendar: entry for {day.Print()} removed{OrganisationSuffix(organisation, current).En}"
         );
         if (!MayChange(viewer, organisation, current))
             return (null, OutsideOwnOrganisation);
@@ -290,12 +290,12 @@ public sealed class CalendarCommands(
         else if (!MayChange(viewer, unit, current))
             return (null, OutsideOwnOrganisation);
         if (RuleInput.ParseDate(request.Day) is not { } day)
-            AddError("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Give the day, e.g. 02/01/2026.");
+            AddError("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Enter a date, such as 02/01/2026.");
         else if (!IsEditableYear(day.Year))
             AddError(
                 "day",
                 "Chỉ nhập được từ năm trước đến năm năm sau.",
-                "Days from last year to five years ahead can be entered."
+                "Enter a date between last year and five years from now."
             );
         DayKind? kind = request.Kind switch
         {
@@ -304,15 +304,23 @@ public sealed class CalendarCommands(
             _ => null,
         };
         if (kind is null)
-            AddError("kind", "Đề nghị chọn ngày nghỉ hay ngày làm việc.", "Choose whether it is off or working.");
+            AddError(
+                "kind",
+                "Đề nghị chọn ngày nghỉ hay ngày làm việc.",
+                "Choose whether this is a day off or a working day."
+            );
         var state = RuleInput.ParseConfidence(request.State);
         if (state is null)
-            AddError("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
+            AddError("state", "Đề nghị chọn mức xác nhận.", "Choose a confidence level.");
         if (IsBlank(request.Name))
-            AddError("name", "Đề nghị ghi tên ngày, ví dụ “Nghỉ hoán đổi, làm bù ngày 10-01”.", "Name the day.");
+            AddError(
+                "name",
+                "Đề nghị ghi tên ngày, ví dụ “Nghỉ hoán đổi, làm bù ngày 10-01”.",
+                "Enter a name for this day."
+            );
         var issued = ReadDocumentDate(request, state, AddError);
         if (IsBlank(request.Reason))
-            AddError("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
+            AddError("reason", "Đề nghị ghi rõ lý do.", "Enter a reason.");
         foreach (
             var (path, text) in new[]
             {
@@ -325,7 +333,7 @@ public sealed class CalendarCommands(
             }
         )
             if (text is { Length: > 300 })
-                AddError(path, "Tối đa 300 ký tự.", "At most 300 characters.");
+                AddError(path, "Tối đa 300 ký tự.", "Use 300 characters or fewer.");
         if (errors.Count > 0)
             return (null, Refusal.Invalid(errors.ToImmutable()));
         return (
@@ -360,23 +368,23 @@ public sealed class CalendarCommands(
         if (state is not (null or Confidence.Assumed))
         {
             if (IsBlank(request.DocumentType))
-                addError("documentType", "Đề nghị ghi loại văn bản.", "Give the type of the document.");
+                addError("documentType", "Đề nghị ghi loại văn bản.", "Enter the document type.");
             if (IsBlank(request.Issuer))
-                addError("issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
+                addError("issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
             if (IsBlank(request.Number))
-                addError("number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
+                addError("number", "Đề nghị ghi số văn bản.", "Enter the document number.");
             if (issued is null)
                 addError(
                     "documentDate",
                     "Đề nghị ghi ngày văn bản, ví dụ 18/11/2025.",
-                    "Give the date of the document, e.g. 18/11/2025."
+                    "Enter the document date, such as 18/11/2025."
                 );
         }
         if (!IsBlank(request.DocumentDate) && (issued is null || issued > clock.Today))
             addError(
                 "documentDate",
                 "Ngày văn bản không đúng hoặc ở sau hôm nay.",
-                "The date of the document is not right or lies after today."
+                "The document date is invalid or in the future."
             );
         return issued;
     }
@@ -399,7 +407,7 @@ public sealed class CalendarCommands(
     }
 
     private static Text LabelOf(OrganisationId? organisation, ReferenceData current) =>
-        organisation is { } id ? current.Directory.LabelOf(id) : new("Toàn tỉnh", "The whole province");
+        organisation is { } id ? current.Directory.LabelOf(id) : new("Toàn tỉnh", "Whole province");
 
     internal bool IsEditableYear(int year) => year >= clock.Today.Year - 1 && year <= clock.Today.Year + 5;
 

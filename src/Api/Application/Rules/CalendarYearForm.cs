@@ -26,7 +26,7 @@ public sealed record CalendarYearForm(
     private static readonly HolidayLine[] SpareLines =
     [
         new(new("Nghỉ hoán đổi, ngày nghỉ khác", "Swapped and other days off"), DayKind.Off, null),
-        new(new("Làm bù vào thứ Bảy, Chủ nhật", "Saturdays and Sundays that are worked"), DayKind.Working, null),
+        new(new("Làm bù vào thứ Bảy, Chủ nhật", "Working Saturdays and Sundays"), DayKind.Working, null),
     ];
 
     public static string PathOf(int line) => $"days{line}";
@@ -49,7 +49,7 @@ public sealed record CalendarYearForm(
         foreach (var (index, line) in Lines.Index())
             Add(PathOf(index), FaultOf(line));
         Add("issuer", FaultOf(Issuer, new("Đề nghị ghi cơ quan ban hành.", "Enter the issuer.")));
-        Add("number", FaultOf(Number, new("Đề nghị ghi số thông báo.", "Enter the number of the notice.")));
+        Add("number", FaultOf(Number, new("Đề nghị ghi số thông báo.", "Enter the notice number.")));
         if (TypedDay.Read(Date) is not { } issued || issued > today)
             Add(
                 "date",
@@ -59,7 +59,7 @@ public sealed record CalendarYearForm(
                 )
             );
         if (errors.Count == 0 && Entries().All(entry => entry.Kind != DayKind.Off))
-            Add(PathOf(0), new("Đề nghị ghi các ngày nghỉ của năm.", "Enter the days off of the year."));
+            Add(PathOf(0), new("Đề nghị ghi các ngày nghỉ của năm.", "Enter the days off for the year."));
         return errors.Count == 0 ? null : Refusal.Invalid(errors.ToImmutable());
 
         void Add(string path, Text? fault)
@@ -106,14 +106,14 @@ public sealed record CalendarYearForm(
         if (TypedDays.Read(line.Days, Year) is not { } days)
             return new(
                 $"Không đọc được “{line.Days}”. Đề nghị ghi ngày/tháng dương lịch, ví dụ 30/04 hoặc 25/01 - 31/01.",
-                $"“{line.Days}” cannot be read. Enter day/month, such as 30/04 or 25/01 - 31/01."
+                $"“{line.Days}” is not a valid date. Enter day/month, such as 30/04 or 25/01 - 31/01."
             );
         foreach (var day in days)
         {
             if (day.Year != Year && DiffersFromWeek(day, line.Kind))
                 return new(
                     $"Ngày {day.Print()} không thuộc năm {Year}. Đề nghị nhập vào lịch năm {day.Year}.",
-                    $"{day.Print()} is not in {Year}. Enter it in the calendar of {day.Year}."
+                    $"{day.Print()} is not in {Year}. Enter it in the calendar for {day.Year}."
                 );
             if (line.Kind == DayKind.Working && WorkingCalendar.IsWeekday(day))
                 return new(
@@ -124,7 +124,8 @@ public sealed record CalendarYearForm(
         return null;
     }
 
-    private static Text TooLong => new($"Tối đa {LongestText} ký tự.", $"At most {LongestText} characters.");
+    private static Text TooLong =>
+        new($"Tối đa {LongestText} ký tự.", $"Use {Plural.Of(LongestText, "character")} or fewer.");
 
     private static Text? FaultOf(string? text, Text missing)
     {

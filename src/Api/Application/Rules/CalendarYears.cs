@@ -131,6 +131,6 @@ public sealed class CalendarYears(
     private static Text WordsOf(CalendarYearForm form) =>
         new(
             $"Lịch làm việc: xác nhận lịch nghỉ năm {form.Year}",
-            $"Working calendar: the days off of {form.Year} are confirmed"
+            $"Working calendar: days off confirmed for {form.Year}"
         );
 }

@@ -38,14 +38,14 @@ internal static class OverrideAccess
         {
             var oldLines = oldContent is null ? [] : kind.LongText(oldContent.Value)!.Split('\n');
             foreach (var line in oldLines.Except(text.Split('\n')))
-                yield return Labelled(new("Bỏ dòng", "Line removed"), new(line));
+                yield return Labelled(new("Bỏ dòng", "Row removed"), new(line));
             foreach (var line in text.Split('\n').Except(oldLines))
-                yield return Labelled(new("Thêm dòng", "Line added"), new(line));
+                yield return Labelled(new("Thêm dòng", "Row added"), new(line));
         }
         else
         {
             if (oldContent is not null)
-                yield return Labelled(new("Hiện nay", "Now"), kind.Words(entry.Key, oldContent.Value, before));
+                yield return Labelled(new("Hiện nay", "Current"), kind.Words(entry.Key, oldContent.Value, before));
             yield return Labelled(new("Nội dung mới", "New"), kind.Words(entry.Key, newContent, after));
         }
         yield return RequestLines.From(entry.From);

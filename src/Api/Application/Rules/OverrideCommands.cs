@@ -39,7 +39,7 @@ public sealed class OverrideCommands(
     private static readonly AuditAct BackToShipped = new("own-shipped", (row, words) =>
         new(
             $"{row.OtherName}, trở về bản kèm hệ thống từ {words.From}: {row.Detail}",
-            $"{row.OtherName}, back to what came with the program from {words.From}: {row.Detail}"
+            $"{row.OtherName}, reset to the default from {words.From}: {row.Detail}"
         )
     )
     {
@@ -52,19 +52,19 @@ public sealed class OverrideCommands(
     private static readonly Refusal ChangedMeanwhile = new(
         "changed-meanwhile",
         "Có người khác vừa nhập nội dung mới cho mục này. Đề nghị xem lại rồi gửi lại.",
-        "Somebody else has just entered something here. Look at it and send again."
+        "Someone else has just changed this item. Review the change and submit again."
     );
     private static readonly Refusal NothingNew = new(
         "nothing-new",
         "Nội dung này đang có hiệu lực vào ngày đó rồi.",
-        "This is what holds on that day already."
+        "This content already applies on that date."
     );
     private static readonly Refusal NoFirstDate = Refusal.At(
         "from",
         "invalid",
         new(
             "Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.",
-            "Give the first day on which it holds, e.g. 01/09/2026."
+            "Enter the date it takes effect, such as 01/09/2026."
         )
     );
 
@@ -74,7 +74,7 @@ public sealed class OverrideCommands(
             [
                 new(
                     "Đã có một mục cùng tên; đề nghị mở mục đó để sửa.",
-                    "There is one of that name already; open it to change it."
+                    "An item with this name already exists. Open it to make changes."
                 ),
             ]
         )
@@ -83,7 +83,7 @@ public sealed class OverrideCommands(
     private static readonly Refusal NothingShipped = new(
         "nothing-shipped",
         "Mục này do đơn vị tự thêm, không có bản kèm hệ thống để trở về.",
-        "The office made this itself: nothing came with the program."
+        "Your office added this item, so there is no default to restore."
     );
 
     /// <summary>Returns the form for changing an item from a given day, filled with the content that applies on that day.</summary>
@@ -128,9 +128,13 @@ public sealed class OverrideCommands(
             return (null, NoFirstDate);
         var to = ReadLastDate(request, from, item, AddError);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            AddError("reason", "Đề nghị ghi rõ lý do.", "Give the reason.");
+            AddError("reason", "Đề nghị ghi rõ lý do.", "Enter a reason.");
         if (request.Reason is { Length: > MaxTextLength })
-            AddError("reason", $"Tối đa {MaxTextLength} ký tự.", $"At most {MaxTextLength} characters.");
+            AddError(
+                "reason",
+                $"Tối đa {MaxTextLength} ký tự.",
+                $"Use {Plural.Of(MaxTextLength, "character")} or fewer."
+            );
         var (basis, state) =
             kind.HasBasis && !request.Shipped ? ReadBasis(request, AddError) : (null, Confidence.Confirmed);
 
@@ -200,16 +204,20 @@ public sealed class OverrideCommands(
     )
     {
         if (from > clock.Today.AddYears(YearsAhead))
-            addError("from", $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.", $"Up to {YearsAhead} years ahead.");
+            addError(
+                "from",
+                $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.",
+                $"The date cannot be more than {YearsAhead} years ahead."
+            );
         DateOnly? to = RuleInput.ParseDate(request.To);
         if (to is null && !string.IsNullOrWhiteSpace(request.To))
             addError(
                 "to",
                 "Không đọc được ngày cuối, ví dụ 31/12/2026.",
-                "The last day cannot be read, e.g. 31/12/2026."
+                "Enter a valid end date, such as 31/12/2026."
             );
         if (to < from)
-            addError("to", "Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
+            addError("to", "Ngày cuối ở trước ngày đầu.", "The end date cannot be before the start date.");
         if (to is null && !request.Open && item?.NextAfter(from) is { } next)
             to = next.AddDays(-1);
         return to;
@@ -370,7 +378,7 @@ public sealed class OverrideCommands(
     {
         var state = RuleInput.ParseConfidence(request.State);
         if (state is null)
-            addError("state", "Đề nghị chọn mức xác nhận.", "Choose how sure it is.");
+            addError("state", "Đề nghị chọn mức xác nhận.", "Choose a confidence level.");
         var typed = request.Basis;
         if (
             typed is null
@@ -383,7 +391,7 @@ public sealed class OverrideCommands(
                 addError(
                     "basis.number",
                     "Đề nghị ghi văn bản; chưa có văn bản thì chọn “Giả định”.",
-                    "Give the document; without one choose “Assumed”."
+                    "Enter the source document, or choose “Assumed” if there is none."
                 );
             return (null, state ?? Confidence.Assumed);
         }
@@ -391,20 +399,20 @@ public sealed class OverrideCommands(
             addError(
                 "basis.type",
                 "Đề nghị ghi loại văn bản, ví dụ Quy định.",
-                "Give the type of the document, e.g. Regulation."
+                "Enter the document type, such as Regulation."
             );
         if (string.IsNullOrWhiteSpace(typed.Issuer))
-            addError("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Give the issuer.");
+            addError("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
         if (string.IsNullOrWhiteSpace(typed.Number))
-            addError("basis.number", "Đề nghị ghi số văn bản.", "Give the number of the document.");
+            addError("basis.number", "Đề nghị ghi số văn bản.", "Enter the document number.");
         if (RuleInput.ParseDate(typed.Date) is not { } issued)
             addError(
                 "basis.date",
                 "Đề nghị ghi ngày văn bản, ví dụ 26/07/2026.",
-                "Give the date of the document, e.g. 26/07/2026."
+                "Enter the document date, such as 26/07/2026."
             );
         else if (issued > clock.Today)
-            addError("basis.date", "Ngày văn bản ở sau hôm nay.", "The date of the document lies after today.");
+            addError("basis.date", "Ngày văn bản ở sau hôm nay.", "The document date cannot be in the future.");
         foreach (
             var (path, text) in new[]
             {
@@ -415,7 +423,11 @@ public sealed class OverrideCommands(
             }
         )
             if (text is { Length: > MaxTextLength })
-                addError(path, $"Tối đa {MaxTextLength} ký tự.", $"At most {MaxTextLength} characters.");
+                addError(
+                    path,
+                    $"Tối đa {MaxTextLength} ký tự.",
+                    $"Use {Plural.Of(MaxTextLength, "character")} or fewer."
+                );
         return (
             new(
                 typed.Type?.Trim() ?? "",

@@ -38,12 +38,13 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     private static readonly Refusal Unreadable = new(
         "unreadable-file",
         "Tệp này không phải tệp quy định: cần tệp đã xuất ở trang này, hoặc tệp trong thư mục workflows/rules, workflows/templates.",
-        "This is no file of rules: take one that was exported here, or one of workflows/rules or workflows/templates."
+        "This is not a rules file. Choose a file exported from this page, or one from workflows/rules or "
+            + "workflows/templates."
     );
     private static readonly Refusal NothingChosen = new(
         "nothing-chosen",
         "Đề nghị chọn ít nhất một dòng.",
-        "Choose one line at least."
+        "Select at least one row."
     );
 
     /// <summary>Everything that the office wrote, as one file.</summary>

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Rules;
 
 /// <summary>Starts recounts as soon as a change is entered, and those that an earlier run of the host left undone.</summary>
 public sealed class RecountService(Recounts recounts, ILogger<RecountService> log)
-    : RepeatedWork("Recounting deadlines", Timeout.InfiniteTimeSpan, log)
+    : RepeatedWork("Recalculating deadlines", Timeout.InfiniteTimeSpan, log)
 {
     protected override bool BeginsAtOnce => true;
 

@@ -180,7 +180,7 @@ public sealed class Recounts(
                 return;
             var named = string.Join(", ", Faults.Keys.Take(MaxNamed));
             throw new InvalidOperationException(
-                $"Cases whose deadlines could not be recounted ({Faults.Count}): {named}",
+                $"Cases whose deadlines could not be recalculated ({Faults.Count}): {named}",
                 Faults.Values.First()
             );
         }

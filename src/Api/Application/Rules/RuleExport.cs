@@ -29,16 +29,16 @@ internal sealed class RuleExport(OverrideQueries overrides) : IListExport
             new ExportTable(
                 null,
                 [
-                    new(language.Say("Loại", "Kind"), 22),
+                    new(language.Say("Loại", "Type"), 22),
                     new(language.Say("Quy định", "Rule"), 50),
-                    new(language.Say("Hiện là", "Now"), 40),
+                    new(language.Say("Hiện là", "Current value"), 40),
                     new(language.Say("Có hiệu lực từ", "In force from"), 12),
                     new(language.Say("Đến", "To"), 12),
                     new(language.Say("Căn cứ", "Legal basis"), 60),
                     new(language.Say("Mức xác nhận", "Confidence"), 16),
-                    new(language.Say("Nguồn", "Written by"), 18),
+                    new(language.Say("Nguồn", "Source"), 18),
                     new(language.Say("Dùng ở", "Used in"), 50),
-                    new(language.Say("Cần rà soát theo", "To review against"), 24),
+                    new(language.Say("Cần rà soát theo", "Review against"), 24),
                 ],
                 Paged
                     .AllAsync(
@@ -56,8 +56,8 @@ internal sealed class RuleExport(OverrideQueries overrides) : IListExport
                             item.Basis,
                             item.State is { } state ? ConfidenceLabel(state).In(language) : null,
                             item.Own
-                                ? language.Say("đơn vị tự nhập", "the office")
-                                : language.Say("kèm hệ thống", "the program"),
+                                ? language.Say("đơn vị tự nhập", "override")
+                                : language.Say("kèm hệ thống", "default"),
                             string.Join("; ", item.Uses.Select(use => use.Name)),
                             item.ReplacedBy,
                         ]
@@ -68,9 +68,7 @@ internal sealed class RuleExport(OverrideQueries overrides) : IListExport
                 [
                     .. query.Kind is { } kind ? [new Text(kinds.GetValueOrDefault(kind, kind))] : Array.Empty<Text>(),
                     .. query.State is { } confidence ? [ConfidenceLabel(confidence)] : Array.Empty<Text>(),
-                    .. query.Only is not null
-                        ? [new Text("đơn vị tự nhập", "written by the office")]
-                        : Array.Empty<Text>(),
+                    .. query.Only is not null ? [new Text("đơn vị tự nhập", "overrides")] : Array.Empty<Text>(),
                     .. query.Procedure is { } procedure
                         ?
                         [
@@ -89,8 +87,8 @@ internal sealed class RuleExport(OverrideQueries overrides) : IListExport
     private static Text ConfidenceLabel(string state) =>
         state switch
         {
-            "confirmed" => new("đã đọc văn bản", "text read"),
-            "reported" => new("theo nguồn dẫn lại", "second-hand"),
+            "confirmed" => new("đã đọc văn bản", "confirmed"),
+            "reported" => new("theo nguồn dẫn lại", "from a secondary source"),
             "assumed" => new("giả định", "assumed"),
             _ => new(state),
         };

@@ -40,7 +40,10 @@ public sealed class RuleReviews(ReferenceDataCache referenceData, OverrideComman
     private static readonly Refusal ArticleTooLong = Refusal.At(
         "values",
         "invalid",
-        new($"Điều, khoản ghi tối đa {LongestArticle} ký tự.", $"An article has at most {LongestArticle} characters.")
+        new(
+            $"Điều, khoản ghi tối đa {LongestArticle} ký tự.",
+            $"The article reference cannot be longer than {LongestArticle} characters."
+        )
     );
 
     /// <param name="Held">the item's content today</param>

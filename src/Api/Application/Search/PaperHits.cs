@@ -42,7 +42,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
         var row = paper.Row;
         var number = PaperNumbers.InFull(row.Number, row.Series);
         var day = row.PaperDate.Print();
-        var title = context.Say($"Số {number}, ngày {day}", $"No. {number} of {day}");
+        var title = context.Say($"Số {number}, ngày {day}", $"No. {number}, dated {day}");
         var issuer = context.Organisation(row.Issuer).Label;
         var lapsed =
             row.Lapsed || row.RevokedBy is not null ? context.Say(PaperStates.NameOf(PaperStates.Lapsed)) : null;

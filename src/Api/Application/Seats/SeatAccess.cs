@@ -22,10 +22,7 @@ internal static class SeatAccess
             .Select(seats => LineOf([.. seats], guard.Directory));
         var concerned = gained.Where(seat => !IsOfApprover(seat, guard)).DistinctBy(seat => seat.Person).ToArray();
         return new(
-            new(
-                $"Ghi {people} đồng chí vào danh sách ủy viên",
-                people == 1 ? "Give a seat to one person" : $"Give seats to {people} people"
-            ),
+            new($"Ghi {people} đồng chí vào danh sách ủy viên", $"Add {Plural.Of(people, "committee member")}"),
             [.. reason is null ? lines : lines.Append(RequestLines.Because(reason))],
             guard.CommonAncestor(gained.Select(seat => seat.Organisation)),
             [.. concerned.Select(seat => seat.Person)]

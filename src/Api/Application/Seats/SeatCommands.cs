@@ -48,14 +48,17 @@ public sealed class SeatCommands(
         if (count > MaxSeats)
             return new(
                 "too-many",
-                $"Mỗi lần ghi được tối đa {DisplayFormat.Number(MaxSeats)} ủy viên. Đề nghị làm theo từng đảng bộ.",
-                $"At most {MaxSeats} seats can be saved at once. Take one committee at a time."
+                $"Mỗi lần ghi được tối đa {Numbers.Of(MaxSeats).Vi} ủy viên. Đề nghị làm theo từng đảng bộ.",
+                $"You can save up to {Plural.Of(MaxSeats, "seat")} at a time. Save each committee separately."
             );
         if (change.Reason?.Length > LongestReason)
             return Refusal.At(
                 "reason",
                 "invalid",
-                new($"Lý do dài quá {LongestReason} ký tự.", $"The reason is longer than {LongestReason} characters.")
+                new(
+                    $"Lý do dài quá {LongestReason} ký tự.",
+                    $"The reason cannot be longer than {LongestReason} characters."
+                )
             );
         return !change.Replaced.IsEmpty && string.IsNullOrWhiteSpace(change.Reason)
             ? Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)

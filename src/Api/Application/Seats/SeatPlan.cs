@@ -56,7 +56,7 @@ internal sealed class SeatPlan(
             return Invalid(
                 "person",
                 "Ủy viên phải là đảng viên chính thức thuộc phạm vi của đồng chí.",
-                "Only a full member of your own organisations can get a seat."
+                "Only full members of your own organisations can hold a seat."
             );
 
         var held = HoldingOf(entry).After;
@@ -71,7 +71,7 @@ internal sealed class SeatPlan(
         return Invalid(
             "from",
             $"Đồng chí {name} đã là ủy viên từ {since}. Đề nghị sửa ngày ở dòng đó.",
-            $"{name} has had this seat from {since}. Correct the days of that entry."
+            $"{name} has held this seat since {since}. Correct the dates on that entry instead."
         );
     }
 
@@ -88,15 +88,16 @@ internal sealed class SeatPlan(
                 $"{organisation.NameEn} has no such body."
             );
         if (entry.From == default)
-            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.");
+            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
         if (!organisation.Exists(entry.From))
             return Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này (thành lập ngày {organisation.Founded.Print()}).",
-                $"{organisation.NameEn} does not exist on that day (it was founded on {organisation.Founded.Print()})."
+                $"{organisation.NameEn} is not active on that date (it was established on "
+                    + $"{organisation.Founded.Print()})."
             );
         return entry.To < entry.From
-            ? Invalid("to", "Ngày cuối không được trước ngày bắt đầu.", "The last day cannot be before the first.")
+            ? Invalid("to", "Ngày cuối không được trước ngày bắt đầu.", "The end date cannot be before the start date.")
             : null;
     }
 

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Seats;
 public static class SeatWords
 {
     private static readonly AuditAct Given = new("seat-given", (row, words) =>
-        new($"Ghi ủy viên: {SeatOf(row, words)}.", $"Entered a seat: {SeatOf(row, words)}.")
+        new($"Ghi ủy viên: {SeatOf(row, words)}.", $"Added a seat: {SeatOf(row, words)}.")
     );
 
     private static readonly AuditAct Removed = new("seat-removed", (row, words) =>
@@ -19,7 +19,7 @@ public static class SeatWords
     private static readonly AuditAct Corrected = new("seat-corrected", (row, words) =>
         new(
             $"Sửa ngày của ủy viên: {SeatOf(row, words)} (trước ghi {row.Detail}).",
-            $"Corrected a seat: {SeatOf(row, words)} (before: {row.Detail})."
+            $"Corrected a seat: {SeatOf(row, words)} (previously {row.Detail})."
         )
     );
 

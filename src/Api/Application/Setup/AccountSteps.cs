@@ -29,11 +29,12 @@ public sealed class AccountSteps(
                 ? string.Join(", ", activeNames)
                 : context.Say(
                     "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh: cấp tài khoản cho cả hai cùng lúc, rồi mỗi người đặt mật khẩu",
-                    "The province's secretary and inspection head: give both an account at once, and let each choose a password"
+                    "Create accounts for the provincial secretary and the head of inspection together, then "
+                        + "ask each to set a password"
                 ),
             isDone,
             "/administration/approvers",
-            context.Say("Cấp tài khoản cho hai đồng chí", "Give both an account"),
+            context.Say("Cấp tài khoản cho hai đồng chí", "Create both accounts"),
             "5"
         );
     }
@@ -41,23 +42,23 @@ public sealed class AccountSteps(
     internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)
     {
         var page = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
-        var ready = DisplayFormat.Number(page.All - page.Open);
-        var all = DisplayFormat.Number(page.All);
+        var ready = context.Number(page.All - page.Open);
+        var all = context.Number(page.All);
         return new(
             "posts",
             context.Say("Chức danh, tài khoản", "Posts and accounts"),
             !hasMembers
                 ? context.Say(
                     "Ai là bí thư, cán bộ tổ chức của từng đơn vị",
-                    "Who is secretary, who organisation officer"
+                    "The secretary and organisation officer for each unit"
                 )
                 : context.Say(
                     $"{ready}/{all} chức danh đã có người và tài khoản",
-                    $"{ready} of {all} posts have a holder and an account"
+                    $"{ready} of {all} posts are filled by someone with an account"
                 ),
             hasMembers && page.Open == 0,
             "/administration/posts/unit",
-            context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
+            context.Say("Giao chức danh, tài khoản", "Assign posts and accounts"),
             "8–60"
         );
     }
@@ -69,7 +70,10 @@ public sealed class AccountSteps(
             "gaps",
             context.Say("Cấp ủy viên, những gì còn thiếu", "Committee members and other gaps"),
             blocking > 0
-                ? context.Say($"{blocking} chỗ thiếu sẽ làm hồ sơ dừng lại", $"Gaps that would stop a case: {blocking}")
+                ? context.Say(
+                    $"{blocking} chỗ thiếu sẽ làm hồ sơ dừng lại",
+                    $"{Plural.Of(blocking, "gap")} would block cases"
+                )
                 : context.Say("Những gì quy trình cần ở từng đơn vị", "What the procedures need in each unit"),
             Done: hasMembers && blocking == 0,
             "/administration/gaps",
@@ -97,7 +101,7 @@ public sealed class AccountSteps(
             context.Say("Thư điện tử của cán bộ", "Officials' email addresses"),
             context.Say(
                 $"{people} người dùng chưa có địa chỉ nhận thư nhắc việc",
-                $"Users without an address for reminders: {people}"
+                $"{Plural.Of(people, "user has", "users have")} no email address for reminders"
             ),
             Done: false,
             ContactQueries.MissingPage,
@@ -108,14 +112,14 @@ public sealed class AccountSteps(
     private static SetupStepView ConfirmationStep(int people, ViewContext context) =>
         new(
             "confirmations",
-            context.Say("Xác nhận tài khoản", "Confirming accounts"),
+            context.Say("Xác nhận tài khoản", "Account confirmation"),
             context.Say(
                 $"{people} người chưa mở được hồ sơ hạn chế",
-                $"People who cannot open restricted cases yet: {people}"
+                $"{Plural.Of(people, "person", "people")} cannot open restricted cases yet"
             ),
             Done: false,
             $"/administration/posts?state={PostQueries.Unconfirmed}",
-            context.Say("Xem ai chưa được xác nhận", "See who is unconfirmed"),
+            context.Say("Xem ai chưa được xác nhận", "View unconfirmed accounts"),
             "5"
         );
 }

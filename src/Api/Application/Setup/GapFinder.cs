@@ -65,14 +65,14 @@ internal sealed class GapFinder(
     {
         var hasNobody = posts.Any(post => post.HasNobody);
         Text effect = hasNobody
-            ? new("Chưa có cán bộ nào nhận việc thay.", "No official can take over the work.")
-            : new("Cán bộ cấp trên phải làm thay.", "An official of a higher level has to do the work.");
+            ? new("Chưa có cán bộ nào nhận việc thay.", "No official is available to take over the tasks.")
+            : new("Cán bộ cấp trên phải làm thay.", "A higher-level official will have to handle the tasks.");
         return new(
             hasNobody ? GapKind.Post : GapKind.PostWithStandIn,
             UnitOf(place),
             new(
                 $"{directory.NameOf(place)} chưa có: {Names(Language.Vietnamese)}. {effect.Vi}",
-                $"{directory.LabelOf(place).En} lacks: {Names(Language.English)}. {effect.En}"
+                $"{directory.LabelOf(place).En} is missing: {Names(Language.English)}. {effect.En}"
             ),
             $"/administration/posts/unit?organisation={place}"
         );
@@ -87,7 +87,7 @@ internal sealed class GapFinder(
         return ByUnit(
             GapKind.Account,
             withoutAccount.SelectMany(post => post.Holders),
-            new("Sẽ nhận việc nhưng chưa có tài khoản đang mở", "Will get work without an enabled account"),
+            new("Sẽ nhận việc nhưng chưa có tài khoản đang mở", "Will be assigned tasks but cannot sign in"),
             unit => $"/administration/posts?organisation={unit}"
         );
     }

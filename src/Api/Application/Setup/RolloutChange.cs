@@ -59,7 +59,7 @@ public sealed record RolloutChange(
                 new("Đề nghị chọn ít nhất một nhóm quy trình.", "Choose at least one group of procedures.")
             );
         if (Cells.Any(cell => Topic.All.All(group => group.Id != cell?.Group)))
-            return Refusal.At("cells", "invalid", new("Không có nhóm quy trình này.", "There is no such group."));
+            return Refusal.At("cells", "invalid", new("Không có nhóm quy trình này.", "Group not found."));
         if (Cells.Any(cell => cell is { Units: [], LaterUnits: false }))
             return Refusal.At("units", "missing", new("Đề nghị chọn ít nhất một đơn vị.", "Choose at least one unit."));
         var known = Switchboard.UnitsOn(today, directory).Select(unit => unit.Value);
@@ -83,7 +83,10 @@ public sealed record RolloutChange(
             return Refusal.At(
                 "to",
                 "invalid",
-                new("Đề nghị chọn Tắt, Từ ngày hoặc Bật ngay.", "Choose off, from a day, or on.")
+                new(
+                    "Đề nghị chọn Tắt, Từ ngày hoặc Bật ngay.",
+                    "Choose whether to switch off, switch on now or start on a date."
+                )
             );
         if (Day is not { } day || day > today.AddYears(MostYearsAhead))
         {
@@ -91,7 +94,7 @@ public sealed record RolloutChange(
             return Refusal.At(
                 "day",
                 "invalid",
-                new($"Đề nghị nhập ngày bắt đầu, ví dụ {example}.", $"Give the first day, e.g. {example}.")
+                new($"Đề nghị nhập ngày bắt đầu, ví dụ {example}.", $"Enter the start date, such as {example}.")
             );
         }
         return day < today ? RolloutCommands.PastDay : null;

@@ -64,7 +64,7 @@ internal sealed class RolloutColumns(
     {
         if (column.Units.Count == 1)
             return column with { LaterUnits = true };
-        var name = isAll ? new Text("Mọi đơn vị", "All units") : new Text("Các đơn vị còn lại", "The other units");
+        var name = isAll ? new Text("Mọi đơn vị", "All units") : new Text("Các đơn vị còn lại", "Other units");
         return column with { Name = name.In(language), LaterUnits = true };
     }
 

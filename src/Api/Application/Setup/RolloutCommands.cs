@@ -21,15 +21,15 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         {
             { FirstDay: null } => new(
                 $"Quy trình {row.OtherName} không tự mở hồ sơ nữa.",
-                $"The procedure {words.ProcedureInEnglish} opens nothing by itself any more."
+                $"The procedure {words.ProcedureInEnglish} no longer opens cases automatically."
             ),
             { Detail: not null } => new(
                 $"Áp dụng quy trình {row.OtherName} từ {words.From}: {row.Detail}.",
-                $"Applied the procedure {words.ProcedureInEnglish} from {words.From} on: {row.Detail}."
+                $"Set the start date of the procedure {words.ProcedureInEnglish} to {words.From}: {row.Detail}."
             ),
             _ => new(
                 $"Áp dụng quy trình {row.OtherName} từ {words.From}.",
-                $"Applied the procedure {words.ProcedureInEnglish} from {words.From} on."
+                $"Set the start date of the procedure {words.ProcedureInEnglish} to {words.From}."
             ),
         });
 
@@ -48,7 +48,10 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
     internal static readonly Refusal PastDay = Refusal.At(
         "day",
         "invalid",
-        new("Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.", "This day is past. Choose today or later.")
+        new(
+            "Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.",
+            "This date is in the past. Choose today or a later date."
+        )
     );
 
     private static readonly Refusal UnknownPilot = Refusal.At(
@@ -56,7 +59,7 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         "invalid",
         new(
             "Có tổ chức thí điểm không có trong sổ vào ngày áp dụng. Đề nghị chọn lại.",
-            "A pilot organisation is not in the register on the first day. Choose again."
+            "A pilot organisation is not in the register on the start date. Choose again."
         )
     );
 

@@ -38,7 +38,7 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock c
 
     internal static string NameOf(OrganisationId unit, OrganisationDirectory directory, Language language) =>
         unit == directory.Root
-            ? new Text("Cấp tỉnh", "The province's offices").In(language)
+            ? new Text("Cấp tỉnh", "Provincial offices").In(language)
             : directory.LabelOf(unit).In(language);
 
     private static RolloutGroupView GroupOf(Topic group, DefinitionCatalogue definitions, Language language)

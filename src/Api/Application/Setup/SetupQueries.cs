@@ -74,7 +74,7 @@ public sealed class SetupQueries(
             new(
                 "password",
                 context.Say("Mật khẩu của đồng chí", "Your password"),
-                context.Say("Đã đặt", "Chosen"),
+                context.Say("Đã đặt", "Set"),
                 true,
                 null,
                 null,
@@ -86,12 +86,12 @@ public sealed class SetupQueries(
                 root.Code == "000"
                     ? context.Say(
                         "Tên, mã, nơi ghi trên văn bản; gửi thư thử",
-                        "Name, code, place on papers; a trial mail"
+                        "Name, code, place name for papers and a test email"
                     )
                     : $"{root.Code} {context.OrganisationName(root.Id)}",
                 root.Code != "000",
                 "/administration/province",
-                context.Say("Ghi tên, mã tỉnh", "Name the province"),
+                context.Say("Ghi tên, mã tỉnh", "Enter province details"),
                 "3"
             ),
             new(
@@ -100,37 +100,35 @@ public sealed class SetupQueries(
                 below.Length == 0
                     ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
                     : context.Say(
-                        $"{DisplayFormat.Number(directlyBelow)} đảng bộ trực thuộc, {DisplayFormat.Number(grassroots)} tổ chức cơ sở đảng",
-                        $"{DisplayFormat.Number(directlyBelow)} directly below, {DisplayFormat.Number(grassroots)} grassroots organisations"
+                        $"{Numbers.Of(directlyBelow).Vi} đảng bộ trực thuộc, {Numbers.Of(grassroots).Vi} tổ chức cơ sở đảng",
+                        $"{Plural.Of(directlyBelow, "committee")} directly under the province, "
+                            + Plural.Of(grassroots, "grassroots organisation")
                     ),
                 below.Length > 0,
                 Pages.Organisations,
-                context.Say("Nhập tổ chức đảng", "Take in the organisations"),
+                context.Say("Nhập tổ chức đảng", "Import organisations"),
                 "5–15"
             ),
             new(
                 "members",
                 context.Say("Đảng viên", "Members"),
                 memberCount == 0
-                    ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From the export of the member database")
-                    : context.Say(
-                        $"{DisplayFormat.Number(memberCount)} đảng viên",
-                        $"{DisplayFormat.Number(memberCount)} members"
-                    ),
+                    ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From a member database export")
+                    : context.Say($"{Numbers.Of(memberCount).Vi} đảng viên", Plural.Of(memberCount, "member")),
                 memberCount > 0,
                 Pages.Members,
-                context.Say("Nhập đảng viên", "Take in the members"),
+                context.Say("Nhập đảng viên", "Import members"),
                 "5–20"
             ),
             await accountSteps.ApproversAsync(context),
             await accountSteps.PostsAsync(context, hasMembers: memberCount > 0),
             new(
                 "papers",
-                context.Say("Sổ văn bản", "Numbers of papers"),
-                context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used of each kind of paper"),
+                context.Say("Sổ văn bản", "Paper numbers"),
+                context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used for each type of paper"),
                 await books.AnyAsync(),
                 "/administration/paper-books",
-                context.Say("Ghi số cuối đã dùng", "Give the last numbers used"),
+                context.Say("Ghi số cuối đã dùng", "Enter the last numbers used"),
                 "3"
             ),
             await ProceduresAsync(viewer, context),
@@ -150,14 +148,14 @@ public sealed class SetupQueries(
         {
             (true, _) => context.Say(
                 "Chưa chọn nơi nào dùng quy trình nào",
-                "Nobody has chosen who uses which procedures"
+                "No procedures have been chosen for any unit yet"
             ),
-            (_, true) => context.Say("Đã có hồ sơ", "There are cases"),
+            (_, true) => context.Say("Đã có hồ sơ", "Cases have been started"),
             _ => context.Say("Bí thư chi bộ đăng nhập, nhấn “Báo việc”", "A cell secretary signs in and starts a case"),
         };
         return new(
             "procedures",
-            context.Say("Quy trình, hồ sơ đầu tiên", "Procedures, the first case"),
+            context.Say("Quy trình, hồ sơ đầu tiên", "Procedures and first case"),
             state,
             !isNew && hasCases,
             isNew ? Pages.FirstSet : Pages.Rollout,

@@ -16,7 +16,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
 {
     private static readonly Text TwoAddresses = new(
         "Đồng chí này đã được ghi một địa chỉ thư khác ở trên. Mỗi người chỉ có một địa chỉ.",
-        "Another address was entered for this person above. Each person has one address."
+        "A different address was entered for this person above. Each person can have only one."
     );
 
     public IReadOnlyList<string> Ways => bulk.AvailableMethods;
@@ -77,7 +77,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
         else if (found.Items.All(member => member.Id != post.Person.Value))
             return (
                 post,
-                new Text($"“{name}” là ai? Đề nghị chọn đúng người.", $"Who is “{name}”? Choose the person.")
+                new Text($"“{name}” là ai? Đề nghị chọn đúng người.", $"Choose which person you mean by “{name}”.")
             );
 
         var act = new GivePost(post.Person, post.Role, post.Organisation, viewer.Today);

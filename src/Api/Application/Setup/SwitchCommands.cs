@@ -29,7 +29,7 @@ public sealed class SwitchCommands(
     private static readonly AuditAct SwitchedOn = new("procedure-switched-on", (row, words) =>
         new(
             $"Bật quy trình {row.OtherName} theo quyết định số {row.Detail} ngày {words.From}.",
-            $"Switched on the procedure {words.ProcedureInEnglish} by decision {row.Detail} of {words.From}."
+            $"Switched on the procedure {words.ProcedureInEnglish} under decision {row.Detail}, dated {words.From}."
         )
     );
 
@@ -84,14 +84,14 @@ public sealed class SwitchCommands(
                 "invalid",
                 new(
                     $"Đề nghị ghi số quyết định, ví dụ 12-QĐ/TU. Tối đa {MaxNumberLength} ký tự.",
-                    $"Give the number of the decision, e.g. 12-QĐ/TU. At most {MaxNumberLength} characters."
+                    $"Enter the decision number, such as 12-QĐ/TU (up to {MaxNumberLength} characters)."
                 )
             );
         if (date is not { } orderDate)
             return Refusal.At(
                 "date",
                 "invalid",
-                new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Give the date of the decision, e.g. 05/02/2026.")
+                new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Enter the decision date, such as 05/02/2026.")
             );
         if (orderDate > clock.Today)
             return Refusal.At(
@@ -138,7 +138,8 @@ public sealed class SwitchCommands(
                     "already-on",
                     new(
                         $"{definition.Name.Vi} đã bật theo quyết định số {existing.Number} ngày {existing.Date.Print()}.",
-                        $"{definition.Name.En} was switched on by decision {existing.Number} of {existing.Date.Print()}."
+                        $"{definition.Name.En} was switched on under decision {existing.Number}, dated "
+                            + $"{existing.Date.Print()}."
                     )
                 );
             calls.Add(SwitchStore.Setting(procedure, order));

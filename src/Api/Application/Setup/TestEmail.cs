@@ -34,7 +34,7 @@ public sealed class TestEmail(
                 new(
                     "no-mail-server",
                     "Chưa có máy chủ thư. Đề nghị đặt Smtp:Host trong cấu hình của máy chủ.",
-                    "There is no mail server. Set Smtp:Host in the configuration of the host."
+                    "No mail server is set up. Set Smtp:Host in the server configuration."
                 )
             );
         if (await accounts.OfAsync(viewer.Person) is not { } account)
@@ -48,7 +48,7 @@ public sealed class TestEmail(
                     "invalid",
                     new(
                         "Đề nghị nhập thư điện tử của đồng chí, ví dụ binh@tinhuy.example.",
-                        "Give your own address, e.g. binh@tinhuy.example."
+                        "Enter your email address, such as binh@tinhuy.example."
                     )
                 )
             );

@@ -21,12 +21,13 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
         if (on && configuration["Public:Url"] is { Length: > 0 } address && IsPublic(address))
             throw new ConfigurationFaultException(
                 $"Chế độ trình diễn không chạy ở địa chỉ công khai ({address}): bỏ Demo:Enabled hoặc đặt Public:Url về máy này.",
-                $"Demo mode does not run at a public address ({address}): unset Demo:Enabled, or set Public:Url to this machine."
+                $"Demo mode cannot run at a public address ({address}): unset Demo:Enabled, or set Public:Url "
+                    + "to this machine."
             );
         if (!on && configuration["Clock:Start"] is { Length: > 0 })
             throw new ConfigurationFaultException(
                 "Clock:Start chỉ dùng trong chế độ trình diễn.",
-                "Clock:Start is for demo mode alone."
+                "Clock:Start can only be used in demo mode."
             );
         var full = on && configuration.GetValue("Demo:Full", false);
         return new DemoMode(on, full, on && configuration.GetValue("Demo:LivedIn", false));

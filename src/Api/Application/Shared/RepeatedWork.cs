@@ -42,7 +42,7 @@ public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : B
             {
                 retrySeconds = Math.Clamp(2 * retrySeconds, FirstRetrySeconds, LastRetrySeconds);
                 wait = TimeSpan.FromSeconds(retrySeconds);
-                log.LogError(fault, "{Work} failed, and is tried again in {Seconds} s.", name, retrySeconds);
+                log.LogError(fault, "{Work} failed. Retrying in {Seconds} s.", name, retrySeconds);
             }
         }
     }

@@ -62,9 +62,9 @@ public abstract class WebhookTarget
         if (!IsSecret(Secret))
             yield return $"{section}:Secret must be {SecretPrefix} followed by at least {LeastSecretBytes} random bytes in Base64.";
         if (!string.IsNullOrEmpty(OldSecret) && !IsSecret(OldSecret))
-            yield return $"{section}:OldSecret must be the earlier value of {section}:Secret, or empty.";
+            yield return $"{section}:OldSecret must be the previous value of {section}:Secret, or empty.";
         if (Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromMinutes(1))
-            yield return $"{section}:Timeout must lie between 00:00:01 and 00:01:00.";
+            yield return $"{section}:Timeout must be between 00:00:01 and 00:01:00.";
     }
 
     private static bool IsSecret(string? text) =>

@@ -21,13 +21,13 @@ public sealed class ApprovalCommands(
     private static readonly Refusal NotWaiting = new(
         "changed-meanwhile",
         "Có văn bản vừa được sửa hoặc không còn chờ đồng chí. Đề nghị xem lại danh sách.",
-        "A paper has just changed, or no longer waits for you. Look at the list again."
+        "One of the papers has just changed or no longer needs your approval. Check the list again."
     );
 
     private static readonly Refusal ReadFirst = new(
         "read-first",
         "Văn bản đã sửa hoặc từng bị trả lại cần được đọc và duyệt riêng.",
-        "A paper that was changed or returned is read and approved by itself."
+        "A paper that has been changed or returned must be read and approved individually."
     );
 
     private static readonly Refusal NeedsReason = Refusal.At(
@@ -35,7 +35,7 @@ public sealed class ApprovalCommands(
         "invalid",
         new(
             $"Đề nghị ghi lý do trả lại, trong {LongestReason} ký tự.",
-            $"Say why you return it, in at most {LongestReason} characters."
+            $"Enter your reason for returning it (up to {Plural.Of(LongestReason, "character")})."
         )
     );
 
@@ -44,7 +44,7 @@ public sealed class ApprovalCommands(
         "invalid",
         new(
             $"Đề nghị ghi lý do chấp nhận bản ký số này, trong {LongestReason} ký tự.",
-            $"Say why this signed file is accepted, in at most {LongestReason} characters."
+            $"Enter your reason for accepting this signed file (up to {Plural.Of(LongestReason, "character")})."
         )
     );
 

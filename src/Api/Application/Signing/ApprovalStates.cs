@@ -22,7 +22,7 @@ internal static class ApprovalStates
 
     public static readonly Text TypeTheNumber = new(
         "Văn bản này ban hành tại đây. Đề nghị lấy số ở sổ của hệ thống Điều hành tác nghiệp, rồi ghi số ấy vào việc này.",
-        "This paper is issued here. Take its number from the book of the national system, and type it in this step."
+        "This paper is issued here. Get its number from the national system and enter it in this step."
     );
 
     public static string Of(PaperDraft draft, SubmittedItem? submitted) =>
@@ -36,16 +36,16 @@ internal static class ApprovalStates
     public static Text InWords(string state, string signer) =>
         state switch
         {
-            SigningStates.Approved => new($"Đồng chí {signer} đã duyệt.", $"{signer} has approved it."),
-            SigningStates.Waiting => new($"Đang chờ đồng chí {signer} duyệt.", $"It waits for approval by {signer}."),
-            SigningStates.Returned => new($"Đồng chí {signer} đã trả lại.", $"{signer} has returned it."),
+            SigningStates.Approved => new($"Đồng chí {signer} đã duyệt.", $"Approved by {signer}."),
+            SigningStates.Waiting => new($"Đang chờ đồng chí {signer} duyệt.", $"Awaiting approval from {signer}."),
+            SigningStates.Returned => new($"Đồng chí {signer} đã trả lại.", $"Returned by {signer}."),
             Changed => new(
                 $"Nội dung đã khác bản trình. Cần trình lại đồng chí {signer}.",
                 $"The text has changed since it was submitted. Submit it to {signer} again."
             ),
             _ => new(
                 $"Cần trình đồng chí {signer} duyệt trước khi cho số.",
-                $"Submit it to {signer} before it gets a number."
+                $"Submit it to {signer} for approval before it is numbered."
             ),
         };
 }

@@ -85,7 +85,7 @@ public sealed class NumberedPapers(
             return partlyVoid?.Detail
                 ?? new(
                     $"Văn bản hết hiệu lực từ ngày {day.Print()}.",
-                    $"The paper has not been in force since {day.Print()}."
+                    $"This paper ceased to be in force on {day.Print()}."
                 );
         if (
             await PaperLedgerStore.RevokedByAsync(
@@ -99,7 +99,7 @@ public sealed class NumberedPapers(
         )
             return new(
                 $"Văn bản hết hiệu lực: đã bị văn bản số {other} bãi bỏ.",
-                $"The paper is not in force: no. {other} has revoked it."
+                $"This paper is no longer in force. It was revoked by no. {other}."
             );
         return null;
     }

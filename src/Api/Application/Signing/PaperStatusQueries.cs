@@ -27,7 +27,7 @@ public sealed class PaperStatusQueries(
     ViewContexts views
 )
 {
-    private static readonly Text InForce = new("Văn bản còn hiệu lực.", "The paper is in force.");
+    private static readonly Text InForce = new("Văn bản còn hiệu lực.", "This paper is in force.");
 
     /// <summary>Null: the case has no such numbered paper for the viewer.</summary>
     public async Task<PaperStatusView?> OfAsync(Viewer viewer, CaseId id, string paperId, Language language)

@@ -26,7 +26,7 @@ internal static class SignatureWords
             SignatureFault.Altered => Refuse(
                 "signature-broken",
                 "Tệp đã bị sửa sau khi ký: chữ ký số không còn nguyên vẹn.",
-                "The file was changed after signing: the signature is not intact."
+                "The file was changed after signing, so the signature is no longer valid."
             ),
             SignatureFault.OtherFile => Refuse(
                 "not-this-paper",
@@ -51,17 +51,17 @@ internal static class SignatureWords
             SignatureFault.NotForSigning => Refuse(
                 "certificate-not-for-signing",
                 $"Chứng thư số của “{holder?.Name}” không dùng để ký.",
-                $"The certificate of “{holder?.Name}” is not meant for signing."
+                $"The certificate of “{holder?.Name}” cannot be used for signing."
             ),
             SignatureFault.ContentChanged => Refuse(
                 "content-changed",
                 "Ngoài chữ ký số, tệp còn bị thêm hoặc sửa nội dung.",
-                "Besides the signatures, content was added to the file or changed."
+                "Content other than signatures has been added or changed in this file."
             ),
             SignatureFault.ContentCovered => Refuse(
                 "content-covered",
                 "Hình chữ ký che nội dung hoặc quá lớn. Đề nghị ký lại, đặt hình vào chỗ ký.",
-                "The picture of a signature covers text or is too large. Sign again in the room for the signature."
+                "The signature image covers text or is too large. Sign again within the signature area."
             ),
             SignatureFault.Revoked => Refuse(
                 "certificate-revoked",
@@ -71,12 +71,12 @@ internal static class SignatureWords
             SignatureFault.UnknownTimeStamp => Refuse(
                 "time-stamp-unknown",
                 "Hệ thống không xác minh được dấu thời gian của tệp. Đề nghị báo người vận hành khai báo nơi cấp dấu thời gian.",
-                "The file's time stamp cannot be verified. Ask the operator to name the authority of its service."
+                "The file's timestamp cannot be verified. Ask the server operator to add the timestamp authority."
             ),
             SignatureFault.Unreadable => Refuse(
                 "file-unreadable",
                 "Chữ ký số còn nguyên vẹn, nhưng hệ thống không đọc được tệp PDF này. Tệp có thể có mật khẩu hoặc sai cấu trúc.",
-                "The signatures are intact, but this PDF cannot be read. It may have a password or a faulty structure."
+                "The signatures are intact, but this PDF cannot be read. It may be password-protected or damaged."
             ),
         };
 
@@ -85,18 +85,12 @@ internal static class SignatureWords
     {
         var issuer = paper.Printed.Paper.Issuer;
         if (IsNamed(PaperSummary.Of(paper.Printed.Html).Signer))
-            return View(
-                "signer",
-                new("Trùng tên người ký ghi trên văn bản.", "The name is that of the paper's signer.")
-            );
+            return View("signer", new("Trùng tên người ký ghi trên văn bản.", "The name matches the paper's signer."));
         if (IsNamed(issuer) || IsNamed(CommitteeNames.Of(issuer)))
-            return View("issuer", new("Trùng tên cơ quan ban hành.", "The name is that of the issuing body."));
+            return View("issuer", new("Trùng tên cơ quan ban hành.", "The name matches the issuing body."));
         return View(
             PaperSignatureView.Other,
-            new(
-                "Khác tên người ký và tên cơ quan ban hành.",
-                "The name is neither the signer's nor the issuing body's."
-            )
+            new("Khác tên người ký và tên cơ quan ban hành.", "The name does not match the signer or the issuing body.")
         );
 
         bool IsNamed(string? name) =>

@@ -26,7 +26,7 @@ public sealed class SignedFiles(
     private static readonly Refusal TakesNone = new(
         "takes-no-signature",
         "Văn bản này không nhận bản ký số: đã hết hiệu lực, hoặc ký số chưa được bật.",
-        "This paper takes no signed file: it is not in force, or signing is not set up."
+        "You cannot add a signed file: this paper is no longer in force, or signing is not set up."
     );
 
     /// <summary>

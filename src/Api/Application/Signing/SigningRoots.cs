@@ -23,13 +23,14 @@ public sealed class SigningRoots
         if (configuration["Signing:Roots"] is { Length: > 0 } roots && FirstUnreadable(roots) is { } unreadable)
             throw new ConfigurationFaultException(
                 $"Signing:Roots phải là tệp chứng thư (PEM hoặc DER), hay thư mục chỉ có các tệp ấy. Không đọc được: {unreadable}",
-                $"Signing:Roots must name a file of certificates (PEM or DER), or a folder of such files. This cannot be read: {unreadable}"
+                "Signing:Roots must point to a certificate file (PEM or DER), or a folder of such files. "
+                    + $"Could not read: {unreadable}"
             );
         listsPath = configuration["Signing:RevocationLists"] is { Length: > 0 } lists ? lists : null;
         if (listsPath is not null && !Path.Exists(listsPath))
             throw new ConfigurationFaultException(
                 $"Signing:RevocationLists phải là tệp hoặc thư mục có thật: {listsPath}",
-                $"Signing:RevocationLists must name a file or a folder that exists: {listsPath}"
+                $"Signing:RevocationLists must point to an existing file or folder: {listsPath}"
             );
     }
 
@@ -85,11 +86,11 @@ public sealed class SigningRoots
         {
             if (RevocationList.In(File.ReadAllBytes(file)) is { Count: > 0 } lists)
                 return lists;
-            log.Log(levelOfFault, "{File} holds no revocation list, and is left out.", file);
+            log.Log(levelOfFault, "Skipped {File}: it does not contain a revocation list.", file);
         }
         catch (Exception unreadable) when (IsFaultOfFile(unreadable))
         {
-            log.Log(levelOfFault, unreadable, "The revocation list {File} cannot be read, and is left out.", file);
+            log.Log(levelOfFault, unreadable, "Skipped the revocation list {File}: it cannot be read.", file);
         }
         return [];
     }

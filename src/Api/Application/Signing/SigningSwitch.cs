@@ -42,21 +42,22 @@ public sealed class SigningSwitch(
     private static readonly AuditAct NationalOn = new("national-issuing-on", (row, _) =>
         new(
             $"Chuyển {row.OtherName} sang ban hành trên hệ thống Điều hành tác nghiệp.",
-            $"Let {row.OtherName} issue its papers in the national system."
+            $"Switched {row.OtherName} to issuing papers in the national system."
         )
     );
 
     private static readonly AuditAct NationalOff = new("national-issuing-off", (row, _) =>
         new(
             $"Chuyển {row.OtherName} về duyệt, cho số văn bản tại đây.",
-            $"Let {row.OtherName} approve and number its papers here again."
+            $"Switched {row.OtherName} back to approving and numbering papers here."
         )
     );
 
     private static readonly Refusal NeedsRoots = new(
         "no-authorities",
         "Chưa chọn được: người vận hành chưa khai báo nơi cấp chứng thư số, nên bản ký số không nhận lại được.",
-        "This cannot be chosen yet: the operator has named no certificate authority, so no signed file could come back."
+        "This option is not available yet. The server operator must add a certificate authority before "
+            + "signed files can be accepted."
     );
 
     public static bool MaySwitch(Viewer viewer, OrganisationId issuer) =>

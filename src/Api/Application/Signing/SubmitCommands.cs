@@ -17,7 +17,7 @@ public sealed class SubmitCommands(
     private static readonly Refusal NeedsNone = new(
         "needs-no-approval",
         "Văn bản này không cần duyệt trên hệ thống.",
-        "This paper needs no approval in the system."
+        "This paper does not need approval in the system."
     );
 
     /// <param name="items">ids of tasks; one case of a list selects the whole list</param>

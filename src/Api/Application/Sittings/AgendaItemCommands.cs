@@ -134,7 +134,7 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
         {
             Note = new(
                 $"Đồng chí {second.Name} xác nhận riêng mục này.",
-                $"{second.Name} confirms this item separately."
+                $"{second.Name} will confirm this item separately."
             ),
         };
     }
@@ -146,7 +146,7 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
         answer.AtSitting
         ?? new(
             ItemResult.Skipped,
-            new("Không xét: thuộc thẩm quyền của tập thể khác", "Skipped: another body is competent")
+            new("Không xét: thuộc thẩm quyền của tập thể khác", "Skipped: this is for another body to decide")
         )
         {
             Note = answer.Explanation,

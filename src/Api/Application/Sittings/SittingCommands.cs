@@ -32,7 +32,7 @@ public sealed class SittingCommands(
         "not-waiting",
         new(
             "Có hồ sơ không còn chờ tập thể này biểu quyết. Đề nghị xem lại danh sách.",
-            "A case does not wait for a vote of this body. Look at the list again."
+            "One of the cases is no longer awaiting a vote by this body. Check the list again."
         )
     );
 
@@ -41,7 +41,7 @@ public sealed class SittingCommands(
         "invalid",
         new(
             "Đề nghị đánh dấu “tất cả tán thành”, hoặc xét riêng từng hồ sơ.",
-            "Tick “all agreed”, or take each case by itself."
+            "Tick the box to confirm that all voted in favour, or consider each case separately."
         )
     );
 

@@ -170,7 +170,7 @@ public sealed class SittingQueries(
             yield return AnonymousItem(state, 0, context) with
             {
                 Position = visit.Sitting!.Item,
-                Result = context.Say("Đã ghi ở biên bản riêng", "Recorded in its own minutes"),
+                Result = context.Say("Đã ghi ở biên bản riêng", "Recorded in separate minutes"),
             };
     }
 
@@ -186,8 +186,8 @@ public sealed class SittingQueries(
     private static string? NoteOf(OpenVote vote, ViewContext context) =>
         vote.Item switch
         {
-            { PutOffTo: { } day } => context.Say($"Đã hoãn đến {day.Print()}", $"Put off to {day.Print()}"),
-            { MustBeDiscussed: true } => context.Say("Có đề nghị thảo luận", "A member asks for a discussion"),
+            { PutOffTo: { } day } => context.Say($"Đã hoãn đến {day.Print()}", $"Postponed until {day.Print()}"),
+            { MustBeDiscussed: true } => context.Say("Có đề nghị thảo luận", "Discussion requested"),
             _ => vote.Case.Subject.Person is null ? null : context.Organisation(vote.Case.Organisation).Name,
         };
 }

@@ -24,6 +24,6 @@ public sealed class Connections
         ById.SelectMany(connection =>
             Sending.IsConnectionId(connection.Key)
                 ? connection.Value.ProblemsAt($"{Section}:{connection.Key}")
-                : [$"{Section}:{connection.Key} needs a short id of small letters, digits, - and _."]
+                : [$"{Section}:{connection.Key} needs a short ID made up of lower-case letters, digits, - and _."]
         );
 }

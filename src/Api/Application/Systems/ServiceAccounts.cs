@@ -32,7 +32,8 @@ public sealed class ServiceAccounts(
     private static readonly AuditAct Created = new("service-account-created", (row, words) =>
         new(
             $"Cấp tài khoản dịch vụ “{row.OtherName}” trong {words.Organisation}, đến {words.To}: {row.Detail}.",
-            $"Created the service account “{row.OtherName}” within {words.Organisation}, until {words.To}: {row.Detail}."
+            $"Created the service account “{row.OtherName}” for {words.Organisation}, valid until {words.To}: "
+                + $"{row.Detail}."
         )
     );
 
@@ -120,23 +121,23 @@ public sealed class ServiceAccounts(
             request.Organisation is not { } unit
             || referenceData.Current.Directory.Find(new OrganisationId(unit)) is null
         )
-            return Invalid("organisation", "Đề nghị tìm và chọn tổ chức.", "Find and choose the organisation.");
+            return Invalid("organisation", "Đề nghị tìm và chọn tổ chức.", "Search for and select an organisation.");
         if (request.Name is not { Length: > 0 and <= LongestName } name || name.Any(char.IsControl))
             return Invalid(
                 "name",
                 $"Đề nghị ghi tên, không quá {LongestName} ký tự.",
-                $"Give a name of at most {LongestName} characters."
+                $"Enter a name of up to {LongestName} characters."
             );
         if (others.Any(other => other.Name == name && IsActive(other)))
-            return Invalid("name", "Đã có tài khoản đang dùng tên này.", "An account in use has this name.");
+            return Invalid("name", "Đã có tài khoản đang dùng tên này.", "An active account already has this name.");
         if (request.Rights.Count == 0 || request.Rights.Except(ServicePermission.All.Select(right => right.Id)).Any())
-            return Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one right.");
+            return Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one permission.");
         var latest = clock.Today.AddMonths(MostMonths);
         if (request.LastDay is not { } day || day < clock.Today || day > latest)
             return Invalid(
                 "lastDay",
                 $"Đề nghị ghi một ngày từ hôm nay đến {latest.Print()}.",
-                $"Give a day from today to {latest.Print()}."
+                $"Enter a date between today and {latest.Print()}."
             );
         return null;
     }

@@ -34,7 +34,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
     private static readonly Refusal WrongSignature = new(
         "wrong-signature",
         "Chữ ký của câu trả lời không đúng hoặc đã quá cũ.",
-        "The signature of the answer is wrong or too old."
+        "The response signature is invalid or has expired."
     );
 
     public async Task<(ServiceCaseView? View, Refusal? Refusal)> ReadAsync(ServiceAccount account, CaseId id)

@@ -3,10 +3,10 @@ namespace Procedures.Api.Application.Systems;
 /// <summary>Something that a service account may do within its unit.</summary>
 public sealed record ServicePermission(string Id, Text Name)
 {
-    public static readonly ServicePermission Answer = new("answer", new("Trả lời khi được hỏi", "Answer when asked"));
+    public static readonly ServicePermission Answer = new("answer", new("Trả lời khi được hỏi", "Respond to requests"));
     public static readonly ServicePermission ReadCases = new(
         "read-cases",
-        new("Xem tình trạng hồ sơ", "Read the state of cases")
+        new("Xem tình trạng hồ sơ", "View case status")
     );
 
     public static readonly IReadOnlyList<ServicePermission> All = [Answer, ReadCases];

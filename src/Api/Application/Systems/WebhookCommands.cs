@@ -13,14 +13,14 @@ public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries
     private static readonly AuditAct SentAgain = new("webhook-sent-again", (row, _) =>
         new(
             $"Cho gửi lại thông tin của hồ sơ {row.Detail} sang {row.OtherName}.",
-            $"Had the message of case {row.Detail} sent to {row.OtherName} again."
+            $"Resent the message for case {row.Detail} to {row.OtherName}."
         )
     );
 
     private static readonly AuditAct GivenUp = new("webhook-given-up", (row, _) =>
         new(
             $"Thôi gửi thông tin của hồ sơ {row.Detail} sang {row.OtherName}.",
-            $"Gave up the message of case {row.Detail} to {row.OtherName}."
+            $"Cancelled the message for case {row.Detail} to {row.OtherName}."
         )
     );
 

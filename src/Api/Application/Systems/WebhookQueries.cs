@@ -13,8 +13,8 @@ public sealed record WebhookView(Webhook Message, string Receiver, string CaseNu
         {
             Webhook.Delivered => new("Đã gửi", "Delivered"),
             Webhook.Failed => new("Không gửi được", "Failed"),
-            Webhook.Dropped => new("Không gửi nữa", "No longer sent"),
-            _ when Message.IsInTrouble => new("Sẽ tự gửi lại", "Will be tried again"),
+            Webhook.Dropped => new("Không gửi nữa", "Cancelled"),
+            _ when Message.IsInTrouble => new("Sẽ tự gửi lại", "Retry scheduled"),
             _ => new("Đang chờ gửi", "Waiting to be sent"),
         };
 
@@ -22,12 +22,22 @@ public sealed record WebhookView(Webhook Message, string Receiver, string CaseNu
         Message.LastAnswer switch
         {
             _ when !Message.IsInTrouble => null,
-            WebhookSender.Unreachable => new("Không nối được tới hệ thống nhận.", "The system cannot be reached."),
-            WebhookSender.TimedOut => new("Hệ thống nhận không phản hồi kịp.", "The system did not respond in time."),
-            Webhook.Busy => new("Hệ thống nhận đề nghị chờ một lúc.", "The system has asked for a pause."),
+            WebhookSender.Unreachable => new(
+                "Không nối được tới hệ thống nhận.",
+                "The receiving system could not be reached."
+            ),
+            WebhookSender.TimedOut => new(
+                "Hệ thống nhận không phản hồi kịp.",
+                "The receiving system did not respond in time."
+            ),
+            Webhook.Busy => new(
+                "Hệ thống nhận đề nghị chờ một lúc.",
+                "The receiving system asked us to try again later."
+            ),
             Webhook.Gone => new(
                 "Hệ thống nhận báo không dùng địa chỉ này nữa (HTTP 410). Mọi thông tin khác gửi đến đó chờ đến khi dòng này được gửi lại hoặc thôi gửi.",
-                "The system no longer uses this address (HTTP 410). All its other messages wait until this one is sent again or given up."
+                "The receiving system no longer uses this address (HTTP 410). All other messages to it are "
+                    + "on hold until this one is resent or cancelled."
             ),
             WebhookSender.NotConnected => new(
                 "Người vận hành chưa kết nối hệ thống này.",
@@ -35,9 +45,12 @@ public sealed record WebhookView(Webhook Message, string Receiver, string CaseNu
             ),
             WebhookSender.Withheld => new(
                 "Quy trình không cho gửi nội dung này ra ngoài.",
-                "The procedure does not let this content leave."
+                "The procedure does not allow this content to be sent to other systems."
             ),
-            var status => new($"Hệ thống nhận báo lỗi ({status}).", $"The system answered with an error ({status})."),
+            var status => new(
+                $"Hệ thống nhận báo lỗi ({status}).",
+                $"The receiving system returned an error ({status})."
+            ),
         };
 }
 

@@ -28,7 +28,7 @@ internal sealed class ClockAdvance(
     public async Task<ClockRun> MoveToAsync(Instant to, CancellationToken cancel = default)
     {
         if (to + Tolerance < clock.Now)
-            throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
+            throw new ArgumentOutOfRangeException(nameof(to), "The clock cannot be moved backwards.");
         await oneAtATime.WaitAsync(cancel);
         try
         {

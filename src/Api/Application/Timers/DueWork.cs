@@ -131,7 +131,11 @@ public sealed class DueWork(
         catch (Exception exception) when (exception is not OperationCanceledException)
 #pragma warning restore CA1031
         {
-            log.LogWarning(exception, "{Count} reminders failed in one commit. Each is tried alone.", block.Length);
+            log.LogWarning(
+                exception,
+                "{Count} reminders failed in one commit. Retrying each separately.",
+                block.Length
+            );
             return [];
         }
     }
@@ -147,7 +151,7 @@ public sealed class DueWork(
             var result = await runner.RunAsync(due.Case, CommandFor(due), cancel: cancel);
             if (result is RunResult.Refused refused)
                 log.LogError(
-                    "Deadline {Deadline} of case {Case} was refused as {Code}; it is tried again.",
+                    "Deadline {Deadline} of case {Case} was refused with {Code}. Will retry.",
                     due.Deadline,
                     due.Case,
                     refused.Refusal.Code
@@ -160,7 +164,7 @@ public sealed class DueWork(
         {
             log.LogError(
                 exception,
-                "Deadline {Deadline} of case {Case}, due {At}, could not be acted on; it is tried again.",
+                "Deadline {Deadline} of case {Case}, due {At}, could not be processed. Will retry.",
                 due.Deadline,
                 due.Case,
                 due.At

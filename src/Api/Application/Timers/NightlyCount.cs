@@ -42,7 +42,8 @@ public sealed class NightlyCount(
         var found = await RunAsync(now, cancel);
         if (!found.IsEmpty)
             log.LogError(
-                "{Count} members are counted by no cell on some day, the first being person {Person} on {Day:yyyy-MM-dd}.",
+                "{Count} members are not counted in any cell on at least one date. The first is person "
+                    + "{Person} on {Day:yyyy-MM-dd}.",
                 found.Length,
                 found[0].Person,
                 found[0].Day

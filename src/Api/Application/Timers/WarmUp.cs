@@ -91,7 +91,7 @@ public sealed class WarmUp(
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            log.LogWarning(exception, "A page could not be prepared for its visitors.");
+            log.LogWarning(exception, "Could not warm up a page.");
         }
     }
 }

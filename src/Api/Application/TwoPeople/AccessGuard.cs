@@ -65,7 +65,8 @@ internal sealed class AccessGuard(
         return new(
             "concerns-all-approvers",
             $"Người duyệt không tự duyệt cho mình được. Đề nghị bỏ phần của đồng chí {name} ra, rồi gửi riêng sau.",
-            $"Approvers cannot approve what concerns them. Leave out {name}, and send that part separately."
+            $"Approvers cannot approve changes that affect themselves. Remove {name} and submit that change "
+                + "separately."
         );
     }
 
@@ -88,7 +89,7 @@ internal sealed class AccessGuard(
             [
                 new(
                     "Việc này chỉ có hiệu lực sau khi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt.",
-                    "This takes effect only after the secretary or the inspection head has approved it."
+                    "This will take effect once the secretary or the head of inspection approves it."
                 ),
             ]
             : [];

@@ -6,7 +6,7 @@ internal static class RequestLines
     public static Text NewPost(string name, string role, OrganisationId place, AccessGuard guard)
     {
         var post = guard.NameOfPost(role, place);
-        return new($"{name} nhận chức danh: {post.Vi}", $"{name} gets the post: {post.En}");
+        return new($"{name} nhận chức danh: {post.Vi}", $"{name} is assigned the post: {post.En}");
     }
 
     public static Text Because(string reason) => new($"Lý do: {reason}", $"Reason: {reason}");

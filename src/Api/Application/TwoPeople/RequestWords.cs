@@ -22,7 +22,7 @@ internal static class RequestWords
             AccessRequest.Approved => new("Đã duyệt", "Approved"),
             AccessRequest.Declined => new("Không được duyệt", "Declined"),
             AccessRequest.Withdrawn => new("Đã rút lại", "Withdrawn"),
-            _ => new("Chờ duyệt", "Awaits approval"),
+            _ => new("Chờ duyệt", "Awaiting approval"),
         };
 
     public static Text Headline(AccessRequest request)
@@ -30,7 +30,7 @@ internal static class RequestWords
         var state = State(request.State);
         return new(
             $"{state.Vi}: đề nghị số {request.Number} của đồng chí {request.ByName}",
-            $"{state.En}: request {request.Number} of {request.ByName}"
+            $"{state.En}: request {request.Number} from {request.ByName}"
         );
     }
 
@@ -59,11 +59,11 @@ internal static class RequestWords
             Subject = mail.News.In(language),
             Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
             Lead = $"{mail.News.In(language)}.",
-            Lines = [new(language.Say("Nội dung", "About"), mail.Title.In(language))],
+            Lines = [new(language.Say("Nội dung", "Subject"), mail.Title.In(language))],
             Button = new(language.Say("Xem đề nghị", "Open the request"), addresses.OfRequest(mail.Number)),
             Footer = language.Say(
                 "Nếu thấy bất thường, đồng chí báo ngay cho bí thư hoặc chủ nhiệm ủy ban kiểm tra.",
-                "If this looks wrong, tell the secretary or the inspection head at once."
+                "If anything looks wrong, contact the secretary or the head of inspection immediately."
             ),
         };
 }

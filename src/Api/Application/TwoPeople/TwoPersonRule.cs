@@ -30,19 +30,21 @@ public sealed class TwoPersonRule(
     public static readonly Refusal AwaitsApproval = new(
         "awaits-approval",
         "Việc này chưa có hiệu lực: đã gửi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt. Đồng chí theo dõi ở mục Duyệt quyền.",
-        "This is not in force yet: the secretary or the inspection head was asked to approve it. Follow it under Approvals."
+        "This change has not taken effect yet. It has been sent to the secretary or the head of inspection "
+            + "for approval. You can track it under Approvals."
     );
 
     public static readonly Refusal AwaitsOperator = new(
         AwaitsApproval.Code,
         "Việc này chưa có hiệu lực, và hiện không ai duyệt được. Đề nghị báo người vận hành máy chủ duyệt thay; số đề nghị có ở mục Duyệt quyền.",
-        "This is not in force yet, and nobody can approve it now. Ask the server's operator; the request's number is under Approvals."
+        "This change has not taken effect yet, and no approver is available. Contact the server operator "
+            + "with the request number shown under Approvals."
     );
 
     internal static readonly Refusal OutOfDate = new(
         "changed-meanwhile",
         "Nội dung đã thay đổi sau khi có đề nghị này. Đồng chí chọn Không đồng ý; người đề nghị gửi lại nếu còn cần.",
-        "Things have changed since this request. Decline it; it can be asked for again."
+        "The details have changed since this request was made. Decline it; the requester can submit it again."
     );
 
     /// <summary>

@@ -46,7 +46,7 @@ internal static class CaseNameTranslation
         if (language != Language.English)
             return stored;
         if (stored.Split(Meets) is [var body, var day] && EnglishBody(body, directory) is { } bodyName)
-            return $"{bodyName} meets on {day}";
+            return $"{bodyName} meeting on {day}";
         var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
         var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
         return InEnglish(subject, period, directory.LabelOf(organisation));

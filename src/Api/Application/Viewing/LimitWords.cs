@@ -10,7 +10,7 @@ internal static class LimitWords
     public static Text Name(TimeLimit limit, Definition? definition)
     {
         if (limit.Kind == LimitKind.WrittenVote)
-            return new("Hạn cho ý kiến bằng văn bản", "Deadline for written answers");
+            return new("Hạn cho ý kiến bằng văn bản", "Deadline for written responses");
         Text kind = limit.Statutory ? new("Hạn pháp định", "Statutory deadline") : new("Hạn", "Deadline");
         var span = definition?.Spans.FirstOrDefault(candidate =>
             limit.Kind == LimitKind.Span && candidate.Id == limit.Of
@@ -26,11 +26,8 @@ internal static class LimitWords
     public static Text Left(int days) =>
         days switch
         {
-            < 0 => new(
-                $"Quá hạn {-days} ngày làm việc",
-                days == -1 ? "1 working day late" : $"{-days} working days late"
-            ),
+            < 0 => new($"Quá hạn {-days} ngày làm việc", $"{Plural.Of(-days, "working day")} overdue"),
             0 => new("Hạn hôm nay", "Due today"),
-            _ => new($"Còn {days} ngày làm việc", days == 1 ? "1 working day left" : $"{days} working days left"),
+            _ => new($"Còn {days} ngày làm việc", $"{Plural.Of(days, "working day")} left"),
         };
 }

@@ -36,6 +36,8 @@ public sealed record ViewContext(
     public DateOnly Today => Now.Day;
     public bool English => Language == Language.English;
 
+    public string Number(decimal number) => Language.Number(number);
+
     public string Say(Text text) => text.In(Language);
 
     public string Say(string vi, string en) => Language.Say(vi, en);

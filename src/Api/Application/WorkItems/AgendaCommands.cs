@@ -158,7 +158,7 @@ public sealed class AgendaCommands(
     private static WorkItemKey KeyOf(AgendaLineView line) =>
         WorkItemKey.TryParse(line.Id, out var key)
             ? key
-            : throw new InvalidOperationException($"{line.Id} is no work item.");
+            : throw new InvalidOperationException($"{line.Id} is not a task.");
 
     /// <summary>
     /// Returns the ticked lines with their completion requests, and separately the lines that are no longer the viewer's work.

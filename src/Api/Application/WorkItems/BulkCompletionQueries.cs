@@ -396,7 +396,10 @@ public sealed class BulkCompletionQueries(
             || (first.Outcomes.Count > 0 && outcomes.Length == 0);
         var problem =
             needsOwnPage && open.Length > 0
-                ? new Text("Bước này phải ghi riêng từng hồ sơ.", "This step is done case by case.").In(language)
+                ? new Text(
+                    "Bước này phải ghi riêng từng hồ sơ.",
+                    "This step must be completed separately for each case."
+                ).In(language)
                 : null;
         return new(
             [first.Step.Name],

@@ -21,7 +21,7 @@ internal static class Consequences
         if (outcome.Lapse.IsEmpty || outcome.Consequence is not null)
             return sentence;
         var codes = string.Join(", ", outcome.Lapse);
-        return $"{sentence} {context.Say($"Hết hiệu lực: {codes}.", $"Lapses: {codes}.")}";
+        return $"{sentence} {context.Say($"Hết hiệu lực: {codes}.", $"No longer valid: {codes}.")}";
     }
 
     private static string Derive(
@@ -36,7 +36,8 @@ internal static class Consequences
         if (outcome.Supplement)
             return context.Say(
                 "Hồ sơ được bổ sung rồi quay lại thẳng bước này; thời hạn pháp định vẫn tính.",
-                "What is missing is asked for and comes straight back; the statutory deadline keeps running."
+                "The case returns straight to this step once the missing items are supplied. The statutory "
+                    + "deadline is not paused."
             );
         if (lines.IsEmpty)
             return outcome.ReturnsTo is [var only]
@@ -55,7 +56,7 @@ internal static class Consequences
                 : reached.Choice
                     ? context.Say(
                         $"Hồ sơ chuyển đến bước {string.Join(" hoặc ", names)}, tùy trường hợp.",
-                        $"The case goes to {string.Join(" or ", names)}, as the case may be."
+                        $"The case goes to {string.Join(" or ", names)}, depending on the details."
                     )
                 : context.Say(
                     $"Hồ sơ chuyển đến các bước {string.Join(", ", names)}.",
@@ -68,16 +69,18 @@ internal static class Consequences
                 context.Say("Các nhánh khác còn đang làm thì hồ sơ chờ.", "The case waits for the other branches.")
             );
         if (reached.Sends)
-            parts.Add(context.Say("Thông tin được gửi sang hệ thống khác.", "Data goes to another system."));
+            parts.Add(context.Say("Thông tin được gửi sang hệ thống khác.", "Data is sent to another system."));
         if (reached.Register)
             parts.Add(context.Say("Danh sách được cập nhật.", "The register is updated."));
         foreach (var finish in reached.Finishes)
             parts.Add(
                 reached.Steps.Count == 0 && reached.Finishes.Count == 1
-                    ? context.Say($"Hồ sơ kết thúc: {finish}.", $"The case ends: {finish}.")
-                    : context.Say($"Có thể kết thúc: {finish}.", $"It may end: {finish}.")
+                    ? context.Say($"Hồ sơ kết thúc: {finish}.", $"The case closes: {finish}.")
+                    : context.Say($"Có thể kết thúc: {finish}.", $"The case may close: {finish}.")
             );
-        return parts.Count > 0 ? string.Join(" ", parts) : context.Say("Việc này kết thúc.", "This ends here.");
+        return parts.Count > 0
+            ? string.Join(" ", parts)
+            : context.Say("Việc này kết thúc.", "This completes the task.");
 
         string Name(string id) => context.Say(definition[id].Label);
     }

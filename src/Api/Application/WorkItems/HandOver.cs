@@ -121,13 +121,16 @@ public sealed class HandOver(
                     WorkItemViews.Queue => (Fate.Will, null),
                     _ when item.ClaimedBy is { } other && other != viewer.Person => (
                         Fate.Cannot,
-                        context.Say($"đồng chí {context.NameOf(other)} đang giữ.", $"{context.NameOf(other)} has it.")
+                        context.Say(
+                            $"đồng chí {context.NameOf(other)} đang giữ.",
+                            $"{context.NameOf(other)} has claimed it."
+                        )
                     ),
                     _ when item.Assignees.All(assignee => assignee.Person == viewer.Person) => (
                         Fate.Cannot,
                         context.Say(
                             "chỉ đồng chí được giao việc này. Đề nghị chọn người nhận.",
-                            "it is assigned to you alone. Choose a receiver."
+                            "you are the only assignee. Choose who to hand it over to."
                         )
                     ),
                     _ => (Fate.Given, null),
@@ -166,7 +169,7 @@ public sealed class HandOver(
                             null,
                             context.Say(
                                 "Có việc đã xong hoặc không còn của đồng chí.",
-                                "An item is done or no longer yours."
+                                "One of the tasks is already complete or is no longer assigned to you."
                             )
                         )
                     )

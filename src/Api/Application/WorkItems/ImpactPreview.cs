@@ -24,8 +24,8 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
                 : context.OrganisationName(moved.Key);
             sentences.Add(
                 new(
-                    $"{Number(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
-                    $"{Number(moved.Count())} members go to {to} on {moved.First().From.Print()}."
+                    $"{context.Number(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
+                    $"{Plural.Of(moved.Count(), "member")} will move to {to} on {moved.First().From.Print()}."
                 )
             );
         }
@@ -54,18 +54,24 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         var posts = context.Organisations.AllPostsAt(organisation).Count(post => post.IsOpenAt(ended.From));
         var sentences = new List<Text>();
         if (posts > 0)
-            sentences.Add(new($"{Number(posts)} chức danh ở đó kết thúc.", $"{Number(posts)} posts there end."));
+            sentences.Add(
+                new($"{context.Number(posts)} chức danh ở đó kết thúc.", $"{Plural.Of(posts, "post")} there will end.")
+            );
         if (open > 0)
-            sentences.Add(new($"{Number(open)} hồ sơ đang mở chuyển theo.", $"{Number(open)} open cases go along."));
+            sentences.Add(
+                new(
+                    $"{context.Number(open)} hồ sơ đang mở chuyển theo.",
+                    $"{Plural.Of(open, "open case")} will also move."
+                )
+            );
         if (ofCampaigns > 0)
             sentences.Add(
                 new(
-                    $"{Number(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
-                    $"{Number(ofCampaigns)} of them belong to campaigns; whoever launched these is asked to adjust the scope."
+                    $"{context.Number(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
+                    $"{Plural.Of(ofCampaigns, "case is", "cases are")} part of a campaign. The organisers "
+                        + "will be asked to adjust the scope."
                 )
             );
         return sentences;
     }
-
-    private static string Number(long number) => Procedures.Api.Application.Shared.DisplayFormat.Number((int)number);
 }

@@ -14,7 +14,7 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
         Draft = "draft";
 
     public string Id => "work";
-    public Text RowNoun { get; } = new("việc", "work items");
+    public Text RowNoun { get; } = new("việc", "tasks");
 
     public ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -42,16 +42,16 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
             new ExportTable(
                 new(viewer.Name),
                 [
-                    new(context.Say("Việc", "Work"), 34),
+                    new(context.Say("Việc", "Task"), 34),
                     new(context.Say("Đối tượng", "Subject"), 30),
                     new(context.Say("Quy trình", "Procedure"), 30),
                     new(context.Say("Tổ chức", "Organisation"), 36),
                     new(context.Say("Số hồ sơ", "Case"), 16),
-                    new(context.Say("Nhận từ", "Since"), 12),
+                    new(context.Say("Nhận từ", "Received"), 12),
                     new(context.Say("Hạn", "Due"), 12),
                     new(context.Say("Còn lại (ngày làm việc)", "Working days left"), 12),
-                    new(context.Say("Người được giao", "With"), 36),
-                    new(context.Say("Xong ngày", "Done"), 12),
+                    new(context.Say("Người được giao", "Assignee"), 36),
+                    new(context.Say("Xong ngày", "Completed on"), 12),
                 ],
                 Paged
                     .AllAsync(
@@ -81,7 +81,7 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
                 [
                     query.Box switch
                     {
-                        InboxQueries.Queue => new("hàng đợi của đơn vị", "the post's queue"),
+                        InboxQueries.Queue => new("hàng đợi của đơn vị", "team queue"),
                         InboxQueries.Waiting => new("chờ người khác", "waiting for others"),
                         InboxQueries.Returned => new("bị trả lại", "returned"),
                         InboxQueries.Done => new("đã xong", "done"),
@@ -89,7 +89,7 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
                     },
                     .. query.Only switch
                     {
-                        Late => [new("quá hạn", "late")],
+                        Late => [new("quá hạn", "overdue")],
                         Week => [new("đến hạn trong tuần", "due this week")],
                         Returned => [new("bị trả lại", "returned")],
                         Draft => [new("có bản nháp", "with a draft")],

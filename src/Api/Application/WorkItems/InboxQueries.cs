@@ -152,7 +152,7 @@ public sealed class InboxQueries(InboxStore inbox, ViewContexts views, Definitio
     private static InboxTabView[] Tabs(InboxCounts counts, InboxQuery query, ViewContext context) =>
         [
             new(Mine, context.Say("Của tôi", "Mine"), counts.Mine + (query.WithQueue ? counts.Queue : 0)),
-            new(Queue, context.Say("Hàng đợi của đơn vị", "My post's queue"), counts.Queue),
+            new(Queue, context.Say("Hàng đợi của đơn vị", "Team queue"), counts.Queue),
             new(Waiting, context.Say("Chờ người khác", "Waiting for others"), counts.Waiting),
             new(Returned, context.Say("Bị trả lại", "Returned"), counts.Returned),
             new(Done, context.Say("Đã xong", "Done"), counts.Done),

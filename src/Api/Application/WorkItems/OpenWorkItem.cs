@@ -156,7 +156,7 @@ internal sealed class OpenWorkItem(
         if (value is not { } shown)
             return null;
         if (FieldViews.At(offer.AsLastMeeting, field) is { } before && before.ToString() == shown.ToString())
-            return context.Say("Như kỳ họp trước", "As at the last meeting");
+            return context.Say("Như kỳ họp trước", "Same as the last meeting");
         // the other case may be a restricted one
         if (offer.Meeting is not { } meeting || context.Viewer.IsOfflineCopy)
             return null;
@@ -166,7 +166,7 @@ internal sealed class OpenWorkItem(
         return isUnchanged
             ? context.Say(
                 $"Lấy từ phiên họp cùng ngày, hồ sơ {meeting.CaseNumber}",
-                $"From the same day's meeting, case {meeting.CaseNumber}"
+                $"From the meeting on the same day, case {meeting.CaseNumber}"
             )
             : null;
     }
@@ -282,11 +282,11 @@ internal sealed class OpenWorkItem(
         return outcome.Id == "dispute"
             ? context.Say(
                 "Phiếu kiểm trở lại người đã nhập, kèm lý do.",
-                "The sheet goes back to the one who entered it, with the reason."
+                "The sheet is returned, with your reason, to the person who entered it."
             )
             : context.Say(
                 "Kết quả được tính từ số phiếu và ghi vào hồ sơ.",
-                "The result is computed from the counts and written into the case."
+                "The result is calculated from the vote counts and recorded in the case."
             );
     }
 

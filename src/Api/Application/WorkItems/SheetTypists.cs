@@ -19,7 +19,7 @@ public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
             return null;
         var names = string.Join(", ", others.Select(other => $"{other.Name} ({other.At.InVietnam:HH:mm})"));
         return language == Language.English
-            ? $"Also typing into this sheet: {names}."
+            ? $"Also editing this sheet: {names}."
             : $"Cùng đang ghi phiếu này: đồng chí {names}.";
     }
 }

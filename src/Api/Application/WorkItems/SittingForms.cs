@@ -14,8 +14,8 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
 {
     private static readonly ImmutableArray<Field> PostponementFields =
     [
-        new(MeetingFields.Reason, FieldType.Text, new("Lý do hoãn", "Why it is put off")) { Required = true },
-        new(MeetingFields.NewDate, FieldType.Date, new("Hoãn đến ngày", "Put off to")) { Required = true },
+        new(MeetingFields.Reason, FieldType.Text, new("Lý do hoãn", "Reason for postponing")) { Required = true },
+        new(MeetingFields.NewDate, FieldType.Date, new("Hoãn đến ngày", "Postpone until")) { Required = true },
     ];
 
     /// <param name="form">the draft, or what the form starts with</param>

@@ -14,14 +14,17 @@ internal static class VoteViews
         var names = vote.Base.Counted.OrderBy(voter => NameOrder.Of(voter.Name), StringComparer.Ordinal);
         var who = vote.Committee
             ? context.Say("tổng số ủy viên", "all members of the body")
-            : context.Say("đảng viên chính thức", "official members");
+            : context.Say("đảng viên chính thức", "full members");
         var threshold = vote.Threshold.Threshold.Threshold;
         var quorum = vote.Quorum.Threshold.Threshold;
         var basis = context.Say(vote.Threshold.ViWithSource, vote.Threshold.EnWithSource);
         var size = vote.Base.Size;
         var nobodyCounts =
             size == 0
-                ? context.Say("Chưa có ai được tính để biểu quyết vào ngày này.", "Nobody can vote on this day.")
+                ? context.Say(
+                    "Chưa có ai được tính để biểu quyết vào ngày này.",
+                    "There are no eligible voters on this date."
+                )
                 : null;
         return new VoteView(
             Base: size,

@@ -300,7 +300,7 @@ public sealed class WorkItemCommands(
         new(
             Refusal.StaleVersion.Code,
             $"Đồng chí đã lưu việc này ở cửa sổ khác lúc {at.InVietnam:HH:mm}. Nội dung gõ ở đây vẫn còn.",
-            $"You saved this in another window at {at.InVietnam:HH:mm}. What you typed here is kept."
+            $"You saved this in another window at {at.InVietnam:HH:mm}. Your entries here have been kept."
         );
 
     internal async Task<CommandResult> RunAsync(

@@ -58,7 +58,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
     private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context)
     {
         var definition = found.Definition;
-        var recorded = RecordedContent.Of(found.Entries, definition, found.Definitions.Find);
+        var recorded = RecordedContent.Of(found.Entries, definition, found.Definitions.Find, context.Language);
         var people = await members.NamesAsync(FieldWords.UnnamedMembers(recorded, context));
         var names = HasFiles(recorded)
             ? await files.NamesAsync(found.State.Id)

@@ -184,7 +184,7 @@ internal sealed class ContentViews(
         ];
         string[] columns =
         [
-            context.Say("Ai trả lời", "Who"),
+            context.Say("Ai trả lời", "Respondent"),
             context.Say("Trả lời", "Answer"),
             context.Say("Ý kiến", "Opinion"),
         ];
@@ -192,7 +192,7 @@ internal sealed class ContentViews(
             yield return new(
                 "answers",
                 FieldType.Repeat,
-                context.Say("Từng ý kiến", "Each answer"),
+                context.Say("Từng ý kiến", "Individual responses"),
                 null,
                 columns,
                 rows
@@ -315,9 +315,9 @@ internal sealed class ContentViews(
     private string Heading() =>
         @case.Subject.Kind switch
         {
-            Subject.OrganisationKind => context.Say("Tổ chức được xét", "The organisation"),
-            Subject.Member => context.Say("Đảng viên được xét", "The member"),
-            _ => context.Say("Người được xét", "The person"),
+            Subject.OrganisationKind => context.Say("Tổ chức được xét", "Organisation concerned"),
+            Subject.Member => context.Say("Đảng viên được xét", "Member concerned"),
+            _ => context.Say("Người được xét", "Person concerned"),
         };
 
     /// <summary>Returns the subject's dates from the register, except those that the opening form already has.</summary>
@@ -329,7 +329,7 @@ internal sealed class ContentViews(
             ("birthDate", context.Say("Ngày sinh", "Date of birth"), facts.BirthDate),
             ("joinDate", context.Say("Ngày vào Đảng", "Joined"), facts.JoinDate),
             ("probationEnd", context.Say("Ngày hết dự bị", "Probation ends"), facts.ProbationEnd),
-            ("officialDate", context.Say("Ngày chính thức", "Official since"), facts.OfficialDate),
+            ("officialDate", context.Say("Ngày chính thức", "Full member since"), facts.OfficialDate),
         ];
         return
         [

@@ -53,7 +53,7 @@ internal sealed class FieldWords(
     {
         var id = Value.From(value).Print();
         if (from == "dossier-codes")
-            return context.Say(round.Definition.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Another paper"));
+            return context.Say(round.Definition.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Other paper"));
         if (
             from.Split('.') is not [var step, var repeat]
             || !int.TryParse(id, CultureInfo.InvariantCulture, out var number)

@@ -82,7 +82,8 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
     public static RecordedContent Of(
         IEnumerable<CaseEntry> entries,
         Definition latest,
-        Func<string, Definition?> versions
+        Func<string, Definition?> versions,
+        Language language
     )
     {
         var definition = latest;
@@ -127,9 +128,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                             Author = entry,
                             Commenter = entry,
                             Data = corrected.Data,
-                            Comment = corrected.ProposedBy is { } name
-                                ? $"Đính chính theo đề nghị của {name}: {corrected.Reason}"
-                                : $"Đính chính: {corrected.Reason}",
+                            Comment = $"{LabelOf(corrected).In(language)}: {corrected.Reason}",
                             OnBehalf = false,
                             Corrects = corrected.Entry,
                             Vote = corrected.Vote,
@@ -160,6 +159,11 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
         }
         return new RecordedContent(GroupByStep(rounds), remarks.ToImmutable());
     }
+
+    private static Text LabelOf(StepCorrected corrected) =>
+        corrected.ProposedBy is { } name
+            ? new($"Đính chính theo đề nghị của {name}", $"Correction proposed by {name}")
+            : new("Đính chính", "Correction");
 
     private static ImmutableArray<RecordedStep> GroupByStep(List<StepSubmission> rounds)
     {

@@ -237,7 +237,7 @@ public sealed class StartQueries(
         var viewer = context.Viewer;
         if (subject.Person == viewer.Person)
             return new Hindrance(
-                context.Say("Hồ sơ về đồng chí do người khác lập.", "Somebody else starts a case about you.")
+                context.Say("Hồ sơ về đồng chí do người khác lập.", "A case about you must be started by someone else.")
             );
         var command = new OpenCase(CaseIds.New(), place, subject, CaseJson.Empty)
         {
@@ -253,6 +253,9 @@ public sealed class StartQueries(
 
     private static Text ExistingCaseText(CaseState existing) =>
         existing.Occasion?.Period?.Name is { } period
-            ? new($"Đã có hồ sơ {existing.Number} cho {period.Vi}", $"Has the case {existing.Number} for {period.En}")
-            : new($"Đang có hồ sơ {existing.Number}", $"Has the open case {existing.Number}");
+            ? new(
+                $"Đã có hồ sơ {existing.Number} cho {period.Vi}",
+                $"Already has case {existing.Number} for {period.En}"
+            )
+            : new($"Đang có hồ sơ {existing.Number}", $"Already has an open case: {existing.Number}");
 }

@@ -24,12 +24,13 @@ public sealed class BundleImport(
     private static readonly Refusal Unreadable = new(
         "unreadable-bundle",
         "Không đọc được các mẫu, quy định và kịch bản kèm theo: phần này bị hỏng, quá lớn hoặc của phiên bản mới hơn.",
-        "The templates, rules and scenarios in the file cannot be read: they are damaged, too large or of a later release."
+        "The templates, rules and scenarios in the file cannot be read: they are damaged, too large or from "
+            + "a newer release."
     );
     private static readonly Refusal ChangedMeanwhile = new(
         "changed-meanwhile",
         "Có người vừa sửa một mục đã chọn. Đề nghị chọn lại tệp để xem nội dung mới.",
-        "Somebody has just changed a chosen item. Choose the file again to see it."
+        "Someone has just changed one of the selected items. Choose the file again to see the change."
     );
 
     private sealed record Contents(BundledOverride[] Overrides, BundledScenario[] Scenarios)

@@ -44,11 +44,9 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
         return new(view, changes);
 
         string Describe(JsonElement? content) =>
-            (
-                content is { } value
-                    ? kind.Words(first.Key, value, context)
-                    : new Text("Dùng lại bản gốc", "As shipped")
-            ).In(language);
+            (content is { } value ? kind.Words(first.Key, value, context) : new Text("Dùng lại bản gốc", "Default")).In(
+                language
+            );
     }
 
     /// <summary>

@@ -17,7 +17,7 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
     );
     private static readonly Text InRealCell = new(
         "Kịch bản này dùng một chi bộ thật của nơi xuất tệp; ở đây có thể không chạy đúng.",
-        "It plays in a real cell of the exporting office and may fail here."
+        "This scenario uses a real cell from the office that exported it, so it may fail here."
     );
 
     public static BundledScenario Of(string name, JsonElement content, StoredScenario? existing, Language language)

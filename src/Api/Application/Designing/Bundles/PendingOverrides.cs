@@ -16,7 +16,7 @@ internal sealed class PendingOverrides
 
     private static readonly Text Unreadable = new(
         "Không đọc được các quy định kèm theo.",
-        "The rules that came with it cannot be read."
+        "The included rules cannot be read."
     );
 
     private readonly ReferenceData current;
@@ -104,7 +104,7 @@ internal sealed class PendingOverrides
         var kind = OwnKinds.Find(entry.Kind)!;
         var words = entry.Content is { } content
             ? kind.Words(entry.Key, content, current.ContextOn(today))
-            : new("dùng lại bản gốc", "as shipped");
+            : new("dùng lại bản gốc", "default");
         return new(
             $"{kind.Name.Vi}, cho mọi quy trình từ {entry.From.Print()}: {words.Vi}",
             $"{kind.Name.En}, for all procedures from {entry.From.Print()}: {words.En}"

@@ -71,7 +71,7 @@ public sealed partial class JsonFile
         }
         catch (InvalidOperationException)
         {
-            return Error(LineAt((int)reader.TokenStartIndex), "This text has half of a Unicode character.");
+            return Error(LineAt((int)reader.TokenStartIndex), "This text contains an incomplete Unicode character.");
         }
     }
 
@@ -97,7 +97,7 @@ public sealed partial class JsonFile
             var name = reader.GetString()!;
             var offset = (int)reader.TokenStartIndex;
             if (!names.Add(name))
-                return Error(LineAt(offset), $"The property “{name}” is given twice.");
+                return Error(LineAt(offset), $"The property “{name}” appears twice.");
             // Elsa wraps some lists, and paths leave the wrapper out
             var inner = name == "$values" ? path : $"{path}.{name}";
             offsets.TryAdd(inner, offset);

@@ -67,12 +67,13 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
         procedure.File.At(
             "$.customProperties.procedure.start",
             Severity.Warning,
-            "Nobody in the built-in scene can open a case, so nothing was rehearsed. [rehearsal]"
+            "Nobody in the sample organisation can open a case, so no test run was made. [rehearsal]"
         );
 
     private IEnumerable<FileProblem> Run(ScenarioFile file, ScenarioCase variant, string path)
     {
-        const string NeedsServer = "Not run: only a server knows a real cell or an earlier version. [scenario]";
+        const string NeedsServer =
+            "Skipped: a scenario that uses a real cell or an earlier version needs a server. [scenario]";
         if (variant.Given is not { Unit: null, Version: null })
             return [file.File.At($"{path}.given", Severity.Warning, NeedsServer)];
         ScenariosRun++;

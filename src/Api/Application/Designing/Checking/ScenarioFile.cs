@@ -50,7 +50,7 @@ internal sealed class ScenarioFile
                 Severity.Error,
                 $"{exception.Message} [unreadable]"
             );
-        const string Hint = "Check its type; a day is written as 2026-02-03.";
+        const string Hint = "Check its type; dates use the format 2026-02-03.";
         return File.At(path, Severity.Error, $"The value of {path} cannot be read. {Hint} [unreadable]");
     }
 }

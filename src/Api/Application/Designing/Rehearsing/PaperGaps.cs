@@ -77,7 +77,7 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
     {
         return new(
             $"Văn bản “{paper.Name.Vi}” có thể bị bỏ trống chỗ {Names(Language.Vietnamese)}.",
-            $"The paper “{paper.Name.En}” can have a gap at {Names(Language.English)}."
+            $"The paper “{paper.Name.En}” may be printed with a blank for {Names(Language.English)}."
         );
 
         string Names(Language language) =>

@@ -30,19 +30,19 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, SimulatorQueries si
     private static readonly Refusal NoScenario = Refusal.At(
         "scenario",
         "no-scenario",
-        new("Thiếu kịch bản.", "The story is missing.")
+        new("Thiếu kịch bản.", "The scenario is missing.")
     );
     private static readonly Refusal ReadOnly = new(
         "shipped-scenario",
         "Kịch bản đi kèm hệ thống không sửa được. Đề nghị lưu với tên khác.",
-        "A story that comes with the system cannot be changed. Save it under another name."
+        "Built-in scenarios cannot be changed. Save this one under a different name."
     );
     private static readonly Refusal BadName = Refusal.At(
         "name",
         "invalid",
         new(
             "Tên kịch bản dài tối đa 80 ký tự và không có dấu gạch chéo.",
-            "A story's name has 80 characters at most and no slash."
+            "A scenario name can have up to 80 characters and cannot contain a slash."
         )
     );
 
@@ -141,7 +141,7 @@ public sealed class ScenarioLibrary(ScenarioStore scenarios, SimulatorQueries si
                 Refusal.At(
                     "scenario",
                     "unreadable-scenario",
-                    new($"Kịch bản chưa đúng: {reason.Vi}", $"The story is not right: {reason.En}")
+                    new($"Kịch bản chưa đúng: {reason.Vi}", $"The scenario is not valid: {reason.En}")
                 )
             );
         }

@@ -61,7 +61,7 @@ internal sealed class SimulatedEmails(
                 about
             ),
             MeetingCalled called => InvitationContent.Of(new InvitationMail(called, 0, mail.State.OpenedAt), about),
-            _ => throw new InvalidOperationException($"{mail.Event.GetType().Name} sends no mail."),
+            _ => throw new InvalidOperationException($"{mail.Event.GetType().Name} does not send an email."),
         };
     }
 

@@ -306,7 +306,7 @@ public sealed class SimulationViews(
             "not-so",
             context.Say(
                 $"Bước {failure.Step} của kịch bản không đúng. {failure.Explanation.Vi}",
-                $"Step {failure.Step} of the story could not be done as written: {failure.Sentence}"
+                $"Step {failure.Step} of the scenario failed: {failure.Sentence}"
             ),
             ImmutableDictionary<string, string[]>.Empty
         );

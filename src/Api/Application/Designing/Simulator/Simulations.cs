@@ -18,12 +18,12 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     public static readonly Refusal TooLong = new(
         "simulation-too-long",
         "Mô phỏng mất quá nhiều thời gian nên đã dừng (tối đa 500 bước và 20 giây). Đề nghị rút ngắn kịch bản.",
-        "The simulation took too long and was stopped (at most 500 steps and 20 seconds). Shorten the story."
+        "The simulation took too long and was stopped (the limit is 500 steps and 20 seconds). Shorten the scenario."
     );
     public static readonly Refusal NotACell = Refusal.At(
         "given.unit",
         "not-a-cell",
-        new("Đề nghị chọn một chi bộ đang hoạt động.", "Choose a cell that exists on that day.")
+        new("Đề nghị chọn một chi bộ đang hoạt động.", "Choose a cell that is active on that date.")
     );
     public static readonly Refusal NoMember = Refusal.At(
         "given.subject.person",
@@ -129,7 +129,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 new Refusal(
                     "unreadable-scenario",
                     $"Kịch bản chưa đúng: {exception.Message}",
-                    $"The story is not right: {exception.Message}"
+                    $"The scenario is not valid: {exception.Message}"
                 )
             );
         }

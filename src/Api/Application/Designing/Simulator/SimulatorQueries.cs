@@ -22,7 +22,7 @@ public sealed class SimulatorQueries(
     private static readonly Refusal Empty = new(
         "no-steps",
         "Quy trình chưa có bước nào để chạy thử.",
-        "The procedure has no steps to try."
+        "The procedure has no steps to simulate."
     );
 
     /// <summary>The workflow from the designer or a stored version, with the problems found while reading it.</summary>

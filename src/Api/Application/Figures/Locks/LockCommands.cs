@@ -28,14 +28,14 @@ public sealed class LockCommands(
     private static readonly AuditAct Locked = new("figures-locked", (row, _) =>
         new(
             $"Chốt số liệu {row.OtherName} của {row.PersonName}{(row.Detail is null ? "" : $"; {row.Detail}")}.",
-            $"Locked the figures of {row.OtherName} of {row.PersonName}{(row.Detail is null ? "" : $"; {row.Detail}")}."
+            $"Locked the {row.OtherName} figures for {row.PersonName}{(row.Detail is null ? "" : $"; {row.Detail}")}."
         )
     );
 
     private static readonly AuditAct Reopened = new("figures-reopened", (row, _) =>
         new(
             $"Mở lại số liệu {row.OtherName} của {row.PersonName}.",
-            $"Opened the figures of {row.OtherName} of {row.PersonName} again."
+            $"Unlocked the {row.OtherName} figures for {row.PersonName}."
         )
     );
 
@@ -43,9 +43,9 @@ public sealed class LockCommands(
             new(
                 "built-on",
                 "Cấp trên đã chốt số liệu kỳ này nên không mở lại được.",
-                "The organisation above has locked this period, so it cannot be opened again."
+                "The level above has locked this period, so you cannot unlock it."
             ),
-        NotLocked = new("not-locked", "Số liệu kỳ này chưa chốt.", "The figures of this period are not locked.");
+        NotLocked = new("not-locked", "Số liệu kỳ này chưa chốt.", "The figures for this period are not locked.");
 
     /// <param name="forThoseBelow">also lock the lower units that have not locked yet</param>
     /// <returns>how many organisations were locked, or why none was</returns>
@@ -162,7 +162,7 @@ public sealed class LockCommands(
                 var detail =
                     others == 0
                         ? null
-                        : $"chốt thay {DisplayFormat.Number(others)} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
+                        : $"chốt thay {Numbers.Of(others).Vi} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
                 await session.CommitAsync([
                     .. decision
                         .Units.SelectMany(entry => report.MergedInto(entry.Unit))

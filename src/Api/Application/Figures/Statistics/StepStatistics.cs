@@ -217,12 +217,12 @@ public sealed class StepStatistics(
                 return new(
                     "ahead",
                     "",
-                    node is HumanStep ? context.Say("chưa hồ sơ nào qua", "no case came here") : "",
+                    node is HumanStep ? context.Say("chưa hồ sơ nào qua", "no cases yet") : "",
                     context.Say(node.Label)
                 );
             var days = step.MedianWorkingDays is { } median
                 ? StatisticsWords.Days(median, context.Language)
-                : context.Say("chưa xong lần nào", "none is done");
+                : context.Say("chưa xong lần nào", "none completed");
             var line =
                 $"{StatisticsWords.Times(step, context.Language)} · {StatisticsWords.Late(step.LateShare, context.Language)}";
             return new(

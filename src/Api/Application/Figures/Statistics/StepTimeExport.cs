@@ -10,7 +10,7 @@ internal sealed class StepTimeExport(StepStatistics statistics, ProcedureQueries
 {
     public string Id => "step-times";
     public Text RowNoun { get; } = new("bước", "steps");
-    public Text Name { get; } = new("thời gian xử lý các bước", "table of how long steps take");
+    public Text Name { get; } = new("thời gian xử lý các bước", "table of step durations");
 
     public async ValueTask<ExportTable?> OpenAsync(
         Viewer viewer,
@@ -58,12 +58,12 @@ internal sealed class StepTimeExport(StepStatistics statistics, ProcedureQueries
                 )
         )
         {
-            Title = new("Thời gian xử lý các bước", "How long steps take"),
+            Title = new("Thời gian xử lý các bước", "Step durations"),
             Filters =
             [
                 new(
                     $"{versions.Vi}, tính trên {found.Cases} hồ sơ gần nhất",
-                    $"{versions.En}, over the latest {found.Cases} cases"
+                    $"{versions.En}, based on the latest {Plural.Of(found.Cases, "case")}"
                 ),
             ],
         };

@@ -8,7 +8,7 @@ internal sealed record ActorCategory(string Id, Text Name)
     private static readonly ActorCategory Cell = new("cell", new("Chi bộ", "Cell"));
     private static readonly ActorCategory Committee = new("committee", new("Đảng ủy", "Committee"));
     private static readonly ActorCategory Board = new("board", new("Tham mưu", "Board"));
-    private static readonly ActorCategory Decider = new("decider", new("Cấp quyết định", "Decider"));
+    private static readonly ActorCategory Decider = new("decider", new("Cấp quyết định", "Deciding body"));
     private static readonly ActorCategory Person = new("person", new("Cá nhân", "Individual"));
     private static readonly ActorCategory Automatic = new("automatic", new("Tự động", "Automatic"));
 

@@ -52,9 +52,9 @@ internal static class StepCards
         node switch
         {
             HumanStep step => StepWords.Time(step, context),
-            FlowFork => context.Say("làm cùng lúc", "at the same time"),
+            FlowFork => context.Say("làm cùng lúc", "in parallel"),
             { MailsTo.IsEmpty: false } => context.Say("thư", "email"),
-            { Holds: true } => context.Say("chờ", "waits"),
+            { Holds: true } => context.Say("chờ", "wait"),
             _ => "",
         };
 }

@@ -29,7 +29,7 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
             return [new(Summary(step, jumps.Length), step.Id) { Unfolding = unfolding.With(step) }];
         if (!unfolding.Includes(step))
             return jumps;
-        var fold = context.Say("− Thu gọn", "− Fold");
+        var fold = context.Say("− Thu gọn", "− Collapse");
         return [new(fold, step.Id) { Unfolding = unfolding.Without(step) }, .. jumps];
     }
 
@@ -44,13 +44,12 @@ internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfold
     {
         var paths = step.Branches.Count + jumps;
         if (paths > 1)
-            return context.Say($"↳ {paths} lối khác", $"↳ {paths} other paths");
+            return context.Say($"↳ {paths} lối khác", $"↳ {Plural.Of(paths, "other path")}");
         var (exit, steps) = step.Branches[0];
         var length = PathStep.AllOn(steps).Count(side => !side.IsEnd) switch
         {
             0 => context.Say("kết thúc", "ends"),
-            1 => context.Say("1 bước", "1 step"),
-            var count => context.Say($"{count} bước", $"{count} steps"),
+            var count => context.Say($"{count} bước", Plural.Of(count, "step")),
         };
         return $"↳ {OutcomeName(step, exit.Port)}: {length}";
     }

@@ -86,7 +86,7 @@ internal sealed class LapsedDuties(
         OrganisationId[] organisations = [.. ofPeriod.Select(lapse => UnitPaths.Last(lapse.UnitPath)).Distinct()];
         var figure = new UnitFigure(
             UnitFigure.Lapsed,
-            new($"Bỏ lỡ “{duty.Vi}” {period.Vi}", $"“{duty.En}” lapsed for {period.En}"),
+            new($"Bỏ lỡ “{duty.Vi}” {period.Vi}", $"“{duty.En}” missed for {period.En}"),
             new(organisations.Length),
             Addresses.With($"/units/{unit}/lists/{UnitFigure.Lapsed}", ("duty", KeyOf(ofPeriod[0])))
         );

@@ -63,7 +63,7 @@ public sealed class FigureFollowUps(
                 new("Đề nghị chọn ít nhất một nội dung.", "Choose at least one figure.")
             );
         if (preview.Receivers.FirstOrDefault(offered => offered.Person == request.Person) is not { } receiver)
-            return Refusal.At("person", "required", new("Đề nghị chọn người nhận.", "Choose the receiver."));
+            return Refusal.At("person", "required", new("Đề nghị chọn người nhận.", "Choose a recipient."));
 
         var now = views.Context(viewer, Language.Vietnamese).Now;
         var followUp = new Urging(new(receiver.Person), now.Day, viewer.Name, request.Asks ?? "", request.Message ?? "")

@@ -14,11 +14,11 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             Figure.Admitted,
             Context.Say("Kết nạp", "Admitted"),
             Top.IsYearStart
-                ? Context.Say($"Kết nạp {LastYear}", $"Admitted {LastYear}")
+                ? Context.Say($"Kết nạp {LastYear}", $"Admitted in {LastYear}")
                 : Context.Say("Kết nạp", "Admitted"),
             Top.IsYearStart
                 ? Context.Say($"cả năm {LastYear}", $"all of {LastYear}")
-                : Context.Say("so với kế hoạch đến nay", "against the plan by today"),
+                : Context.Say("so với kế hoạch đến nay", "against the plan to date"),
             Context.Say(Top.IsYearStart ? MethodOfLastYear : MethodOfPlan) + SmallGapMethod
         );
 
@@ -29,16 +29,17 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         new(
             $"Kém khi năm trước đạt dưới {Thresholds.PlanPoorPercent} % chỉ tiêu, cần để ý khi không đạt chỉ tiêu. "
                 + $"Năm nay được đánh giá sau {Thresholds.YearStartDays} ngày đầu.",
-            $"Poor below {Thresholds.PlanPoorPercent} % of last year's target, to be watched if it was missed. "
-                + $"This year is judged after its first {Thresholds.YearStartDays} days."
+            $"Behind: below {Thresholds.PlanPoorPercent}% of last year's target. At risk: target missed. This "
+                + $"year is assessed after the first {Plural.Of(Thresholds.YearStartDays, "day")}."
         );
 
     private Text MethodOfPlan =>
         new(
             $"Kém khi dưới {Thresholds.PlanPoorPercent} % kế hoạch đến nay, cần để ý khi dưới {Thresholds.PlanWatchPercent} %. "
                 + $"Chậm không quá {Thresholds.PlanGraceDays} ngày vẫn là ổn.",
-            $"Poor below {Thresholds.PlanPoorPercent} % of the plan by today, to be watched below {Thresholds.PlanWatchPercent} %. "
-                + $"Up to {Thresholds.PlanGraceDays} days behind is fine."
+            $"Behind: below {Thresholds.PlanPoorPercent}% of the plan to date. At risk: below "
+                + $"{Thresholds.PlanWatchPercent}%. A delay of up to {Plural.Of(Thresholds.PlanGraceDays, "day")} "
+                + "still counts as on track."
         );
 
     public override Judgement Judge(OrganisationId unit)
@@ -103,10 +104,10 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             signal,
             Context.Say(
                 $"kết nạp năm {LastYear} thiếu {missing} người so với chỉ tiêu",
-                $"admissions of {LastYear} were {missing} short of the target"
+                $"admissions in {LastYear} fell {missing} short of the target"
             ),
-            Context.Say($"được {result.Vi}", $"{result.En} were admitted"),
-            Context.Say("Xem nơi thiếu", "See where"),
+            Context.Say($"được {result.Vi}", $"{result.En} admitted"),
+            Context.Say("Xem nơi thiếu", "View by unit"),
             WeakestBelow(unit)
         );
     }
@@ -117,16 +118,16 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         var soFar = Top.Metrics.Find(unit, Figure.Admitted).Number.Words;
         var detail = Context.Say($"mới được {soFar.Vi}", $"{soFar.En} so far");
         if (BehindSince(unit) is { } since && SituationWords.DurationSince(since, Today) is var duration)
-            detail += Context.Say($", chậm đã {duration.Vi}", $", behind for {duration.En}");
+            detail += Context.Say($", chậm đã {duration.Vi}", $", behind schedule for {duration.En}");
         return new(
             Figure.Admitted,
             signal,
             Context.Say(
                 $"kết nạp năm {Today.Year} chậm {behind} người so với kế hoạch",
-                $"admissions of {Today.Year} are {behind} behind the plan"
+                $"admissions in {Today.Year} are {behind} short of the plan to date"
             ),
             detail,
-            Context.Say("Xem nơi chậm", "See where"),
+            Context.Say("Xem nơi chậm", "View by unit"),
             WeakestBelow(unit)
         );
     }
@@ -142,10 +143,13 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             Signal.Watch,
             Context.Say(
                 $"chưa ghi chỉ tiêu kết nạp năm {Today.Year}",
-                $"no admission target is entered for {Today.Year}"
+                $"no admission target has been set for {Today.Year}"
             ),
-            Context.Say($"năm {LastYear} được {lastYear.Words.Vi}", $"{LastYear} ended with {lastYear.Words.En}"),
-            Context.Say("Xem số liệu", "See the figures"),
+            Context.Say(
+                $"năm {LastYear} được {lastYear.Words.Vi}",
+                $"the result for {LastYear} was {lastYear.Words.En}"
+            ),
+            Context.Say("Xem số liệu", "View figures"),
             $"/figures?unit={Top.Unit}"
         );
     }

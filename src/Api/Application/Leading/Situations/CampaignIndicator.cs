@@ -28,7 +28,8 @@ internal sealed class CampaignIndicator(
             Context.Say(campaign.Names),
             Context.Say(
                 $"Số hồ sơ đã xong. Kém khi dưới {Thresholds.PlanPoorPercent} % hồ sơ kịp mốc, cần để ý khi có hồ sơ chậm mốc.",
-                $"The cases that are done. Poor if fewer than {Thresholds.PlanPoorPercent} % keep their milestones, to be watched if any is behind."
+                $"Completed cases. Behind: fewer than {Thresholds.PlanPoorPercent}% meet their milestones. At "
+                    + "risk: any case is behind schedule."
             ) + SmallGapMethod
         );
 
@@ -60,9 +61,12 @@ internal sealed class CampaignIndicator(
         return new(
             Id,
             signal,
-            Context.Say($"“{name}” có {late} hồ sơ chậm mốc", $"“{name}” has cases behind a milestone: {late}"),
-            Context.Say($"sau {duration.Vi} mới xong {done}", $"{done} are done after {duration.En}"),
-            Context.Say("Xem hồ sơ chậm", "See the cases"),
+            Context.Say(
+                $"“{name}” có {late} hồ sơ chậm mốc",
+                $"“{name}” has {Plural.Of(counts.Late, "case")} behind schedule"
+            ),
+            Context.Say($"sau {duration.Vi} mới xong {done}", $"{done} completed after {duration.En}"),
+            Context.Say("Xem hồ sơ chậm", "View cases"),
             (Top with { Unit = unit }).AddressOf(campaign, "/cases", "late")
         );
     }

@@ -15,18 +15,21 @@ internal static class DutyNews
         var isWidespread = top.Metrics.Thresholds.OfMeetings(new(peers - count, peers)) == Signal.Poor;
         var name = duty.Figure.Name;
         var place = context.Organisation(count == 1 ? duty.Organisations[0] : top.Unit).Label;
-        var countText = DisplayFormat.Number(count);
+        var countText = context.Number(count);
         var duration = SituationWords.DurationSince(duty.Since, context.Today);
         return new(
             isWidespread ? Signal.Poor : Signal.Watch,
-            context.Say($"{place}: {name.Vi} ở {countText} tổ chức", $"{place}: {name.En} ({countText})"),
+            context.Say(
+                $"{place}: {name.Vi} ở {countText} tổ chức",
+                $"{place}: {name.En} in {Plural.Of(count, "organisation")}"
+            ),
             duty.PeriodsInARow > 1
                 ? context.Say(
                     $"đã {duty.PeriodsInARow} kỳ liền có nơi bỏ lỡ",
-                    $"it has lapsed for {duty.PeriodsInARow} periods in a row"
+                    $"missed for {duty.PeriodsInARow} periods in a row"
                 )
-                : context.Say($"hết hạn đã {duration.Vi}", $"it lapsed {duration.En} ago"),
-            context.Say($"Xem {countText} tổ chức", "See where"),
+                : context.Say($"hết hạn đã {duration.Vi}", $"the deadline passed {duration.En} ago"),
+            context.Say($"Xem {countText} tổ chức", "View organisations"),
             duty.Figure.Address!
         );
     }
@@ -37,7 +40,7 @@ internal static class DutyNews
         var context = top.Context;
         var name = duty.Procedure.Name;
         var year = duty.Year.Name;
-        var lead = context.Say($"Chưa ai mở “{name.Vi}” {year.Vi}", $"Nobody has launched “{name.En}” for {year.En}");
+        var lead = context.Say($"Chưa ai mở “{name.Vi}” {year.Vi}", $"“{name.En}” has not been launched for {year.En}");
         var duration = SituationWords.DurationSince(duty.Since ?? duty.Year.End.AddDays(1), context.Today);
         var detail = duty.Since is null
             ? context.Say($"năm đã hết {duration.Vi}", $"the year ended {duration.En} ago")
@@ -46,7 +49,7 @@ internal static class DutyNews
             duty.Since is null ? Signal.Poor : Signal.Watch,
             $"{context.Organisation(top.Unit).Name}: {lead}",
             detail,
-            context.Say("Xem ai phụ trách", "See the officer"),
+            context.Say("Xem ai phụ trách", "See who is responsible"),
             $"/organisations/{top.Unit}"
         );
         if (duty.Role is not { } role)
@@ -56,8 +59,8 @@ internal static class DutyNews
             .Organisations.Holders(role, top.Unit, context.Today)
             .Any(holder => holder.Person == reader);
         if (isOfficer && duty.Since is not null)
-            return line with { Button = context.Say("Mở đợt", "Launch it"), Address = "/suggestions" };
+            return line with { Button = context.Say("Mở đợt", "Launch"), Address = "/suggestions" };
         var post = context.RoleInSentence(role);
-        return line with { Detail = detail + context.Say($", việc của {post}", $", and falls to the {post}") };
+        return line with { Detail = detail + context.Say($", việc của {post}", $", and the {post} is responsible") };
     }
 }

@@ -37,21 +37,15 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         var answered = results.Count(result => result.Latest.Urging.IsAnswered || result.State == State.Missed);
         var missed = results.Count(result => result.State == State.Missed);
         var words = context.Say(
-            $"Đã đôn đốc {DisplayFormat.Number(results.Length)} người",
-            $"{DisplayFormat.Number(results.Length)} urged"
+            $"Đã đôn đốc {context.Number(results.Length)} người",
+            $"Followed up with {Plural.Of(results.Length, "person", "people")}"
         );
         words +=
             answered == 0
-                ? context.Say(", chưa ai trả lời", ", nobody has answered")
-                : context.Say(
-                    $", {DisplayFormat.Number(answered)} đã trả lời",
-                    $", {DisplayFormat.Number(answered)} answered"
-                );
+                ? context.Say(", chưa ai trả lời", ", no replies yet")
+                : context.Say($", {context.Number(answered)} đã trả lời", $", {context.Number(answered)} replied");
         if (missed > 0)
-            words += context.Say(
-                $", {missed} lỡ hẹn",
-                missed == 1 ? ", 1 promise missed" : $", {missed} promises missed"
-            );
+            words += context.Say($", {missed} lỡ hẹn", $", {Plural.Of(missed, "promised date")} missed");
         return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
     }
 
@@ -98,8 +92,11 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     private string AnswerOf(FollowedUpTask work)
     {
         var words = work.Urging.PromisedDay is { } day
-            ? context.Say($"{work.Name} trả lời, hẹn {day:dd/MM}", $"{work.Name} answered and promised {day:dd/MM}")
-            : context.Say($"{work.Name} trả lời", $"{work.Name} answered");
+            ? context.Say(
+                $"{work.Name} trả lời, hẹn {day:dd/MM}",
+                $"{work.Name} replied and promised to finish by {day:dd/MM}"
+            )
+            : context.Say($"{work.Name} trả lời", $"{work.Name} replied");
         if (work.Urging.Answer?.ReplaceLineEndings(" ") is not { } answer)
             return words;
         var quoted = answer.Length > LongestAnswer ? $"{Spelling.Cut(answer, LongestAnswer)}…" : answer;
@@ -158,15 +155,15 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         {
             State.Missed when AwaitsAnswer(result.Latest) => context.Say(
                 $"Lỡ hẹn {day}, chờ trả lời",
-                $"Missed {day}, no new answer"
+                $"Missed {day}, awaiting reply"
             ),
             State.Missed => context.Say($"Lỡ hẹn {day}", $"Missed {day}"),
             State.PromiseToCheck => context.Say($"Đã qua hẹn {day}", $"Was due {day}"),
-            State.Waiting => context.Say("Chờ trả lời", "No answer yet"),
-            State.Promised => context.Say($"Hẹn {day}", $"Promised {day}"),
-            State.Answered => context.Say("Đã trả lời", "Answered"),
-            State.NoAnswerNeeded => context.Say("Đã đôn đốc", "Urged"),
-            State.NoLongerLate => context.Say("Không còn quá hạn", "No longer late"),
+            State.Waiting => context.Say("Chờ trả lời", "Awaiting reply"),
+            State.Promised => context.Say($"Hẹn {day}", $"Promised by {day}"),
+            State.Answered => context.Say("Đã trả lời", "Replied"),
+            State.NoAnswerNeeded => context.Say("Đã đôn đốc", "Followed up"),
+            State.NoLongerLate => context.Say("Không còn quá hạn", "No longer overdue"),
         };
         return new(words, address) { IsMissed = result.State == State.Missed };
     }

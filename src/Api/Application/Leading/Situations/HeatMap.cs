@@ -76,14 +76,17 @@ internal sealed partial class HeatMap
             let count = units.Count(unit => unit.Cells[aspect.Index].Signal == Signal.Poor)
             where count > 0
             let duty = aspect.Item.Duty
-            select Context.Say($"{count} về {duty.Vi}", $"{count} in {duty.En}");
+            select Context.Say($"{count} về {duty.Vi}", $"{count} on {duty.En}");
         var name = Context.Organisation(top.Unit).Name;
         var duties = string.Join(", ", byDuty);
         return new(
             Signal.Poor,
-            Context.Say($"{name}: {poor} đơn vị kém ({duties})", $"{name}: {poor} units are poor ({duties})"),
-            Context.Say("một đơn vị có thể kém nhiều mặt", "a unit can be poor in several duties"),
-            Context.Say($"Xem {poor} đơn vị", "See the table"),
+            Context.Say(
+                $"{name}: {poor} đơn vị kém ({duties})",
+                $"{name}: {Plural.Of(poor, "unit is", "units are")} behind ({duties})"
+            ),
+            Context.Say("một đơn vị có thể kém nhiều mặt", "a unit can be behind in more than one area"),
+            Context.Say($"Xem {poor} đơn vị", "View units"),
             $"/units/{top.Unit}/below?only={Signal.Poor.Id()}"
         );
     }
@@ -143,7 +146,7 @@ internal sealed partial class HeatMap
         var filter = new LateFilter(unit.Id) { WhereHeld = true };
         return Context.Actionable(top.Late.List(filter), filter).Any() ? Offer(filter.FollowUpAddress) : null;
 
-        FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Urge"), address) { IsOffer = true };
+        FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Follow up"), address) { IsOffer = true };
     }
 
     [GeneratedRegex("^(Đảng bộ|Chi bộ)( bộ phận| xã| phường| đặc khu)? ")]

@@ -59,7 +59,8 @@ internal abstract class Indicator(Overview top)
     protected string SmallGapMethod =>
         Context.Say(
             $" Thiếu ít (không quá {Thresholds.SmallGapMost} và không quá {Thresholds.SmallGapPercent} %) vẫn là ổn.",
-            $" A small gap (at most {Thresholds.SmallGapMost}, and at most {Thresholds.SmallGapPercent} %) is fine."
+            $" A small shortfall (no more than {Thresholds.SmallGapMost} and no more than "
+                + $"{Thresholds.SmallGapPercent}%) still counts as on track."
         );
 
     private string? DescribeWorstUnit(UnitProblem problem)
@@ -71,8 +72,8 @@ internal abstract class Indicator(Overview top)
         if (worst.Count is not > 1)
             return null;
         var place = $"{Context.Organisation(worst.Unit).Name} ({Number(worst.Count)})";
-        return Context.Say($"nhiều nhất ở {place}", $"most in {place}");
+        return Context.Say($"nhiều nhất ở {place}", $"the largest number is in {place}");
     }
 
-    protected static string Number(long? number) => FigureNumber.Written(number ?? 0);
+    protected string Number(long? number) => Context.Number(number ?? 0);
 }

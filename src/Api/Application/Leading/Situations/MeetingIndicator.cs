@@ -20,9 +20,9 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
                 $"Kém khi dưới {Thresholds.MetPoorPercent} % chi bộ họp, cần để ý khi dưới {Thresholds.MetWatchPercent} % "
                     + $"và có từ {Thresholds.WatchLeast} chi bộ không họp. Tháng còn đang ghi chỉ xét chi bộ đã quá hạn. "
                     + "Họp mà không ghi vào hệ thống thì tính là chưa họp.",
-                $"Poor below {Thresholds.MetPoorPercent} % of the cells, to be watched below {Thresholds.MetWatchPercent} % "
-                    + $"if at least {Thresholds.WatchLeast} did not meet. In an open month only overdue cells count. "
-                    + "A meeting that nobody entered counts as missed."
+                $"Behind: fewer than {Thresholds.MetPoorPercent}% of cells met. At risk: fewer than "
+                    + $"{Thresholds.MetWatchPercent}% met, and at least {Thresholds.WatchLeast} did not. While a "
+                    + "month is still open, only overdue cells count. Unrecorded meetings count as missed."
             )
         );
 
@@ -70,7 +70,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
                 )
                 : Context.Say(
                     $"{share} chi bộ quá hạn mà chưa họp {month.Name.Vi}",
-                    $"{share} cells are overdue with the meeting of {month.Name.En}"
+                    $"{share} cells are overdue for their {month.Name.En} meeting"
                 );
 
         Period[] longPauses =
@@ -85,7 +85,11 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         string? longPauseNote = null;
         if (longPauses.MaxBy(first => first.Start) is { } since)
         {
-            var pause = Context.Say($"chi bộ chưa họp từ {since.Name.Vi}", $"cells have not met since {since.Name.En}");
+            var cellsHave = Plural.Word(longPauses.Length, "cell has", "cells have");
+            var pause = Context.Say(
+                $"chi bộ chưa họp từ {since.Name.Vi}",
+                $"{cellsHave} not met since {since.Name.En}"
+            );
             if (longPauses.Length == figure.Number.N)
             {
                 words = $"{share} {pause}";
@@ -130,7 +134,7 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         if (months > 1)
             words += Context.Say(
                 $", đã {Months(months)} liền có chi bộ không họp",
-                $", too few for {Months(months)} in a row"
+                $", with meetings missed for {Months(months)} in a row"
             );
         return words;
     }
@@ -146,8 +150,11 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
         return new(
             UnitFigure.Paused,
             Signal.Poor,
-            Context.Say($"{count} chi bộ không họp hai tháng liền", $"{count} cells have not met for two months"),
-            Context.Say($"lâu nhất đã {longest}", $"the longest pause is {longest}"),
+            Context.Say(
+                $"{count} chi bộ không họp hai tháng liền",
+                $"{Plural.Of(paused.Number.N.Value, "cell has", "cells have")} not met for two months"
+            ),
+            Context.Say($"lâu nhất đã {longest}", $"the longest gap is {longest}"),
             ButtonLabel(paused.Number.N),
             paused.Address!
         );
@@ -160,9 +167,9 @@ internal sealed class MeetingIndicator(Overview top, ProcedureUse use) : Indicat
     /// <summary>Says "at least" if the count covers all loaded months.</summary>
     private string Months(int count) =>
         count == Meetings.ClosedMonths.Count
-            ? Context.Say($"ít nhất {count} tháng", $"at least {count} months")
-            : Context.Say($"{count} tháng", $"{count} months");
+            ? Context.Say($"ít nhất {count} tháng", $"at least {Plural.Of(count, "month")}")
+            : Context.Say($"{count} tháng", Plural.Of(count, "month"));
 
     private string ButtonLabel(long? count) =>
-        Context.Say($"Xem {Number(count)} chi bộ", $"See the cells ({Number(count)})");
+        Context.Say($"Xem {Number(count)} chi bộ", $"View {Plural.Of(count ?? 0, "cell")}");
 }

@@ -13,16 +13,18 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
     public override HeatColumnView Column =>
         new(
             UnitFigure.Late,
-            Context.Say("Việc quá hạn", "Late work"),
-            Context.Say("Quá hạn", "Late"),
+            Context.Say("Việc quá hạn", "Overdue tasks"),
+            Context.Say("Quá hạn", "Overdue"),
             Context.Say("hôm nay", "today"),
             Context.Say(
                 $"Kém từ {Thresholds.LatePoor} việc; đơn vị lớn thì tính trên mỗi trăm chi bộ. "
                     + $"Cần để ý từ {Thresholds.LateWatch} việc, hoặc khi có việc quá hạn {Thresholds.LateWatchDays} ngày làm việc "
                     + $"(đảng bộ: từ {Thresholds.WatchLeast} việc). Không tính việc đang chờ cấp trên.",
-                $"Poor from {Thresholds.LatePoor} items on; in a large unit, for each hundred cells. "
-                    + $"To be watched from {Thresholds.LateWatch} on, or when one is {Thresholds.LateWatchDays} working days late "
-                    + $"(in a committee, from {Thresholds.WatchLeast} tasks on). Work that waits at a higher level is not counted."
+                $"Behind: {Thresholds.LatePoor} or more overdue tasks (per 100 cells in a large unit). At "
+                    + $"risk: {Thresholds.LateWatch} or more, or any task "
+                    + $"{Plural.Of(Thresholds.LateWatchDays, "working day")} overdue (for a committee, at least "
+                    + $"{Plural.Of(Thresholds.WatchLeast, "task")}). Tasks waiting at a higher level are not "
+                    + "counted."
             )
         );
 
@@ -58,10 +60,10 @@ internal sealed class OverdueIndicator(Overview top, ProcedureUse use, IReadOnly
             signal,
             Context.Say(
                 $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
-                $"{count} overdue, by up to {overdue.Days} working days"
+                $"{Plural.Of(overdue.Items.Count, "task")} overdue by up to {Plural.Of(overdue.Days, "working day")}"
             ),
             LateWords.CauseOf(overdue, Top.Late, Context),
-            Context.Say("Xem ai giữ", "See who holds it"),
+            Context.Say("Xem ai giữ", "View assignees"),
             overdue.Filter.Address
         );
     }

@@ -7,17 +7,17 @@ public static class SituationWords
 {
     private const int DaysOfWeek = 7;
 
-    public static readonly Text TopNews = new("Điều cần biết trước", "To know first");
-    public static readonly Text MoreNews = new("Cũng cần biết", "Also to know");
+    public static readonly Text TopNews = new("Điều cần biết trước", "Top priorities");
+    public static readonly Text MoreNews = new("Cũng cần biết", "Also worth noting");
 
     public static Text Name(this Signal signal) =>
         signal switch
         {
             Signal.NotInUse => new("chưa áp dụng", "not in use"),
-            Signal.Unknown => new("chưa đánh giá", "not judged"),
-            Signal.Fine => new("ổn", "fine"),
-            Signal.Watch => new("cần để ý", "to be watched"),
-            Signal.Poor => new("kém", "poor"),
+            Signal.Unknown => new("chưa đánh giá", "not assessed"),
+            Signal.Fine => new("ổn", "on track"),
+            Signal.Watch => new("cần để ý", "at risk"),
+            Signal.Poor => new("kém", "behind"),
         };
 
     /// <summary>The signal in addresses and style sheets.</summary>
@@ -43,8 +43,6 @@ public static class SituationWords
     {
         var days = today.DayNumber - since.DayNumber + 1;
         var weeks = days / DaysOfWeek;
-        return weeks < 2
-            ? new($"{days} ngày", days == 1 ? "1 day" : $"{days} days")
-            : new($"{weeks} tuần", $"{weeks} weeks");
+        return weeks < 2 ? new($"{days} ngày", Plural.Of(days, "day")) : new($"{weeks} tuần", $"{weeks} weeks");
     }
 }

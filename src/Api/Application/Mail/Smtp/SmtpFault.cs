@@ -47,14 +47,14 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
                 MailVerdict.Permanent,
                 MailStage.Secure,
                 0,
-                "The server offers no STARTTLS."
+                "The server does not support STARTTLS."
             ),
             NotSupportedException => new(MailVerdict.Permanent, stage, 0, fault.Message),
             OperationCanceledException or TimeoutException => new(
                 MailVerdict.Temporary,
                 stage,
                 0,
-                $"The server did not answer within {timeout.TotalSeconds:0.#} seconds."
+                $"The server did not respond within {timeout.TotalSeconds:0.#} seconds."
             ),
             ProtocolException or IOException or SocketException or HttpRequestException => new(
                 MailVerdict.Temporary,

@@ -55,27 +55,27 @@ public sealed record SmtpOptions
         if (!Enum.IsDefined(Security))
             yield return Both(
                 "Smtp:Security: đề nghị ghi StartTls, Tls hoặc None.",
-                "Smtp:Security: write StartTls, Tls or None."
+                "Smtp:Security must be StartTls, Tls or None."
             );
         if (Port is < 1 or > 65535)
             yield return Both(
                 $"Smtp:Port là {Port}; cổng phải từ 1 đến 65535.",
-                $"Smtp:Port is {Port}; a port lies between 1 and 65535."
+                $"Smtp:Port is {Port}; it must be between 1 and 65535."
             );
         if (!Mailbox.IsAddress(From))
             yield return Both(
                 "Smtp:From phải là địa chỉ thư điện tử của người gửi, ví dụ quytrinh@tinhuy.example.",
-                "Smtp:From must be the e-mail address that sends, for example quytrinh@tinhuy.example."
+                "Smtp:From must be the sender's email address, for example quytrinh@tinhuy.example."
             );
         if (Security == SmtpSecurity.None && !IsLoopback(Host!))
             yield return Both(
                 "Smtp:Security None chỉ dùng cho máy chủ thư trên chính máy này; đề nghị ghi StartTls hoặc Tls.",
-                "Smtp:Security None is only allowed to a mail server on this machine; use StartTls or Tls."
+                "Smtp:Security None is only allowed for a mail server on this machine; use StartTls or Tls."
             );
         if (Security == SmtpSecurity.None && UserName is not null)
             yield return Both(
                 "Smtp:UserName cần Smtp:Security StartTls hoặc Tls: mật khẩu không được gửi đi khi chưa mã hóa.",
-                "Smtp:UserName needs Smtp:Security StartTls or Tls: a password is not sent in the clear."
+                "Smtp:UserName needs Smtp:Security StartTls or Tls: passwords are never sent unencrypted."
             );
         if (OAuth is { } oauth)
             foreach (var problem in oauth.Problems(this))
@@ -83,22 +83,22 @@ public sealed record SmtpOptions
         else if (UserName is null != Password is null)
             yield return Both(
                 "Smtp:UserName và Smtp:Password phải đi cùng nhau.",
-                "Smtp:UserName and Smtp:Password belong together."
+                "Smtp:UserName and Smtp:Password must be set together."
             );
         if (TrustedCertificate is not null && !File.Exists(TrustedCertificate))
             yield return Both(
                 $"Smtp:TrustedCertificate: không có tệp {TrustedCertificate}.",
-                $"Smtp:TrustedCertificate: there is no file {TrustedCertificate}."
+                $"Smtp:TrustedCertificate: the file {TrustedCertificate} was not found."
             );
         if (PerMinute < 1)
             yield return Both(
                 "Smtp:PerMinute: đề nghị ghi số thư mỗi phút, từ 1 trở lên, hoặc bỏ trống.",
-                "Smtp:PerMinute: write the number of mails in a minute, 1 or more, or leave it out."
+                "Smtp:PerMinute must be the number of emails per minute (1 or more), or left unset."
             );
         if (Timeout <= TimeSpan.Zero || Timeout > MaxTimeout)
             yield return Both(
                 "Smtp:Timeout: đề nghị ghi như 00:01:00 (một phút).",
-                "Smtp:Timeout: write it as 00:01:00 (a minute)."
+                "Smtp:Timeout must use the format 00:01:00 (one minute)."
             );
     }
 
@@ -126,22 +126,22 @@ public sealed record SmtpOAuth
         )
             yield return SmtpOptions.Both(
                 "Smtp:OAuth:TokenEndpoint phải là địa chỉ https cấp mã truy cập.",
-                "Smtp:OAuth:TokenEndpoint must be the https address that gives out access tokens."
+                "Smtp:OAuth:TokenEndpoint must be the https address that issues access tokens."
             );
         if (string.IsNullOrWhiteSpace(ClientId) || string.IsNullOrWhiteSpace(ClientSecret))
             yield return SmtpOptions.Both(
                 "Smtp:OAuth:ClientId và Smtp:OAuth:ClientSecret phải đi cùng nhau.",
-                "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret belong together."
+                "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret must be set together."
             );
         if (string.IsNullOrWhiteSpace(smtp.UserName))
             yield return SmtpOptions.Both(
                 "Smtp:OAuth cần Smtp:UserName là địa chỉ hộp thư gửi đi.",
-                "Smtp:OAuth needs Smtp:UserName, the address of the mailbox that sends."
+                "Smtp:OAuth needs Smtp:UserName, the address of the sending mailbox."
             );
         if (smtp.Password is not null)
             yield return SmtpOptions.Both(
                 "Smtp:Password và Smtp:OAuth loại trừ nhau: đề nghị bỏ một.",
-                "Smtp:Password and Smtp:OAuth exclude each other: leave one out."
+                "Smtp:Password and Smtp:OAuth cannot be used together. Remove one of them."
             );
     }
 }

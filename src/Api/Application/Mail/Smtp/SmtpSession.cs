@@ -108,7 +108,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
                         MailVerdict.Permanent,
                         MailStage.Recipient,
                         0,
-                        "The server takes no international addresses (SMTPUTF8)."
+                        "The server does not accept international addresses (SMTPUTF8)."
                     ).For
                 ),
             ];

@@ -7,36 +7,36 @@ internal static class PaperAuditActs
 {
     public static readonly AuditAct Noted = Act(
         "paper-noted",
-        new("Ghi vào sổ văn bản", "Noted in the register of papers")
+        new("Ghi vào sổ văn bản", "Added an entry to the paper register")
     );
-    public static readonly AuditAct Held = Act("paper-held", new("Giữ số văn bản", "Held a number of a paper"));
+    public static readonly AuditAct Held = Act("paper-held", new("Giữ số văn bản", "Reserved a paper number"));
     public static readonly AuditAct Cancelled = Act(
         "paper-cancelled",
-        new("Hủy số văn bản", "Cancelled a number of a paper")
+        new("Hủy số văn bản", "Cancelled a paper number")
     );
     public static readonly AuditAct Corrected = Act(
         "paper-corrected",
-        new("Sửa dòng trong sổ văn bản", "Corrected a line of the register of papers")
+        new("Sửa dòng trong sổ văn bản", "Corrected an entry in the paper register")
     );
     public static readonly AuditAct Revoked = Act(
         "paper-revoked",
-        new("Ghi văn bản bị bãi bỏ", "Noted that a paper was revoked")
+        new("Ghi văn bản bị bãi bỏ", "Recorded a paper as revoked")
     );
     public static readonly AuditAct Dropped = Act(
         "paper-dropped",
-        new("Bỏ dòng ghi nhầm trong sổ văn bản", "Took a mistaken line out of the register of papers")
+        new("Bỏ dòng ghi nhầm trong sổ văn bản", "Removed an incorrect entry from the paper register")
     );
     public static readonly AuditAct Scanned = Act(
         "paper-scan-kept",
-        new("Lưu bản chụp văn bản", "Kept the scan of a paper")
+        new("Lưu bản chụp văn bản", "Saved a scan of a paper")
     );
     public static readonly AuditAct BookClosed = Act(
         "paper-book-closed",
-        new("Khóa sổ văn bản", "Closed a register of papers")
+        new("Khóa sổ văn bản", "Closed a book in the paper register")
     );
     public static readonly AuditAct BookBegun = Act(
         "paper-book-begun",
-        new("Ghi số dùng trước khi có chương trình", "Noted the numbers of before the program")
+        new("Ghi số dùng trước khi có chương trình", "Recorded the numbers used before this system")
     );
 
     private static AuditAct Act(string code, Text title) => new(code, (row, words) =>

@@ -41,13 +41,13 @@ public sealed partial class PaperCommands(
     private static readonly Refusal NumberedNationally = new(
         "issued-nationally",
         "Tổ chức này cho số trên hệ thống Điều hành tác nghiệp. Đề nghị giữ số ở đó.",
-        "This organisation numbers its papers in the national system. Hold the number there."
+        "This organisation numbers its papers in the national system. Reserve the number there."
     );
 
     private static readonly Refusal NoSuchNumber = new(
         "not-found",
         "Không có số này trong sổ.",
-        "There is no such number in the register."
+        "This number is not in the register."
     );
 
     public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> NoteAsync(
@@ -73,7 +73,7 @@ public sealed partial class PaperCommands(
                 Refusal.At(
                     "series",
                     "invalid",
-                    new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Give the series, e.g. CV/ĐU.")
+                    new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Enter the series, such as CV/ĐU.")
                 )
             );
         return await WriteAsync(viewer, place, note.Numbers, idempotency, book => AddNoteAsync(book, place, note));
@@ -95,7 +95,7 @@ public sealed partial class PaperCommands(
                 "invalid",
                 new(
                     $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
-                    $"A paper of {day.Print()} belongs into another book of {place.Series}."
+                    $"A paper dated {day.Print()} belongs in a different {place.Series} book."
                 )
             );
         foreach (var number in numbers)
@@ -270,7 +270,7 @@ public sealed partial class PaperCommands(
             if (corrected.About is null && row.About is not null)
                 return (
                     row,
-                    Refusal.At("about", "required", new("Đề nghị ghi trích yếu.", "Say what the paper is about."))
+                    Refusal.At("about", "required", new("Đề nghị ghi trích yếu.", "Enter the subject of the paper."))
                 );
             var changes = new (string Label, string? Old, string? New)[]
             {
@@ -310,7 +310,7 @@ public sealed partial class PaperCommands(
                     "invalid",
                     new(
                         "Đề nghị ghi đủ số, ký hiệu của văn bản bãi bỏ đã có trong sổ, ví dụ 31-QĐ/ĐU.",
-                        "Give the whole number of the paper that revokes it, as the register has it, e.g. 31-QĐ/ĐU."
+                        "Enter the full number of the revoking paper as it appears in the register, such as 31-QĐ/ĐU."
                     )
                 );
             var revoked = PaperNumbers.InFull(row.Number, row.Series);
@@ -347,7 +347,7 @@ public sealed partial class PaperCommands(
                 return new Refusal(
                     "line-stays",
                     "Dòng này phải giữ trong sổ. Đề nghị sửa hoặc hủy số.",
-                    "This line stays in the register. Correct it, or cancel the number."
+                    "This entry cannot be removed from the register. Correct it, or cancel the number."
                 );
             book.Add([PaperLedgerStore.Dropping(row)]);
             book.Audit(
@@ -377,10 +377,10 @@ public sealed partial class PaperCommands(
                 return new Refusal(
                     "scan-stays",
                     "Bản chụp của số này đã có, hoặc nằm trong hồ sơ. Bản đã ký không thay được.",
-                    "There is a scan already, or it stands in the case. A signed paper is not replaced."
+                    "A scan already exists here or in the case. A signed copy cannot be replaced."
                 );
             if (file is null || await files.FindAsync(viewer.ForReads(), file) is not { } scan)
-                return Refusal.At("file", "invalid", new("Đề nghị chọn tệp bản chụp.", "Choose the file of the scan."));
+                return Refusal.At("file", "invalid", new("Đề nghị chọn tệp bản chụp.", "Choose the scanned file."));
             book.Add([PaperLedgerStore.Attaching(row, scan.Id, book.Entry)]);
             book.Audit(PaperAuditActs.Scanned, row.Number, $"SHA-256 {scan.Sha256}", null);
             return null;

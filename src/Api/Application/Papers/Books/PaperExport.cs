@@ -38,9 +38,9 @@ internal sealed class PaperExport(PaperRegisterQueries papers, ViewContexts view
                 new(context.Say("Người ký", "Signed by"), 24),
                 new(context.Say("Nơi nhận", "Sent to"), 36),
                 new(context.Say("Hồ sơ", "Case"), 16),
-                new(context.Say("Nơi lưu bản chính", "Original"), 24),
-                new(context.Say("Tình trạng", "State"), 16),
-                new(context.Say("Ghi chú", "Remark"), 40),
+                new(context.Say("Nơi lưu bản chính", "Location of original"), 24),
+                new(context.Say("Tình trạng", "Status"), 16),
+                new(context.Say("Ghi chú", "Notes"), 40),
             ],
             papers
                 .AllAsync(viewer, query, descending: true, language, cancel)

@@ -34,12 +34,12 @@ public sealed record PaperNote(
         if (State is not (PaperStates.Outside or PaperStates.Cancelled or PaperStates.Unused))
             errors = errors.Add(
                 "state",
-                [new("Đề nghị chọn số này đã dùng thế nào.", "Say what became of the number.")]
+                [new("Đề nghị chọn số này đã dùng thế nào.", "Choose how the number was used.")]
             );
         if (State == PaperStates.Outside)
         {
             if (Date is null)
-                errors = errors.Add("date", [new("Đề nghị ghi ngày của văn bản.", "Give the day of the paper.")]);
+                errors = errors.Add("date", [new("Đề nghị ghi ngày của văn bản.", "Enter the date of the paper.")]);
             else if (Date > today)
                 errors = errors.Add(
                     "date",
@@ -51,9 +51,9 @@ public sealed record PaperNote(
                     ]
                 );
             if (string.IsNullOrWhiteSpace(Kind))
-                errors = errors.Add("kind", [new("Đề nghị ghi loại văn bản.", "Say what kind of paper it is.")]);
+                errors = errors.Add("kind", [new("Đề nghị ghi loại văn bản.", "Enter the type of paper.")]);
             if (string.IsNullOrWhiteSpace(About))
-                errors = errors.Add("about", [new("Đề nghị ghi trích yếu.", "Say what the paper is about.")]);
+                errors = errors.Add("about", [new("Đề nghị ghi trích yếu.", "Enter the subject of the paper.")]);
         }
         if (State == PaperStates.Cancelled && string.IsNullOrWhiteSpace(Remark))
             errors = errors.Add("remark", [Refusal.ReasonMissing.Sentence]);
@@ -87,7 +87,7 @@ internal static class PaperLineInput
                 "invalid",
                 new(
                     $"Dài quá {LongestText} chữ. Đề nghị viết gọn lại.",
-                    $"More than {LongestText} letters. Make it shorter."
+                    $"Use {Plural.Of(LongestText, "character")} or fewer."
                 )
             )
             : null;

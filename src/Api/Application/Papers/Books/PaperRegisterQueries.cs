@@ -367,11 +367,11 @@ public sealed class PaperRegisterQueries(
             { RevokedBy: { } by } => new($"Bãi bỏ bằng văn bản số {by}.", $"Revoked by {by}."),
             { State: PaperStates.Held, HeldUntil: { } until } when until < today => new(
                 $"Hết hạn giữ từ ngày {until.Print()}.",
-                $"Held until {until.Print()} only."
+                $"Reservation expired on {until.Print()}."
             ),
             { State: PaperStates.Held, HeldUntil: { } until } => new(
                 $"Giữ đến hết ngày {until.Print()}.",
-                $"Held until {until.Print()}."
+                $"Reserved until {until.Print()}."
             ),
             { Revokes: { } other } => new($"Bãi bỏ văn bản số {other}.", $"Revokes {other}."),
             var row => ledger.Line(row.Number) is { } booked ? ledger.OutOfOrder(booked) : null,

@@ -39,13 +39,13 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
             ),
             EarlierFieldType.Year => new(
                 "ghi năm đủ bốn chữ số, không sau năm nay",
-                "enter a year with four digits, not in the future"
+                "enter a four-digit year that is not in the future"
             ),
             EarlierFieldType.PastDay => new(
                 "ghi ngày như 05/02/2025, không sau hôm nay",
-                "enter a day such as 05/02/2025, not in the future"
+                "enter a date such as 05/02/2025, not in the future"
             ),
-            EarlierFieldType.Day => new("ghi ngày như 05/02/2030", "enter a day such as 05/02/2030"),
+            EarlierFieldType.Day => new("ghi ngày như 05/02/2030", "enter a date such as 05/02/2030"),
             EarlierFieldType.Choice => new(
                 $"chọn một trong: {Labels(Language.Vietnamese)}",
                 $"choose one of: {Labels(Language.English)}"

@@ -47,7 +47,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
                 new(
                     "invalid",
                     "Tệp ghi tháng trước ngày. Đề nghị ghi theo ngày/tháng/năm.",
-                    "The file has the month first. Write dates as day/month/year."
+                    "The dates in this file have the month first. Use day/month/year."
                 )
             );
 

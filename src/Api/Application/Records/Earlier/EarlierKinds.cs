@@ -23,9 +23,9 @@ internal static class EarlierKinds
         new("Đại hội, nhiệm kỳ", "Congress and term"),
         RecordKinds.Congress,
         [
-            new(EarlierKind.From, new("Ngày đại hội", "Day of the congress"), PastDay),
+            new(EarlierKind.From, new("Ngày đại hội", "Congress date"), PastDay),
             new("termName", new("Nhiệm kỳ", "Term"), Words),
-            new("termUntil", new("Ngày hết nhiệm kỳ", "End of the term"), Day),
+            new("termUntil", new("Ngày hết nhiệm kỳ", "Term end date"), Day),
             new("seats", new("Số cấp ủy viên", "Number of seats"), Count, IsRequired: false),
         ],
         Keys: [EarlierKind.From]
@@ -36,25 +36,25 @@ internal static class EarlierKinds
 
     private static readonly EarlierKind Award = new(
         "award-to-member",
-        new("Khen thưởng đảng viên", "Award to a member"),
+        new("Khen thưởng đảng viên", "Member award"),
         RecordKinds.Award,
         [
             OfYear,
-            new("kind", new("Loại khen thưởng", "Kind of award"), Choice)
+            new("kind", new("Loại khen thưởng", "Award type"), Choice)
             {
                 Options =
                 [
-                    new("year", new("Trong năm", "Of the year")),
-                    new("five-years", new("Năm năm liền", "Five years running")),
+                    new("year", new("Trong năm", "Annual")),
+                    new("five-years", new("Năm năm liền", "Five consecutive years")),
                 ],
             },
-            new("form", new("Hình thức", "Form"), Choice)
+            new("form", new("Hình thức", "Form of award"), Choice)
             {
                 Options =
                 [
-                    new("praise", new("Biểu dương", "Praise")),
+                    new("praise", new("Biểu dương", "Formal praise")),
                     new("certificate", new("Giấy khen", "Certificate")),
-                    new("diploma", new("Bằng khen", "Diploma")),
+                    new("diploma", new("Bằng khen", "Certificate of merit")),
                 ],
             },
             .. Decision,
@@ -91,7 +91,7 @@ internal static class EarlierKinds
         var grade = new EarlierField("grade", new("Xếp loại", "Grade"), Choice) { Options = grades };
         var rating = new EarlierKind(
             "rating-of-member",
-            new("Xếp loại đảng viên", "Rating of a member"),
+            new("Xếp loại đảng viên", "Member rating"),
             RecordKinds.Rating,
             [OfYear, grade, .. Decision],
             Keys: [EarlierKind.Year]
@@ -106,7 +106,7 @@ internal static class EarlierKinds
             rating with
             {
                 Id = "rating-of-organisation",
-                Name = new("Xếp loại tổ chức", "Rating of an organisation"),
+                Name = new("Xếp loại tổ chức", "Organisation rating"),
                 Rated = "organisation",
                 OfOrganisations = true,
             },
@@ -114,7 +114,7 @@ internal static class EarlierKinds
             Award with
             {
                 Id = "award-to-organisation",
-                Name = new("Khen thưởng tổ chức", "Award to an organisation"),
+                Name = new("Khen thưởng tổ chức", "Organisation award"),
                 OfOrganisations = true,
             },
             Badge,

@@ -31,7 +31,7 @@ internal sealed class EarlierPlan(
     private static readonly Refusal DecidedByCase = new(
         "decided-by-case",
         "Mục này do một hồ sơ ghi vào sổ. Muốn sửa thì mở lại hồ sơ đó.",
-        "A case has written this record. Reopen that case to change it."
+        "This record was created by a case. Reopen that case to change it."
     );
 
     private static readonly Refusal Duplicate = new(

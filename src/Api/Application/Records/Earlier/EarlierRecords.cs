@@ -22,8 +22,8 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
     public const int MostRows = 5_000;
     private static readonly Refusal WrongCount = new(
         "invalid",
-        $"Mỗi lần ghi được từ 1 đến {DisplayFormat.Number(MostRows)} dòng.",
-        $"Send between 1 and {MostRows} rows at once."
+        $"Mỗi lần ghi được từ 1 đến {Numbers.Of(MostRows).Vi} dòng.",
+        $"Submit between 1 and {Plural.Of(MostRows, "row")} at a time."
     );
 
     public EarlierKind[] Kinds => EarlierKinds.All(referenceData.Current, clock.Today);

@@ -27,7 +27,7 @@ public sealed class NationalDrafts(
     private static readonly Refusal NumberOfOtherList = Refusal.At(
         "number",
         "invalid",
-        new("Số này đã ghi trong sổ cho một danh sách khác.", "The book has this number for another list.")
+        new("Số này đã ghi trong sổ cho một danh sách khác.", "This number is already used for another list.")
     );
 
     private static readonly Refusal IssuedHere = new(

@@ -116,11 +116,11 @@ public sealed class NationalQueries(
             null => NotHandedOut,
             SigningStates.HandedOut => new(
                 "Đã lập dự thảo. Đang chờ bản ký số từ hệ thống Điều hành tác nghiệp.",
-                "The draft is handed out. The signed file from the national system is awaited."
+                "The draft has been prepared. Waiting for the signed file from the national system."
             ),
             SigningStates.Approved => new(
                 "Người ký đã chấp nhận bản ký số. Đồng chí ban hành được.",
-                "The signer has accepted the signed file. You may issue it."
+                "The signer has accepted the signed file. You can now issue it."
             ),
             SigningStates.Returned => new(
                 "Người ký đã trả lại bản ký số. Cần gửi bản đã sửa.",

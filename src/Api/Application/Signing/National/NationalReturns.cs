@@ -26,7 +26,7 @@ public sealed class NationalReturns(
     private static readonly Refusal NoDraft = new(
         "no-draft",
         "Chưa có dự thảo để so. Đề nghị lập dự thảo trước.",
-        "There is no draft to compare with. Hand out the draft first."
+        "There is no draft to compare with. Prepare the draft first."
     );
 
     private static readonly Refusal NoFile = Refusal.At(
@@ -38,7 +38,7 @@ public sealed class NationalReturns(
     private static readonly Refusal NoDate = Refusal.At(
         "date",
         "invalid",
-        new("Đề nghị ghi ngày của văn bản.", "Give the paper's date.")
+        new("Đề nghị ghi ngày của văn bản.", "Enter the date of the paper.")
     );
 
     /// <param name="upload">null: the file that came back before is meant</param>

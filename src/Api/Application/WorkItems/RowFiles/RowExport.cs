@@ -16,7 +16,7 @@ public sealed class RowExport(CaseStore cases, ListExporter lists)
 {
     private static readonly Text HeaderOnly = new(
         "Hồ sơ hạn chế: tệp chỉ có tên các cột.",
-        "A restricted case: the file has only the header."
+        "This case is restricted, so the file contains only the column headings."
     );
 
     /// <returns>the name of the file, or why there is none</returns>
@@ -73,7 +73,7 @@ public sealed class RowExport(CaseStore cases, ListExporter lists)
     {
         public string Id => "form-rows";
         public Text RowNoun => new("dòng", "rows");
-        public Text Name => new("danh sách trong biểu mẫu", "list of a form");
+        public Text Name => new("danh sách trong biểu mẫu", "list from a form");
 
         public ValueTask<ExportTable?> OpenAsync(
             Viewer viewer,
