@@ -23,13 +23,13 @@ public sealed class LeaseTests
         }
         await lease.DisposeAsync();
         host.Time.Advance(TimeSpan.FromSeconds(30));
-        var taken = (await outbox.ClaimAsync(1)).ShouldHaveSingleItem();
+        var reclaimed = (await outbox.ClaimAsync(1)).ShouldHaveSingleItem();
 
         await outbox.ReleaseAsync(mails, lease, why: null);
         (await outbox.ClaimAsync(1)).ShouldBeEmpty("the late host gives back only what it still has");
-        await outbox.AcceptedAsync(taken.Id, "<1@demo.example>", "250 OK");
+        await outbox.AcceptedAsync(reclaimed.Id, "<1@demo.example>", "250 OK");
         await outbox.BouncedAsync(mails[0].Id, "550 No");
-        var stored = await outbox.FindAsync(ReadScope.ForSystem, taken.Id);
+        var stored = await outbox.FindAsync(ReadScope.ForSystem, reclaimed.Id);
         stored!.State.ShouldBe("accepted");
     }
 }

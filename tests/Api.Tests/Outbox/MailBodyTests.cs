@@ -13,12 +13,12 @@ public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
     private static readonly DateOnly ReceivedOn = new(2026, 2, 13);
 
     [Fact]
-    public async Task A_late_statutory_deadline_tells_those_above_what_whose_how_late_why_and_what_to_do()
+    public async Task An_overdue_email_names_the_task_its_assignee_the_delay_the_legal_basis_and_what_to_do()
     {
-        var (handler, above, @case) = (await MailsAsync()).Late;
-        var text = above.Text;
+        var (toAssignee, toSuperior, @case) = (await MailsAsync()).Late;
+        var text = toSuperior.Text;
         foreach (
-            var said in new[]
+            var expected in new[]
             {
                 $"Kính gửi đồng chí {TimersHost.Officer.Name},",
                 "Việc “Lễ kết nạp” về Người xin vào Đảng 014 tại",
@@ -33,26 +33,31 @@ public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
                 $"Mở hồ sơ: https://quytrinh.example/cases/{@case}",
             }
         )
-            text.ShouldContain(said);
+            text.ShouldContain(expected);
 
-        handler.Text.ShouldContain("Việc “Lễ kết nạp” về Người xin vào Đảng 014 đã quá hạn 1 ngày làm việc.");
-        handler.Text.ShouldContain("Lễ tổ chức trong thời hạn; quá hạn phải có văn bản đồng ý của cấp ủy cấp trên.");
-        handler.Text.ShouldContain("hệ thống sẽ hỏi lý do chậm");
-        handler.Text.ShouldMatch($"Mở việc này: https://quytrinh\\.example/work-items/{@case}-\\d+");
+        toAssignee.Text.ShouldContain("Việc “Lễ kết nạp” về Người xin vào Đảng 014 đã quá hạn 1 ngày làm việc.");
+        toAssignee.Text.ShouldContain("Lễ tổ chức trong thời hạn; quá hạn phải có văn bản đồng ý của cấp ủy cấp trên.");
+        toAssignee.Text.ShouldContain("hệ thống sẽ hỏi lý do chậm");
+        toAssignee.Text.ShouldMatch($"Mở việc này: https://quytrinh\\.example/work-items/{@case}-\\d+");
     }
 
     [Fact]
-    public async Task Html_and_plain_text_say_the_same_and_ask_nothing_of_the_mail_program()
+    public async Task Html_and_plain_text_have_the_same_words_and_need_no_images_styles_or_scripts()
     {
-        var (handler, above, _) = (await MailsAsync()).Late;
-        foreach (var mail in new[] { handler, above })
+        var (toAssignee, toSuperior, _) = (await MailsAsync()).Late;
+        foreach (var mail in new[] { toAssignee, toSuperior })
         {
             var page = new HtmlParser().ParseDocument(mail.Html!);
             foreach (var link in page.QuerySelectorAll("a"))
                 link.TextContent = $"{link.TextContent}: {link.GetAttribute("href")}";
             foreach (var label in page.QuerySelectorAll("th"))
                 label.TextContent += ":";
-            Words(string.Join(' ', page.QuerySelectorAll("p, th, td:not(:has(p))").Select(one => one.TextContent)))
+            Words(
+                    string.Join(
+                        ' ',
+                        page.QuerySelectorAll("p, th, td:not(:has(p))").Select(element => element.TextContent)
+                    )
+                )
                 .ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
             page.QuerySelectorAll("img, link, script, style").ShouldBeEmpty();
             page.QuerySelectorAll("a").Length.ShouldBe(1);
@@ -63,17 +68,17 @@ public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
     }
 
     [Fact]
-    public async Task A_need_to_know_step_is_a_number_and_a_day_and_nothing_else()
+    public async Task An_email_about_a_restricted_step_names_neither_the_step_nor_the_subject()
     {
-        var (handler, above, _) = (await MailsAsync()).SecretLate;
-        handler.Subject.ShouldBe("Quá hạn 1 ngày làm việc: Bước nội bộ (TM 2026/0001)");
-        foreach (var mail in new[] { handler, above })
+        var (toAssignee, toSuperior, _) = (await MailsAsync()).SecretLate;
+        toAssignee.Subject.ShouldBe("Quá hạn 1 ngày làm việc: Bước nội bộ (TM 2026/0001)");
+        foreach (var mail in new[] { toAssignee, toSuperior })
         foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng 014", "quá hạn phải có văn bản" })
             (mail.Subject + mail.Text + mail.Html).ShouldNotContain(secret);
     }
 
     [Fact]
-    public async Task A_notice_says_its_text_and_leads_to_the_case()
+    public async Task A_notice_has_its_text_and_a_link_to_the_case()
     {
         var (mail, @case) = (await MailsAsync()).Notice;
         mail.Subject.ShouldBe("Chi bộ đã nhận quyết định – TL 2026/0002");
@@ -83,7 +88,7 @@ public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
         mail.Text.ShouldContain("đề nghị không trả lời thư này");
     }
 
-    private sealed record LateMails(RenderedMail Handler, RenderedMail Above, CaseId Case);
+    private sealed record LateMails(RenderedMail ToAssignee, RenderedMail ToSuperior, CaseId Case);
 
     private sealed record Mails(LateMails Late, LateMails SecretLate, (RenderedMail Mail, CaseId Case) Notice);
 
@@ -107,7 +112,7 @@ public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
         }
     }
 
-    /// <summary>As it stands in the outbox before a morning's mail tells it.</summary>
+    /// <summary>Renders a queued item on its own, without the morning email that collects it.</summary>
     private static async Task<RenderedMail> ReadAsync(TimersHost host, OutboxEnvelope mail) =>
         (
             await host.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, mail.Id, Language.Vietnamese)

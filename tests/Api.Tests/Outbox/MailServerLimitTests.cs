@@ -9,7 +9,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;
 
-/// <summary>A real mail server with a rate, a quota or a dislike of the sender. Its clock and the host's move together.</summary>
+/// <summary>
+/// A real mail server that limits the rate, has a quota or rejects the sender. Its clock moves with the host's.
+/// </summary>
 [Trait("speed", "slow")]
 public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
 {
@@ -36,7 +38,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
 
         var took = await SendAllAsync(every: Minute / 4);
 
-        await EachArrivedOnceAsync(450);
+        await ShouldEachArriveOnceAsync(450);
         took.ShouldBeLessThanOrEqualTo(90 * Minute);
         server.Connections.ShouldBeLessThanOrEqualTo(91);
         (await MostAttemptsAsync()).ShouldBe(1, "a pause is no try");
@@ -50,7 +52,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
 
         var took = await SendAllAsync(every: TimeSpan.FromHours(6));
 
-        await EachArrivedOnceAsync(450);
+        await ShouldEachArriveOnceAsync(450);
         took.Days.ShouldBe(4, "which is longer than a refused mail is tried");
     }
 
@@ -81,7 +83,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
             await server.AcceptAllAsync();
             server.Connections.ShouldBe(connectionsBefore + 1, reply);
             await SendAllAsync(every: Minute);
-            await EachArrivedOnceAsync(10 * (round + 1));
+            await ShouldEachArriveOnceAsync(10 * (round + 1));
             (await FaultAsync()).ShouldBeNull(reply);
         }
     }
@@ -113,7 +115,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
     public async Task One_mail_that_is_answered_like_a_fault_of_the_server_does_not_hold_up_the_others()
     {
         await StartAsync(mails: 3);
-        await WriteToAsync("odd.officer@demo.example");
+        await SetOfficerAddressAsync("odd.officer@demo.example");
         await QueueUrgentAsync();
 
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(0);
@@ -122,12 +124,12 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Such_a_mail_is_given_up_when_others_keep_arriving()
+    public async Task An_email_that_always_gets_a_server_error_is_given_up_while_others_arrive()
     {
         await StartAsync(mails: 0);
-        await WriteToAsync("odd.officer@demo.example");
+        await SetOfficerAddressAsync("odd.officer@demo.example");
         await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today, "Người xin vào Đảng 015"), 1);
-        await WriteToAsync("officer@demo.example");
+        await SetOfficerAddressAsync("officer@demo.example");
 
         var all = OutboxRun.Nothing;
         for (var hour = 0; hour <= OutboxRetry.MostRefusalsAmongAccepted; hour++)
@@ -152,14 +154,14 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Eight_who_send_at_once_share_three_connections()
+    public async Task Eight_concurrent_senders_share_three_connections()
     {
         await StartAsync(mails: 0);
         var transport = host.Get<IMailTransport>();
         await Task.WhenAll(
             Enumerable.Range(0, 8).Select(_ => transport.SendAsync([AMail.To()], default).ToListAsync().AsTask())
         );
-        await EachArrivedOnceAsync(8);
+        await ShouldEachArriveOnceAsync(8);
     }
 
     private async Task StartAsync(int mails, int? perMinute = null)
@@ -170,7 +172,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), mails);
     }
 
-    private async Task WriteToAsync(string address)
+    private async Task SetOfficerAddressAsync(string address)
     {
         var accounts = host.Get<AccountStore>();
         var officer = await accounts.OfAsync(TimersHost.Officer.Person!.Value);
@@ -204,7 +206,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         return ticks * every;
     }
 
-    private async Task EachArrivedOnceAsync(int count)
+    private async Task ShouldEachArriveOnceAsync(int count)
     {
         var mails = await server.MailsAsync(count);
         mails.Count.ShouldBe(count);

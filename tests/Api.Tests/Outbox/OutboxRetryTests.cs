@@ -16,7 +16,7 @@ public class OutboxRetryTests
         OutboxRetry.After(tries).ShouldBe(TimeSpan.FromMinutes(minutes));
 
     [Fact]
-    public void After_three_days_of_trying_it_is_given_up()
+    public void Retries_stop_after_three_days()
     {
         var tries = 0;
         var waited = TimeSpan.Zero;

@@ -32,26 +32,26 @@ public class OutboxSenderTests(ITestOutputHelper log)
             (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(0, 0, Waiting: 4, 0));
             host.Time.Advance(TimeSpan.FromMinutes(1));
         }
-        (await SinglesAsync(host)).ShouldAllBe(one =>
-            one.State == "queued" && one.Attempts == 0 && one.LastAnswer != null
+        (await StandaloneMailsAsync(host)).ShouldAllBe(mail =>
+            mail.State == "queued" && mail.Attempts == 0 && mail.LastAnswer != null
         );
 
-        await using var back = await SmtpPeer.StartAsync(port: port);
-        File.Copy(back.Authority, folder.File("authority.pem"), overwrite: true);
+        await using var restarted = await SmtpPeer.StartAsync(port: port);
+        File.Copy(restarted.Authority, folder.File("authority.pem"), overwrite: true);
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 4, 0, 0, 0));
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
 
-        (await back.MailsAsync(4))
+        (await restarted.MailsAsync(4))
             .Select(mail => mail.Subject)
             .ShouldBe(["Thông báo 0000", "Thông báo 0001", "Thông báo 0002", "Thông báo 0003"]);
-        back.Connections.ShouldBe(1);
-        (await SinglesAsync(host)).ShouldAllBe(one =>
-            one.State == "accepted" && one.Attempts == 1 && one.SentAt != null
+        restarted.Connections.ShouldBe(1);
+        (await StandaloneMailsAsync(host)).ShouldAllBe(mail =>
+            mail.State == "accepted" && mail.Attempts == 1 && mail.SentAt != null
         );
     }
 
     [Fact]
-    public async Task A_wrong_password_keeps_all_mails_until_it_is_mended()
+    public async Task A_wrong_password_keeps_emails_queued()
     {
         await using var server = await SmtpPeer.StartAsync();
         var settings = server.Settings();
@@ -63,8 +63,8 @@ public class OutboxSenderTests(ITestOutputHelper log)
             (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
             host.Time.Advance(TimeSpan.FromDays(1));
         }
-        (await SinglesAsync(host)).Single().State.ShouldBe("queued");
-        (await SinglesAsync(host)).Single().LastAnswer!.ShouldStartWith("535");
+        (await StandaloneMailsAsync(host)).Single().State.ShouldBe("queued");
+        (await StandaloneMailsAsync(host)).Single().LastAnswer!.ShouldStartWith("535");
     }
 
     [Fact]
@@ -83,8 +83,8 @@ public class OutboxSenderTests(ITestOutputHelper log)
 
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 1, 0, 0, Failed: 2));
 
-        var envelopes = await SinglesAsync(host);
-        envelopes.Select(one => one.State).ShouldBe(["accepted", "bounced", "bounced"]);
+        var envelopes = await StandaloneMailsAsync(host);
+        envelopes.Select(mail => mail.State).ShouldBe(["accepted", "bounced", "bounced"]);
         envelopes[1].LastAnswer.ShouldBe("550 No such user");
         envelopes[2].LastAnswer!.ShouldContain("không phải là địa chỉ");
         (await server.MailsAsync(1)).Count.ShouldBe(1);
@@ -104,7 +104,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
         host.Time.Advance(TimeSpan.FromSeconds(1));
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
-        var envelope = (await SinglesAsync(host)).Single();
+        var envelope = (await StandaloneMailsAsync(host)).Single();
         (envelope.State, envelope.Attempts, envelope.LastAnswer).ShouldBe(("queued", 2, "451 Try again later"));
         (envelope.DueAt.Milliseconds - Instant.From(host.Time.GetUtcNow()).Milliseconds).ShouldBe(120_000);
 
@@ -113,12 +113,12 @@ public class OutboxSenderTests(ITestOutputHelper log)
             host.Time.Advance(TimeSpan.FromHours(1));
             await host.Sender.SendDueAsync();
         }
-        (await SinglesAsync(host)).Single().State.ShouldBe("given-up");
+        (await StandaloneMailsAsync(host)).Single().State.ShouldBe("given-up");
         server.Mails.ShouldBeEmpty();
     }
 
     [Fact]
-    public async Task A_host_that_died_over_a_batch_leaves_it_to_the_next_with_the_same_Message_ID()
+    public async Task After_a_crash_a_claimed_email_is_sent_with_the_same_Message_ID()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
@@ -135,7 +135,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
                 $"<{@case.Id}.test.0.{lost.Person}@tinhuy.example>",
                 "the key of the mail, and nothing of the try"
             );
-        (await SinglesAsync(host)).Single().Attempts.ShouldBe(2);
+        (await StandaloneMailsAsync(host)).Single().Attempts.ShouldBe(2);
     }
 
     [Fact]
@@ -157,19 +157,19 @@ public class OutboxSenderTests(ITestOutputHelper log)
 
         (await server.MailsAsync(2)).Select(mail => mail.MessageId).Distinct().ShouldHaveSingleItem();
         server.Mails.Count.ShouldBe(2);
-        var envelope = (await SinglesAsync(host)).Single();
+        var envelope = (await StandaloneMailsAsync(host)).Single();
         (envelope.State, envelope.LastAnswer).ShouldBe(
             ("given-up", "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa")
         );
     }
 
     [Fact]
-    public async Task Who_has_no_address_gets_no_mail_and_the_outbox_says_so()
+    public async Task An_email_to_a_person_without_an_address_is_marked_and_not_sent()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings(), probationers: true);
         var @case = await host.ReceivedAsync(ReceivedOn);
-        var nobody = TimersHost
+        var withoutAccount = TimersHost
             .Demo.Members()
             .First(row => TimersHost.Demo.Accounts.All(account => account.Person != row.Person))
             .Person;
@@ -179,17 +179,17 @@ public class OutboxSenderTests(ITestOutputHelper log)
                 MailKinds.Notice,
                 @case.Id,
                 Procedures.Definitions.Confidentiality.B,
-                nobody,
+                withoutAccount,
                 "Đảng viên 0999",
                 MailJson.Write(new NoticeMail("told", "", new Text("a"), new Text("b"))),
                 host.Clock.Now
             );
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(0);
-        (await SinglesAsync(host)).Select(one => one.State).ShouldBe(["no-address"]);
+        (await StandaloneMailsAsync(host)).Select(mail => mail.State).ShouldBe(["no-address"]);
     }
 
     [Fact]
-    public async Task Five_hundred_mails_leave_over_a_few_connections()
+    public async Task Five_hundred_emails_are_sent_over_a_few_connections()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
@@ -207,7 +207,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     }
 
     /// <summary>Without the notice of the case's own step, which waits for the morning.</summary>
-    private static async Task<OutboxEnvelope[]> SinglesAsync(TimersHost host) =>
+    private static async Task<OutboxEnvelope[]> StandaloneMailsAsync(TimersHost host) =>
         [.. (await host.EnvelopesAsync()).Where(mail => mail.State != "gathering")];
 
     private static async Task<Account> OfficersAccountAsync(TimersHost host) =>
@@ -222,19 +222,19 @@ public class TwoSendersTests(PostgresServer postgres)
     {
         await using var server = await SmtpPeer.StartAsync();
         var database = await postgres.NewDatabaseAsync();
-        await using var one = await TimersHost.StartAsync("2026-02-13T08:00", server.Settings(), database);
-        await using var other = await TimersHost.StartAsync(
+        await using var first = await TimersHost.StartAsync("2026-02-13T08:00", server.Settings(), database);
+        await using var second = await TimersHost.StartAsync(
             "2026-02-13T08:00",
             server.Settings(),
             database,
             join: true
         );
-        var @case = await one.ReceivedAsync(new DateOnly(2026, 2, 13));
-        await one.QueueAsync(@case, 600);
+        var @case = await first.ReceivedAsync(new DateOnly(2026, 2, 13));
+        await first.QueueAsync(@case, 600);
 
         var runs = await Task.WhenAll(
-            Task.Run(() => one.Sender.SendDueAsync()),
-            Task.Run(() => other.Sender.SendDueAsync())
+            Task.Run(() => first.Sender.SendDueAsync()),
+            Task.Run(() => second.Sender.SendDueAsync())
         );
 
         runs.Sum(run => run.Sent).ShouldBe(600);

@@ -23,10 +23,11 @@ public sealed class SendAgainTests(PostgresServer postgres)
 
     [Fact]
     [Trait("needs", "postgres")]
-    public async Task The_same_on_PostgreSQL() => await SendAgainAsync(await postgres.NewDatabaseAsync());
+    public async Task Bounced_mails_are_sent_again_on_PostgreSQL() =>
+        await SendAgainAsync(await postgres.NewDatabaseAsync());
 
     [Fact]
-    public async Task The_alarm_tells_nothing_of_restricted_mails()
+    public async Task The_server_warning_reveals_nothing_about_restricted_emails()
     {
         await using var server = await SmtpPeer.StartAsync();
         await server.RefuseAllAsync("recipient", "550 5.4.5 <kiemtra@demo.example> No more today");
@@ -85,7 +86,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
             .QueueAsync($"{Guid.NewGuid()}", MailKinds.Restricted, null, @class, Officer, "Đảng viên 0123", model, now);
     }
 
-    /// <summary>A demo whose mails leave by themselves, as they do for its users.</summary>
+    /// <summary>A demo that sends its emails in the background.</summary>
     private sealed class SendingHost(Dictionary<string, string?> settings) : AHost
     {
         protected override IReadOnlyDictionary<string, string?> Settings => settings;

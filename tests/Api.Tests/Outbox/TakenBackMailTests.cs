@@ -5,7 +5,9 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Mail;
 
-/// <summary>What an act had to tell is told to nobody once the act is taken back. From Monday 5-1-2026 ten working days end on 16-1, five on 10-1.</summary>
+/// <summary>
+/// Undoing an action cancels its unsent notices. From Monday 5-1-2026, ten working days end on 16-1 and five on 10-1.
+/// </summary>
 public abstract class TakenBackMailTests(AHost host)
 {
     private static int people;
@@ -40,7 +42,7 @@ public abstract class TakenBackMailTests(AHost host)
         return opened;
     }
 
-    /// <summary>What became of the notices of a case, the oldest first; the same to several people once.</summary>
+    /// <summary>The distinct states of a case's notices, oldest first.</summary>
     private async Task<string[]> NoticesAsync(JsonElement @case) =>
         [
             .. (await (await host.AdministratorAsync()).GetAsync("/api/outbox").JsonAsync())
@@ -54,15 +56,15 @@ public abstract class TakenBackMailTests(AHost host)
         ];
 
     /// <summary>Publishes a shorter deadline, and carries the case over to it.</summary>
-    private async Task<(HttpClient Administrator, JsonElement Case)> ShortenedAsync(string id)
+    private async Task<(HttpClient Administrator, JsonElement Case)> ShortenDeadlineAsync(string id)
     {
         var administrator = await host.AdministratorAsync();
         var longer = Editing.SmallDrawing(id);
         longer.Step("decide")["deadline"]!["rule"] = "sla.admission.submit-to-body";
-        var drawing = await administrator.SaveAsync(longer, publish: true).SavedAsync();
+        var workflow = await administrator.SaveAsync(longer, publish: true).SavedAsync();
         var @case = await OpenAsync(id);
-        drawing.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
-        var revision = (int)(await administrator.SaveAsync(drawing).SavedAsync())["revision"]!;
+        workflow.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
+        var revision = (int)(await administrator.SaveAsync(workflow).SavedAsync())["revision"]!;
         var group = (
             await administrator
                 .PostAsJsonAsync($"/api/designer/procedures/{id}/publication-preview", new { })
@@ -95,18 +97,18 @@ public abstract class TakenBackMailTests(AHost host)
             .ShouldBe(1);
 
     [Fact]
-    public async Task The_deadline_of_a_publication_that_was_undone_leaves_the_outbox()
+    public async Task Undoing_a_publication_cancels_the_unsent_notice_of_its_new_deadline()
     {
-        var (administrator, @case) = await ShortenedAsync("undone-mail");
+        var (administrator, @case) = await ShortenDeadlineAsync("undone-mail");
         (await NoticesAsync(@case)).ShouldBe(["gathering"]);
         await UndoAsync(administrator, "undone-mail");
         (await NoticesAsync(@case)).ShouldBe(["outdated"]);
     }
 
     [Fact]
-    public async Task Who_has_read_of_it_by_then_is_told_that_the_old_one_holds()
+    public async Task Undoing_a_publication_after_its_notice_was_sent_announces_the_old_deadline_again()
     {
-        var (administrator, @case) = await ShortenedAsync("undone-later");
+        var (administrator, @case) = await ShortenDeadlineAsync("undone-later");
         await administrator.PostAsJsonAsync("/api/simulation/clock", new { advance = "P1D" }).JsonAsync();
         (await NoticesAsync(@case)).ShouldBe(["gathered"]);
         await UndoAsync(administrator, "undone-later");

@@ -14,42 +14,42 @@ public abstract class NewShareTests(AHost host)
         From = "2026-01-12";
 
     [Fact]
-    public async Task A_vote_counts_by_the_share_of_its_own_day_and_its_paper_cites_the_document_of_that_share()
+    public async Task A_vote_uses_the_threshold_in_force_on_its_date_and_its_paper_cites_that_regulation()
     {
-        var early = await WaitingAsync();
-        var late = await WaitingAsync();
-        var more = await WaitingAsync();
-        var keeper = await host.AdministratorAsync();
-        var asked = await keeper.AskedAsync(Rule, From, ("part", 3), ("whole", 4));
+        var early = await AdmissionAtCellVoteAsync();
+        var late = await AdmissionAtCellVoteAsync();
+        var lateWithMoreVotes = await AdmissionAtCellVoteAsync();
+        var administrator = await host.AdministratorAsync();
+        var request = await administrator.AskedAsync(Rule, From, ("part", 3), ("whole", 4));
 
-        // whom it reaches is seen before it is entered
-        var preview = await keeper.PreviewedAsync(Rule, asked);
+        // the preview lists the affected cases
+        var preview = await administrator.PreviewedAsync(Rule, request);
         preview.Text("before").ShouldBe("Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành");
         preview.Text("after").ShouldBe("Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành");
-        var reached = preview
+        var affectedSteps = preview
             .Items("cases")
-            .ToDictionary(one => one.Text("number"), one => one.GetProperty("step").GetString());
-        foreach (var @case in new[] { early, late, more })
-            reached[@case.Text("number")].ShouldBe("Chi bộ xét, biểu quyết từng người một");
+            .ToDictionary(row => row.Text("number"), row => row.GetProperty("step").GetString());
+        foreach (var @case in new[] { early, late, lateWithMoreVotes })
+            affectedSteps[@case.Text("number")].ShouldBe("Chi bộ xét, biểu quyết từng người một");
         (await NeededAsync(early)).ShouldBe(14, "a preview changes nothing");
 
-        await keeper.EnteredAsync(Rule, asked);
-        await keeper.PostAsJsonAsync("/api/simulation/clock", new { advance = "P8D" }).JsonAsync();
+        await administrator.EnteredAsync(Rule, request);
+        await administrator.PostAsJsonAsync("/api/simulation/clock", new { advance = "P8D" }).JsonAsync();
 
         (await VoteAsync(early, Before, 14)).ShouldBe(("reached", "14/20"));
         (await VoteAsync(late, From, 14)).ShouldBe(("not-reached", "15/20"));
-        (await VoteAsync(more, From, 15)).ShouldBe(("reached", "15/20"));
+        (await VoteAsync(lateWithMoreVotes, From, 15)).ShouldBe(("reached", "15/20"));
 
         var old = await ResolutionAsync(early, Before);
         old.ShouldContain("Điều lệ Đảng, điều 4.3");
         old.ShouldNotContain("300-QĐ/TW");
-        var @new = await ResolutionAsync(more, From);
+        var @new = await ResolutionAsync(lateWithMoreVotes, From);
         @new.ShouldContain("300-QĐ/TW");
         @new.ShouldNotContain("Điều lệ Đảng, điều 4.3");
     }
 
     /// <summary>An admission on which the cell is to vote.</summary>
-    private async Task<JsonElement> WaitingAsync()
+    private async Task<JsonElement> AdmissionAtCellVoteAsync()
     {
         var opened = await host.OpenAdmissionAsync();
         (await host.GoOnAsync(opened.Text("id"), "cell-vote")).ShouldNotBeNull();
@@ -64,7 +64,7 @@ public abstract class NewShareTests(AHost host)
     private async Task<int> NeededAsync(JsonElement @case) =>
         (await OpenAsync(@case, "cell-vote")).Item.GetProperty("vote").GetProperty("needed").GetInt32();
 
-    /// <summary>The tellers' sheet of a meeting on a day, confirmed; what came of it and how many votes it took.</summary>
+    /// <summary>Enters and confirms a vote. Returns its outcome and the number of votes needed.</summary>
     private async Task<(string Outcome, string Needed)> VoteAsync(JsonElement @case, string day, int @for)
     {
         var (client, item) = await OpenAsync(@case, "cell-vote");
@@ -87,12 +87,12 @@ public abstract class NewShareTests(AHost host)
                 "confirm"
             )
             .JsonAsync();
-        var told = counted.Text("explanation");
+        var explanation = counted.Text("explanation");
         return (
             counted.Text("outcome"),
-            told.Contains("15/20", StringComparison.Ordinal) ? "15/20"
-            : told.Contains("14/20", StringComparison.Ordinal) ? "14/20"
-            : told
+            explanation.Contains("15/20", StringComparison.Ordinal) ? "15/20"
+            : explanation.Contains("14/20", StringComparison.Ordinal) ? "14/20"
+            : explanation
         );
     }
 

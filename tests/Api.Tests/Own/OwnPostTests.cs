@@ -5,11 +5,11 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Own;
 
-/// <summary>Posts and competence as an administrator keeps them: by forms, at once wherever they are chosen, from a day on.</summary>
+/// <summary>An administrator changes posts and competence through forms, with effect from a date.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class OwnPostTests(AHost host)
 {
-    private static object Entered(object? typed, string from = "2026-01-05") =>
+    private static object OverrideOf(object? typed, string from = "2026-01-05") =>
         new
         {
             from,
@@ -18,13 +18,13 @@ public sealed class OwnPostTests(AHost host)
         };
 
     [Fact]
-    public async Task A_post_that_an_office_adds_by_a_form_is_offered_drawn_given_and_held()
+    public async Task A_new_post_appears_in_the_designer_and_can_be_given_only_at_its_own_level()
     {
         var administrator = await host.AdministratorAsync();
         var post = await administrator
             .PostAsJsonAsync(
                 "/api/rules/post",
-                Entered(
+                OverrideOf(
                     new
                     {
                         vi = "Phó trưởng ban tuyên giáo",
@@ -56,21 +56,21 @@ public sealed class OwnPostTests(AHost host)
         var person = (await (await host.AsAsync(officer.Text("userName"))).GetAsync("/api/me").JsonAsync())
             .GetProperty("person")
             .GetInt32();
-        var at = officer.GetProperty("organisation").GetProperty("id").GetInt32();
+        var committee = officer.GetProperty("organisation").GetProperty("id").GetInt32();
         await administrator
             .PostAsJsonAsync(
                 $"/api/users/{person}/posts",
                 new
                 {
                     role = id,
-                    organisation = at,
+                    organisation = committee,
                     from = "2026-01-05",
                 }
             )
             .JsonAsync();
-        var held = (await administrator.GetAsync($"/api/organisations/{at}").JsonAsync())
+        var held = (await administrator.GetAsync($"/api/organisations/{committee}").JsonAsync())
             .Items("posts")
-            .Single(one => one.Text("role") == id);
+            .Single(row => row.Text("role") == id);
         (held.Text("name"), held.Text("holder")).ShouldBe(("Phó trưởng ban tuyên giáo", officer.Text("name")));
 
         // there is no such post in a cell
@@ -88,7 +88,7 @@ public sealed class OwnPostTests(AHost host)
     }
 
     [Fact]
-    public async Task A_post_gets_no_right_that_its_form_does_not_offer()
+    public async Task An_imported_post_cannot_have_a_permission_that_the_form_does_not_offer()
     {
         var administrator = await host.AdministratorAsync();
         var content = new
@@ -132,7 +132,7 @@ public sealed class OwnPostTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_would_decide_is_seen_for_each_open_case_before_the_competence_changes()
+    public async Task The_preview_of_a_competence_change_shows_the_new_decider_of_each_open_case()
     {
         var administrator = await host.AdministratorAsync();
         var opened = await host.OpenAdmissionAsync();
@@ -145,12 +145,12 @@ public sealed class OwnPostTests(AHost host)
         foreach (var body in row!["bodies"]!.AsArray().Where(body => (string?)body!["body"] == "standing-committee"))
             (body!["body"], body["rule"]) = ("full-committee", "vote.full-committee");
         var preview = await administrator
-            .PostAsJsonAsync("/api/rules/competence/admission/preview", Entered(form, "2026-01-12"))
+            .PostAsJsonAsync("/api/rules/competence/admission/preview", OverrideOf(form, "2026-01-12"))
             .JsonAsync();
         preview.Text("until").ShouldBe("2026-07-25", "the law changes then, as it is known to");
         preview
             .Items("cases")
-            .Single(one => one.Text("number") == opened.Text("number"))
+            .Single(row => row.Text("number") == opened.Text("number"))
             .Text("change")
             .ShouldMatch("^Ban chấp hành .+ quyết định, thay vì ban thường vụ .+$");
     }

@@ -31,7 +31,7 @@ public abstract class OwnRecordKindTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_its_readers_know_a_plan_and_a_sanction_ends_an_entry_without_a_word()
+    public async Task Only_its_readers_see_a_plan_and_a_sanction_silently_ends_an_entry()
     {
         var member = await MemberAsync(2);
         await WriteAsync(
@@ -77,7 +77,7 @@ public abstract class OwnRecordKindTests(AHost host)
     }
 
     [Fact]
-    public async Task Another_reader_of_a_restricted_kind_needs_a_second_person()
+    public async Task Adding_a_reader_to_a_restricted_kind_needs_a_second_person()
     {
         var administrator = await AdministratorAsync();
         var widened = await administrator.AskedAsync(
@@ -139,7 +139,7 @@ public abstract class OwnRecordKindTests(AHost host)
     private async Task WriteAsync(string kind, int member, JsonObject values)
     {
         var id = $"{kind}-{member}";
-        var drawing = $$"""
+        var workflow = $$"""
             { "id": "{{id}}-1", "definitionId": "{{id}}", "name": "Ghi sổ {{id}}", "version": 1,
               "customProperties": { "procedure": { "prefix": "GS", "subject": "member", "class": "B",
                 "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
@@ -153,7 +153,7 @@ public abstract class OwnRecordKindTests(AHost host)
                   { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "write", "port": "In" } },
                   { "source": { "activity": "write", "port": "Done" }, "target": { "activity": "end", "port": "In" } } ] } }
             """;
-        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(drawing, publish: true);
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(workflow, publish: true);
         var opening = new
         {
             procedure = id,

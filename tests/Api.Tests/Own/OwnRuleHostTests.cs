@@ -15,8 +15,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Own;
 
 /// <summary>
-/// An office enters a rule of its own: seen before it is made, in force on every host, carried into the running deadlines. A ceremony whose decision was received on
-/// 5-1-2026 is due on 13-2-2026, thirty working days later; of twenty it is due on 30-1-2026.
+/// An office overrides a rule. If a decision was received on 5-1-2026, the ceremony is due on 13-2-2026 (thirty working
+/// days). With twenty days it is due on 30-1-2026.
 /// </summary>
 public abstract class OwnRuleHostTests
 {
@@ -40,7 +40,7 @@ public abstract class OwnRuleHostTests
         );
     }
 
-    /// <summary>What somebody sends who opens the form of a rule, changes a field and gives the document.</summary>
+    /// <summary>The request to change one field of a rule, with a legal basis.</summary>
     private protected static OverrideRequest Changed(
         TimersHost host,
         string rule,
@@ -74,19 +74,19 @@ public abstract class OwnRuleHostTests
     }
 
     private protected static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
-        (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
+        (await host.StateAsync(@case.Id)).Deadlines.Values.Single(deadline => deadline.Of == "ceremony").Due;
 
     [Fact]
-    public async Task A_new_length_is_seen_before_it_is_entered_and_moves_the_deadlines_that_it_reaches()
+    public async Task A_new_duration_is_previewed_and_then_moves_the_affected_deadlines()
     {
         await using var host = await StartAsync();
         var @case = await host.ReceivedAsync(ReceivedOn);
         var secret = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
         var request = Changed(host, Hold, "amount", 20, "2026-01-05");
-        var keeper = As(host, Roles.ProvincialOrganisationHead);
+        var editor = As(host, Roles.ProvincialOrganisationHead);
 
         var (preview, refused) = await host.Get<OverridePreviews>()
-            .OfAsync(keeper, "rule", Hold, "", request, Language.Vietnamese);
+            .OfAsync(editor, "rule", Hold, "", request, Language.Vietnamese);
         refused.ShouldBeNull();
         preview!.After.ShouldBe(
             "Lễ kết nạp trong 20 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026)"
@@ -99,7 +99,7 @@ public abstract class OwnRuleHostTests
         (preview.Cases[0].Case, preview.Cases[0].Step).ShouldBe((@case.Id.ToString(), "Lễ kết nạp"));
         (await DueAsync(host, @case)).ShouldBe(Due, "a preview writes nothing");
 
-        (await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", request)).Refusal.ShouldBeNull();
+        (await host.Get<OverrideCommands>().EnterAsync(editor, "rule", Hold, "", request)).Refusal.ShouldBeNull();
         await host.Get<Recounts>().RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Earlier);
         (await DueAsync(host, secret)).ShouldBe(Earlier);
@@ -108,17 +108,17 @@ public abstract class OwnRuleHostTests
     }
 
     [Fact]
-    public async Task Who_does_not_keep_the_rules_and_who_has_not_seen_the_last_entry_is_refused()
+    public async Task An_override_is_refused_without_permission_when_stale_or_without_a_basis_and_a_reason()
     {
         await using var host = await StartAsync();
-        var acts = host.Get<OverrideCommands>();
+        var commands = host.Get<OverrideCommands>();
         var request = Changed(host, Hold, "amount", 20, "2026-02-01") with { Seen = 0 };
         (
-            await acts.EnterAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), "rule", Hold, "", request)
+            await commands.EnterAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), "rule", Hold, "", request)
         ).Refusal!.Code.ShouldBe("not-allowed");
-        (await acts.EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", request)).Refusal.ShouldBeNull();
+        (await commands.EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", request)).Refusal.ShouldBeNull();
         (
-            await acts.EnterAsync(
+            await commands.EnterAsync(
                 As(host, Roles.Administrator),
                 "rule",
                 Hold,
@@ -129,8 +129,8 @@ public abstract class OwnRuleHostTests
                 }
             )
         ).Refusal!.Code.ShouldBe("changed-meanwhile");
-        var bare = (
-            await acts.EnterAsync(
+        var withoutBasis = (
+            await commands.EnterAsync(
                 As(host, Roles.Administrator),
                 "rule",
                 Hold,
@@ -141,31 +141,31 @@ public abstract class OwnRuleHostTests
                 }
             )
         ).Refusal!;
-        bare.Errors.Keys.ShouldBe(["basis.number", "reason"]);
+        withoutBasis.Errors.Keys.ShouldBe(["basis.number", "reason"]);
     }
 
     [Fact]
-    public async Task What_one_installation_exports_another_takes_and_goes_back_to_the_shipped_one_from_a_day()
+    public async Task An_exported_override_is_imported_elsewhere_and_can_be_reset_from_a_date()
     {
         await using var host = await StartAsync();
-        var keeper = As(host, Roles.Administrator);
+        var editor = As(host, Roles.Administrator);
         await host.Get<OverrideCommands>()
-            .EnterAsync(keeper, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
+            .EnterAsync(editor, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
         var file = OwnFile.Write(host.Get<ReferenceDataCache>().Current.Overrides, "Tỉnh ủy", host.Clock.Today);
 
         await using var commune = await StartAsync();
         var exchange = commune.Get<OverrideExchange>();
-        (await exchange.PreviewAsync(keeper, "quy-dinh.json", file, Language.Vietnamese))
+        (await exchange.PreviewAsync(editor, "quy-dinh.json", file, Language.Vietnamese))
             .Lines!.ShouldHaveSingleItem()
             .Known.ShouldBeFalse();
-        (await exchange.ImportAsync(keeper, "quy-dinh.json", file, null, null)).ShouldBe((1, null));
+        (await exchange.ImportAsync(editor, "quy-dinh.json", file, null, null)).ShouldBe((1, null));
         commune.Get<ReferenceDataCache>().Current.Rules.At(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
 
         (
             await commune
                 .Get<OverrideCommands>()
                 .EnterAsync(
-                    keeper,
+                    editor,
                     "rule",
                     Hold,
                     "",
@@ -215,25 +215,25 @@ public sealed class PostgresOwnRuleHostTests(PostgresServer server) : OwnRuleHos
         await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync());
 
     [Fact]
-    public async Task Every_host_counts_by_it_from_the_next_step_on_and_the_protocol_says_who_entered_it()
+    public async Task Another_host_sees_an_override_and_its_author()
     {
         var database = await server.NewDatabaseAsync();
         await using var host = await TimersHost.StartAsync(postgres: database);
         await using var other = await TimersHost.StartAsync(postgres: database, join: true);
-        var keeper = As(host, Roles.Administrator);
+        var editor = As(host, Roles.Administrator);
         var request = Changed(host, "vote.cell.admit", "part", 3, "2026-02-01");
         request = request with { Typed = With(request.Typed!.Value, "whole", 4) };
         (
-            await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", "vote.cell.admit", "", request)
+            await host.Get<OverrideCommands>().EnterAsync(editor, "rule", "vote.cell.admit", "", request)
         ).Refusal.ShouldBeNull();
 
         var rules = (await other.Get<ReferenceDataCache>().RefreshAsync()).Rules;
         rules.At("vote.cell.admit", new(2026, 1, 31)).Threshold.Threshold.Vi.ShouldBe("ít nhất 2/3");
         rules.At("vote.cell.admit", new(2026, 2, 1)).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
-        var thing = (
-            await other.Get<OverrideQueries>().FindAsync(keeper, "rule", "vote.cell.admit", Language.Vietnamese)
+        var rule = (
+            await other.Get<OverrideQueries>().FindAsync(editor, "rule", "vote.cell.admit", Language.Vietnamese)
         )!;
-        thing.Stretches[0].Entry!.By.ShouldBe(keeper.Name);
-        thing.Stretches[0].Basis.ShouldBe("Quy định, Ban Chấp hành Trung ương: điểm 5, 300-QĐ/TW, 2-1-2026");
+        rule.Stretches[0].Entry!.By.ShouldBe(editor.Name);
+        rule.Stretches[0].Basis.ShouldBe("Quy định, Ban Chấp hành Trung ương: điểm 5, 300-QĐ/TW, 2-1-2026");
     }
 }

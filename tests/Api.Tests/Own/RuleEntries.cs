@@ -4,18 +4,18 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Own;
 
-/// <summary>What somebody who keeps the rules does over the API: opens the form of a thing as it holds on a day, changes some fields, and gives the document.</summary>
+/// <summary>Overrides a rule, a template or a post through the API.</summary>
 internal static class RuleEntries
 {
-    /// <summary>What the form would send, changed.</summary>
+    /// <summary>Builds the request from the current form, with some fields changed. Nothing is saved.</summary>
     public static async Task<JsonObject> AskedAsync(
-        this HttpClient keeper,
-        string thing,
+        this HttpClient client,
+        string path,
         string from,
         params (string Field, JsonNode? Value)[] changes
     )
     {
-        var form = await keeper.GetAsync($"/api/rules/{thing}/form?from={from}").JsonAsync();
+        var form = await client.GetAsync($"/api/rules/{path}/form?from={from}").JsonAsync();
         var typed = JsonNode.Parse(form.GetProperty("filled").GetRawText())!.AsObject();
         foreach (var (field, value) in changes)
             typed[field] = value?.DeepClone();
@@ -36,9 +36,9 @@ internal static class RuleEntries
         };
     }
 
-    public static Task<JsonElement> PreviewedAsync(this HttpClient keeper, string thing, JsonObject asked) =>
-        keeper.PostAsJsonAsync($"/api/rules/{thing}/preview", asked).JsonAsync();
+    public static Task<JsonElement> PreviewedAsync(this HttpClient client, string path, JsonObject request) =>
+        client.PostAsJsonAsync($"/api/rules/{path}/preview", request).JsonAsync();
 
-    public static Task<JsonElement> EnteredAsync(this HttpClient keeper, string thing, JsonObject asked) =>
-        keeper.PostAsJsonAsync($"/api/rules/{thing}", asked).JsonAsync();
+    public static Task<JsonElement> EnteredAsync(this HttpClient client, string path, JsonObject request) =>
+        client.PostAsJsonAsync($"/api/rules/{path}", request).JsonAsync();
 }

@@ -13,12 +13,12 @@ public sealed class RuleReviewTests(AHost host)
     private const string InForce = "294-QĐ/TW, 26-5-2025";
 
     [Fact]
-    public async Task A_confirmed_value_keeps_its_content_and_rests_on_the_text_in_force_from_its_first_day()
+    public async Task A_confirmed_value_keeps_its_content_and_cites_the_regulation_in_force_from_its_first_day()
     {
-        var keeper = await host.AdministratorAsync();
-        var before = await RuleAsync(keeper, "admission.decide");
+        var administrator = await host.AdministratorAsync();
+        var before = await RuleAsync(administrator, "admission.decide");
         before.GetProperty("item").Text("replacedBy").ShouldBe(InForce);
-        (await ListedAsync(keeper)).ShouldContain("admission.decide");
+        (await ListedAsync(administrator)).ShouldContain("admission.decide");
         var request = new
         {
             values = new[]
@@ -32,19 +32,19 @@ public sealed class RuleReviewTests(AHost host)
             },
         };
 
-        var first = await keeper.PostAsJsonAsync(Reviews, request).JsonAsync();
-        var repeated = await keeper.PostAsJsonAsync(Reviews, request).JsonAsync();
+        var first = await administrator.PostAsJsonAsync(Reviews, request).JsonAsync();
+        var repeated = await administrator.PostAsJsonAsync(Reviews, request).JsonAsync();
 
         first.GetProperty("confirmed").GetInt32().ShouldBe(1);
         repeated.GetProperty("confirmed").GetInt32().ShouldBe(0);
-        (await ListedAsync(keeper)).ShouldNotContain("admission.decide");
-        var after = await RuleAsync(keeper, "admission.decide");
+        (await ListedAsync(administrator)).ShouldNotContain("admission.decide");
+        var after = await RuleAsync(administrator, "admission.decide");
         after.GetProperty("item").GetProperty("replacedBy").GetString().ShouldBeNull();
-        var held = after.Items("stretches")[0];
-        (held.Text("from"), held.Text("state")).ShouldBe(("2025-07-01", "confirmed"));
-        held.Text("basis").ShouldEndWith($"điểm 4.3, {InForce}");
+        var period = after.Items("stretches")[0];
+        (period.Text("from"), period.Text("state")).ShouldBe(("2025-07-01", "confirmed"));
+        period.Text("basis").ShouldEndWith($"điểm 4.3, {InForce}");
         var contentBefore = before.Items("stretches")[0].GetProperty("content");
-        JsonElement.DeepEquals(held.GetProperty("content"), contentBefore).ShouldBeTrue();
+        JsonElement.DeepEquals(period.GetProperty("content"), contentBefore).ShouldBeTrue();
     }
 
     [Fact]
@@ -71,11 +71,11 @@ public sealed class RuleReviewTests(AHost host)
     [Fact]
     public async Task One_unknown_value_refuses_the_whole_request_and_a_cell_secretary_confirms_nothing()
     {
-        var keeper = await host.AdministratorAsync();
+        var administrator = await host.AdministratorAsync();
         var secretary = await host.AsAsync(host.Secretary);
         var known = new { kind = "rule", key = "temporary.max-study" };
 
-        var withUnknown = await keeper.PostAsJsonAsync(
+        var withUnknown = await administrator.PostAsJsonAsync(
             Reviews,
             new { values = new[] { known, known with { key = "none" } } }
         );
@@ -83,7 +83,7 @@ public sealed class RuleReviewTests(AHost host)
 
         withUnknown.StatusCode.ShouldBe(HttpStatusCode.NotFound);
         bySecretary.StatusCode.ShouldBe(HttpStatusCode.Forbidden);
-        (await ListedAsync(keeper)).ShouldContain(known.key);
+        (await ListedAsync(administrator)).ShouldContain(known.key);
     }
 
     private static string Text(string html) => WebUtility.HtmlDecode(html);
@@ -91,9 +91,9 @@ public sealed class RuleReviewTests(AHost host)
     private static Task<JsonElement> RuleAsync(HttpClient client, string id) =>
         client.GetAsync($"/api/rules/rule/{id}").JsonAsync();
 
-    private static async Task<string[]> ListedAsync(HttpClient keeper)
+    private static async Task<string[]> ListedAsync(HttpClient administrator)
     {
-        var texts = await keeper.GetAsync(Reviews).JsonAsync();
+        var texts = await administrator.GetAsync(Reviews).JsonAsync();
         return [.. texts.EnumerateArray().SelectMany(text => text.Items("values")).Select(value => value.Text("key"))];
     }
 }

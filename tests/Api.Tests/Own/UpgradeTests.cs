@@ -7,7 +7,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Own;
 
 /// <summary>
-/// A new release comes over an office that keeps values, templates and posts of its own. The release changes some of the same things, and others that the office never touched.
+/// An office with overrides is upgraded. The release changes some of the overridden values, and some others.
 /// </summary>
 public sealed class UpgradeTests : IAsyncDisposable
 {
@@ -44,26 +44,26 @@ public sealed class UpgradeTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Nothing_of_the_office_is_lost_and_one_list_says_what_both_have_changed()
+    public async Task An_upgrade_keeps_all_overrides_and_lists_those_whose_shipped_value_has_changed()
     {
-        var keeper = await StartAsync();
-        await keeper.EnteredAsync(
+        var administrator = await StartAsync();
+        await administrator.EnteredAsync(
             "rule/vote.cell.admit",
-            await keeper.AskedAsync("rule/vote.cell.admit", "2026-02-01", ("part", 3), ("whole", 4))
+            await administrator.AskedAsync("rule/vote.cell.admit", "2026-02-01", ("part", 3), ("whole", 4))
         );
-        await keeper.EnteredAsync(
+        await administrator.EnteredAsync(
             "rule/ceremony.hold",
-            await keeper.AskedAsync("rule/ceremony.hold", "2026-02-01", ("amount", 20))
+            await administrator.AskedAsync("rule/ceremony.hold", "2026-02-01", ("amount", 20))
         );
         foreach (var template in new[] { "cell-resolution", "vote-minutes" })
-            await keeper
-                .PostAsJsonAsync($"/api/rules/template/{template}", await OwnTextAsync(keeper, template))
+            await administrator
+                .PostAsJsonAsync($"/api/rules/template/{template}", await OwnTextAsync(administrator, template))
                 .DoneAsync(office!);
-        await keeper.EnteredAsync(
+        await administrator.EnteredAsync(
             "post/clerk",
-            await keeper.AskedAsync("post/clerk", "2026-02-01", ("vi", "Văn thư, lưu trữ"))
+            await administrator.AskedAsync("post/clerk", "2026-02-01", ("vi", "Văn thư, lưu trữ"))
         );
-        (await ChangedAsync(keeper)).ShouldBeEmpty();
+        (await ChangedAsync(administrator)).ShouldBeEmpty();
 
         // the release: the same vote, template and post say something else, and a quorum that the office never touched
         Replace("rules/votes.json", rules =>
@@ -75,8 +75,8 @@ public sealed class UpgradeTests : IAsyncDisposable
         File.AppendAllText(Path.Combine(Files, "templates", "cell-resolution.html"), "<p>Mẫu ban hành năm 2026.</p>\n");
         // a new English name alone needs no review
         Replace("templates/names.json", names => names["vote-minutes"]!["en"] = "Voting record");
-        keeper = await StartAsync();
-        // posts come inside the program: that the release before had another name for this one is in what the entry remembers
+        administrator = await StartAsync();
+        // posts are compiled in, so the test changes the shipped name that the override has stored
         await office!
             .Factory.Services.GetRequiredService<IStore>()
             .WriteAsync([
@@ -84,22 +84,26 @@ public sealed class UpgradeTests : IAsyncDisposable
                     """update own_entries set over_shipped = replace(over_shipped, '"vi":"', '"vi":"Cán bộ ') where kind = 'post'"""
                 ).With(),
             ]);
-        keeper = await StartAsync();
+        administrator = await StartAsync();
 
-        (await HoldsAsync(keeper, "rule/vote.cell.admit", "2026-02-01")).ShouldContain("3/4");
-        (await HoldsAsync(keeper, "rule/ceremony.hold", "2026-02-01")).ShouldContain("20 ngày làm việc");
-        (await HoldsAsync(keeper, "template/cell-resolution", "2026-02-01")).ShouldContain("Theo mẫu của đơn vị");
-        (await HoldsAsync(keeper, "template/vote-minutes", "2026-02-01")).ShouldContain("Theo mẫu của đơn vị");
-        (await HoldsAsync(keeper, "post/clerk", "2026-02-01")).ShouldContain("Văn thư, lưu trữ");
-        (await HoldsAsync(keeper, "rule/quorum.cell", "2026-02-01")).ShouldBe(
+        (await WordingOnAsync(administrator, "rule/vote.cell.admit", "2026-02-01")).ShouldContain("3/4");
+        (await WordingOnAsync(administrator, "rule/ceremony.hold", "2026-02-01")).ShouldContain("20 ngày làm việc");
+        (await WordingOnAsync(administrator, "template/cell-resolution", "2026-02-01")).ShouldContain(
+            "Theo mẫu của đơn vị"
+        );
+        (await WordingOnAsync(administrator, "template/vote-minutes", "2026-02-01")).ShouldContain(
+            "Theo mẫu của đơn vị"
+        );
+        (await WordingOnAsync(administrator, "post/clerk", "2026-02-01")).ShouldContain("Văn thư, lưu trữ");
+        (await WordingOnAsync(administrator, "rule/quorum.cell", "2026-02-01")).ShouldBe(
             "Chi bộ họp khi có ít nhất 2/3 số được tính"
         );
 
-        var changed = await ChangedAsync(keeper);
+        var changed = await ChangedAsync(administrator);
         changed
-            .Select(one => $"{one.Text("kind")}/{one.Text("key")}")
+            .Select(change => $"{change.Text("kind")}/{change.Text("key")}")
             .ShouldBe(["rule/vote.cell.admit", "post/clerk", "template/cell-resolution"], ignoreOrder: true);
-        var vote = changed.Single(one => one.Text("key") == "vote.cell.admit");
+        var vote = changed.Single(change => change.Text("key") == "vote.cell.admit");
         (
             vote.GetProperty("own").Text("words"),
             vote.Items("before").Single().Text("words"),
@@ -112,34 +116,34 @@ public sealed class UpgradeTests : IAsyncDisposable
             )
         );
 
-        // looked at, and kept: it is asked once
+        // an override that is reviewed and kept leaves the list
         (
-            await keeper.PostAsync(
+            await administrator.PostAsync(
                 $"/api/rules/rule/vote.cell.admit/keep?entry={vote.GetProperty("entry").GetInt32()}",
                 null
             )
         ).EnsureSuccessStatusCode();
-        (await ChangedAsync(keeper))
-            .Select(one => one.Text("key"))
+        (await ChangedAsync(administrator))
+            .Select(change => change.Text("key"))
             .ShouldBe(["clerk", "cell-resolution"], ignoreOrder: true);
-        (await HoldsAsync(keeper, "rule/vote.cell.admit", "2026-02-01")).ShouldContain("3/4");
+        (await WordingOnAsync(administrator, "rule/vote.cell.admit", "2026-02-01")).ShouldContain("3/4");
     }
 
-    private static async Task<JsonObject> OwnTextAsync(HttpClient keeper, string template)
+    private static async Task<JsonObject> OwnTextAsync(HttpClient administrator, string template)
     {
-        var asked = await keeper.AskedAsync($"template/{template}", "2026-02-01");
-        asked["typed"]!["html"] = $"<p>Theo mẫu của đơn vị.</p>\n{asked["typed"]!["html"]}";
-        return asked;
+        var request = await administrator.AskedAsync($"template/{template}", "2026-02-01");
+        request["typed"]!["html"] = $"<p>Theo mẫu của đơn vị.</p>\n{request["typed"]!["html"]}";
+        return request;
     }
 
-    private static async Task<JsonElement[]> ChangedAsync(HttpClient keeper) =>
-        [.. (await keeper.GetAsync("/api/rules/changed").JsonAsync()).EnumerateArray()];
+    private static async Task<JsonElement[]> ChangedAsync(HttpClient administrator) =>
+        [.. (await administrator.GetAsync("/api/rules/changed").JsonAsync()).EnumerateArray()];
 
-    /// <summary>What a thing says on a day.</summary>
-    private static async Task<string> HoldsAsync(HttpClient keeper, string thing, string day) =>
-        (await keeper.GetAsync($"/api/rules/{thing}").JsonAsync())
+    /// <summary>The wording of a rule, a template or a post on a date.</summary>
+    private static async Task<string> WordingOnAsync(HttpClient administrator, string rulePath, string day) =>
+        (await administrator.GetAsync($"/api/rules/{rulePath}").JsonAsync())
             .Items("stretches")
-            .First(one => string.CompareOrdinal(one.GetProperty("from").GetString() ?? "", day) <= 0)
+            .First(period => string.CompareOrdinal(period.GetProperty("from").GetString() ?? "", day) <= 0)
             .Text("words");
 
     private static JsonObject Rule(JsonObject file, string id) =>

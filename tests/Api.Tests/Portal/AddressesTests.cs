@@ -14,18 +14,18 @@ public sealed class AddressesTests
     [InlineData("/a\r\nSet-Cookie: x", "/work")]
     [InlineData("javascript:alert(1)", "/work")]
     [InlineData(null, "/work")]
-    public void Nobody_is_sent_to_another_host_after_signing_in(string? asked, string led) =>
-        Addresses.Local(asked).ShouldBe(led);
+    public void Nobody_is_sent_to_another_host_after_signing_in(string? requested, string expected) =>
+        Addresses.Local(requested).ShouldBe(expected);
 
     [Fact]
-    public void Words_searched_for_travel_sealed_and_only_this_host_opens_them()
+    public void Search_terms_are_encrypted_and_only_this_host_can_decrypt_them()
     {
-        var words = new SearchProtector(new EphemeralDataProtectionProvider());
-        var seal = words.Seal("  Nguyễn Văn Mẫu ")!;
+        var protector = new SearchProtector(new EphemeralDataProtectionProvider());
+        var seal = protector.Seal("  Nguyễn Văn Mẫu ")!;
         seal.ShouldNotContain("Nguy", Case.Sensitive);
-        words.Open(seal).ShouldBe("Nguyễn Văn Mẫu");
-        words.Open(seal[..^2]).ShouldBeNull();
+        protector.Open(seal).ShouldBe("Nguyễn Văn Mẫu");
+        protector.Open(seal[..^2]).ShouldBeNull();
         new SearchProtector(new EphemeralDataProtectionProvider()).Open(seal).ShouldBeNull();
-        words.Seal("   ").ShouldBeNull();
+        protector.Seal("   ").ShouldBeNull();
     }
 }

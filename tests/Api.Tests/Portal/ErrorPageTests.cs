@@ -9,15 +9,15 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Portal;
 
-/// <summary>While it is developed the program answers some mistakes in words of the framework.</summary>
-public sealed class ADeliveredHost : AHost
+/// <summary>A host in production mode. In development the framework shows its own error pages.</summary>
+public sealed class ProductionHost : AHost
 {
     protected override IReadOnlyDictionary<string, string?> Settings =>
         new Dictionary<string, string?> { ["environment"] = "Production" };
 }
 
-/// <summary>Whatever goes wrong is answered by a page of ours: what happened, what to do, and with what was typed.</summary>
-public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<ADeliveredHost>
+/// <summary>An error page says what happened and what to do, and keeps what was typed.</summary>
+public sealed partial class ErrorPageTests(ProductionHost host) : IClassFixture<ProductionHost>
 {
     /// <summary>Every page with a filter that is no text, and a word where its number belongs.</summary>
     public static TheoryData<string> WordsForNumbers =>
@@ -29,11 +29,11 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
             where
                 filter is not null
                 && (Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType) is { IsValueType: true }
-            select $"{Place().Replace(route.Template, Filled)}?{(filter.Name ?? property.Name).ToLowerInvariant()}=abc",
+            select $"{RouteParameter().Replace(route.Template, SampleValue)}?{(filter.Name ?? property.Name).ToLowerInvariant()}=abc",
         ];
 
     [Theory, MemberData(nameof(WordsForNumbers))]
-    public async Task A_filter_that_is_no_number_is_answered_by_a_page_that_leads_on(string address)
+    public async Task A_malformed_filter_shows_an_error_page_with_a_link_back(string address)
     {
         using var answer = await (
             await PortalSession.SignInAsync(host, host.UserWith("administrator"))
@@ -45,7 +45,7 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
     }
 
     [Fact]
-    public async Task A_form_that_the_page_does_not_know_is_answered_in_words()
+    public async Task An_unknown_form_shows_that_the_page_is_out_of_date()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         using var answer = await browser.PostAsync(
@@ -61,7 +61,7 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
     }
 
     [Fact, Trait("needs", "postgres")]
-    public async Task While_the_database_is_away_a_page_says_so_and_sends_again_what_was_typed()
+    public async Task During_a_database_outage_the_error_page_keeps_the_input_and_can_resend_it()
     {
         await using var server = new PostgresServer();
         await using var office = new APostgresHost(server);
@@ -69,12 +69,12 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
         var item = "/work-items/" + ACase.FirstItem(await office.OpenAdmissionAsync());
         var browser = await PortalSession.SignInAsync(office, office.Secretary);
         var form = await browser.GetAsync(item);
-        var seen = "";
-        var kept = "";
+        var pageAfterGet = "";
+        var pageAfterPost = "";
         await server.WhileStoppedAsync(async () =>
         {
-            seen = await AwayAsync(browser.Client.GetAsync(item));
-            kept = await AwayAsync(
+            pageAfterGet = await OutagePageAsync(browser.Client.GetAsync(item));
+            pageAfterPost = await OutagePageAsync(
                 browser.PostAsync(
                     item,
                     form,
@@ -85,12 +85,12 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
                 )
             );
         });
-        seen.ShouldContain($"href=\"{item}\"");
-        kept.ShouldContain("Nội dung đã nhập được giữ ở trang này");
+        pageAfterGet.ShouldContain($"href=\"{item}\"");
+        pageAfterPost.ShouldContain("Nội dung đã nhập được giữ ở trang này");
 
         // "Gửi lại" sends all of it
         var typed = Hidden()
-            .Matches(kept)
+            .Matches(pageAfterPost)
             .Select(match =>
                 (
                     Name: WebUtility.HtmlDecode(match.Groups[1].Value),
@@ -98,25 +98,25 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
                 )
             )
             .Where(pair => pair.Name is not ("_handler" or "__RequestVerificationToken"));
-        using var sent = await browser.PostAsync(item, kept, "step", [.. typed]);
+        using var sent = await browser.PostAsync(item, pageAfterPost, "step", [.. typed]);
         sent.StatusCode.ShouldBe(HttpStatusCode.Found);
         WebUtility.HtmlDecode(await browser.GetAsync(item)).ShouldContain("Thôn \"Bình An\"");
     }
 
-    private static async Task<string> AwayAsync(Task<HttpResponseMessage> asked)
+    private static async Task<string> OutagePageAsync(Task<HttpResponseMessage> request)
     {
-        using var answer = await asked;
+        using var answer = await request;
         answer.StatusCode.ShouldBe(HttpStatusCode.ServiceUnavailable);
         var page = await answer.Content.ReadAsStringAsync();
         WebUtility.HtmlDecode(page).ShouldContain("Hệ thống tạm thời chưa dùng được");
         return page;
     }
 
-    private static string Filled(Match place) =>
-        place.Value.Contains(":guid", StringComparison.Ordinal) ? Guid.Empty.ToString() : "1";
+    private static string SampleValue(Match parameter) =>
+        parameter.Value.Contains(":guid", StringComparison.Ordinal) ? Guid.Empty.ToString() : "1";
 
     [GeneratedRegex("\\{[^}]+\\}")]
-    private static partial Regex Place();
+    private static partial Regex RouteParameter();
 
     [GeneratedRegex("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"")]
     private static partial Regex Hidden();

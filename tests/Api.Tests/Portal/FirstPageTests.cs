@@ -101,7 +101,7 @@ public sealed class FirstPageTests(AHost host)
     }
 
     [Fact]
-    public async Task My_cell_puts_first_who_missed_a_meeting_and_tells_of_no_restricted_case()
+    public async Task My_cell_lists_absentees_first_and_shows_no_restricted_case()
     {
         const int Cell = 21;
         var members = await host.PlainMembersAsync(Cell);
@@ -118,7 +118,7 @@ public sealed class FirstPageTests(AHost host)
     }
 
     [Fact]
-    public async Task The_inbox_shows_and_counts_the_queue_with_his_own_work()
+    public async Task The_inbox_shows_and_counts_queued_tasks_together_with_assigned_ones()
     {
         const int Cell = 22;
         var user = SecretaryOf(Cell);

@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Portal;
 public sealed partial class GuideTests(AHost host)
 {
     [Fact]
-    public void Every_name_that_the_guide_quotes_begins_a_text_of_a_page_or_a_drawing()
+    public void Every_name_that_the_guide_quotes_begins_a_text_of_a_page_or_a_workflow()
     {
         string[] files =
         [

@@ -9,7 +9,7 @@ namespace Procedures.Api.Tests.Portal;
 public sealed class NamesInRowsTests(AHost host)
 {
     [Fact]
-    public async Task Whoever_was_looked_up_for_a_row_stands_there_by_name_and_nobody_else_is_told()
+    public async Task A_row_shows_the_name_of_a_chosen_member_only_within_the_users_own_area()
     {
         const int Cell = 5,
             Near = 19,

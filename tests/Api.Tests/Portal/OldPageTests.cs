@@ -108,7 +108,7 @@ public sealed class OldPageTests(AHost host)
     private Task<long> HeldAsync() => host.CountAsync("select count(*) from papers where state = 'held'");
 
     [Fact]
-    public async Task A_sign_in_page_left_open_leads_on_after_another_tab_has_signed_in()
+    public async Task A_sign_in_page_left_open_redirects_after_another_tab_has_signed_in()
     {
         var browser = await PortalSession.OpenAsync(host, "/sign-in?to=%2Fcases");
         var old = browser.Page;
@@ -131,13 +131,13 @@ public sealed class OldPageTests(AHost host)
     public async Task Two_tabs_that_open_the_sign_in_page_at_once_both_sign_in()
     {
         // each got the page without knowing of the other, and one form's cookie has replaced the other's
-        PortalSession one = await PortalSession.OpenAsync(host, "/sign-in"),
-            two = await PortalSession.OpenAsync(host, "/sign-in?to=%2Fcases");
-        two.Client.DefaultRequestHeaders.Add("Origin", "http://localhost");
+        PortalSession firstTab = await PortalSession.OpenAsync(host, "/sign-in"),
+            otherTab = await PortalSession.OpenAsync(host, "/sign-in?to=%2Fcases");
+        otherTab.Client.DefaultRequestHeaders.Add("Origin", "http://localhost");
         (
-            await two.PostAsync(
+            await otherTab.PostAsync(
                 "/sign-in?to=%2Fcases",
-                one.Page,
+                firstTab.Page,
                 "sign-in",
                 ("userName", host.Secretary),
                 ("password", "demo")
@@ -145,15 +145,23 @@ public sealed class OldPageTests(AHost host)
         )
             .Headers.Location!.ToString()
             .ShouldEndWith("/cases");
-        two.Client.DefaultRequestHeaders.Remove("Origin");
-        two.Client.DefaultRequestHeaders.Add("Origin", "http://elsewhere.example");
-        (await two.PostAsync("/sign-in", one.Page, "sign-in", ("userName", host.Secretary), ("password", "demo")))
+        otherTab.Client.DefaultRequestHeaders.Remove("Origin");
+        otherTab.Client.DefaultRequestHeaders.Add("Origin", "http://elsewhere.example");
+        (
+            await otherTab.PostAsync(
+                "/sign-in",
+                firstTab.Page,
+                "sign-in",
+                ("userName", host.Secretary),
+                ("password", "demo")
+            )
+        )
             .Headers.Location!.ToString()
             .ShouldEndWith("/sign-in?old=1");
     }
 
     [Fact]
-    public async Task A_search_after_the_session_has_ended_leads_over_the_sign_in_back_to_where_it_was_typed()
+    public async Task A_search_from_an_expired_session_redirects_to_sign_in_and_back()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var old = await browser.GetAsync("/deadlines");
@@ -187,7 +195,7 @@ public sealed class OldPageTests(AHost host)
     }
 
     [Fact]
-    public async Task What_was_ticked_in_a_list_that_has_become_short_since_is_still_answered()
+    public async Task A_bulk_form_still_gets_a_response_after_its_list_has_shrunk()
     {
         var browser = await PortalSession.SignInAsync(host, host.UserWith("teller"));
         var page = await browser.GetAsync("/work");
@@ -210,7 +218,7 @@ public sealed class OldPageTests(AHost host)
     }
 
     [Fact]
-    public async Task A_form_goes_on_after_its_person_has_signed_in_anew_in_another_tab()
+    public async Task A_form_still_works_after_its_user_signs_in_again_in_another_tab()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var old = await browser.GetAsync("/account/absence");
@@ -224,7 +232,7 @@ public sealed class OldPageTests(AHost host)
     }
 
     [Fact]
-    public async Task A_form_from_before_somebody_else_signed_in_leads_over_the_sign_in_back_to_its_page()
+    public async Task A_form_of_the_previous_user_redirects_to_sign_in_and_back()
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var old = await browser.GetAsync("/account/absence");

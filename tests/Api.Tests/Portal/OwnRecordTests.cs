@@ -13,7 +13,7 @@ public sealed class OwnRecordTests(AHost host)
     private const string OwnPage = "/members/4";
 
     [Fact]
-    public async Task He_reads_how_his_ordinary_cases_stand_and_nothing_of_a_restricted_one()
+    public async Task A_member_sees_the_status_of_their_ordinary_cases_and_no_restricted_case()
     {
         var transfer = await OpenAsync("transfer");
         var member = await Visitor.AtAsync(host, User, OwnPage);
@@ -34,16 +34,16 @@ public sealed class OwnRecordTests(AHost host)
     [InlineData("/members/5/edit/propose")]
     [InlineData("/members/4/edit/correct")]
     [InlineData("/members/4/edit/report-death")]
-    public async Task He_reads_no_other_record_and_changes_none(string address) =>
+    public async Task A_member_cannot_read_another_record_or_edit_their_own(string address) =>
         (await Visitor.AtAsync(host, User, address)).Status.ShouldBe(HttpStatusCode.NotFound);
 
     [Theory]
     [InlineData("decline", "04/08/1972", "không sửa: Lý lịch ghi khác")]
     [InlineData("accept", "05/08/1972", "đã ghi vào sổ")]
-    public async Task His_correction_reaches_the_officer_and_he_reads_the_answer(
+    public async Task A_proposed_correction_reaches_the_officer_and_the_member_sees_the_answer(
         string answer,
         string born,
-        string told
+        string expected
     )
     {
         var member = await Visitor.AtAsync(host, User, OwnPage);
@@ -58,7 +58,7 @@ public sealed class OwnRecordTests(AHost host)
         await officer.PostAsync("proposals", (answer, proposal), ($"reason-{proposal}", "Lý lịch ghi khác"));
 
         await member.OpenAsync(OwnPage);
-        member.Text.ShouldContain(told);
+        member.Text.ShouldContain(expected);
         member.Texts(".member-facts dd").Contains(born).ShouldBe(answer == "accept");
     }
 

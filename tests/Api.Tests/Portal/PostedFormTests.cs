@@ -63,7 +63,7 @@ public sealed class PostedFormTests
     }
 
     [Fact]
-    public void What_the_form_does_not_ask_for_is_not_read()
+    public void Empty_read_only_and_unknown_fields_are_ignored()
     {
         var data = PostedForm.Read(
             [Field("name", FieldType.Text), Field("number", FieldType.Text) with { ReadOnly = true }],
@@ -78,7 +78,7 @@ public sealed class PostedFormTests
     [InlineData("05012026")]
     [InlineData("5.1.2026")]
     [InlineData("2026-01-05")]
-    public void A_day_is_read_as_people_write_it(string typed) =>
+    public void A_date_is_parsed_in_all_usual_formats(string typed) =>
         PostedForm.ParseDate(typed).ShouldBe(new DateOnly(2026, 1, 5));
 
     [Theory]
@@ -86,10 +86,10 @@ public sealed class PostedFormTests
     [InlineData("13/13/2026")]
     [InlineData("hôm nay")]
     [InlineData("")]
-    public void What_is_no_day_is_not_made_one(string typed) => PostedForm.ParseDate(typed).ShouldBeNull();
+    public void An_invalid_date_is_not_parsed(string typed) => PostedForm.ParseDate(typed).ShouldBeNull();
 
     [Fact]
-    public void Rows_are_added_left_out_and_filled_where_they_stand()
+    public void Rows_are_added_filled_and_removed_by_position()
     {
         var data = JsonSerializer.SerializeToElement(new { sponsors = new[] { new { member = 1 } } });
         data = FormEdits.AddRow(data, "sponsors");

@@ -5,7 +5,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Portal;
 
-/// <summary>What is typed into a step is kept: while typing, over an error, beside a second window, when somebody else has signed in.</summary>
+/// <summary>Input in a step survives errors, a second window and a change of user.</summary>
 [Collection<WithOwnCases>]
 public sealed partial class TypedWorkTests(AHost host)
 {
@@ -71,7 +71,7 @@ public sealed partial class TypedWorkTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_who_has_the_work_saves_and_only_while_there_is_something_to_do()
+    public async Task Only_the_assignee_of_an_open_task_can_save_a_draft()
     {
         var (browser, item) = await IntakeAsync();
         var old = browser.Page;
@@ -116,7 +116,7 @@ public sealed partial class TypedWorkTests(AHost host)
     }
 
     [Fact]
-    public async Task A_second_window_is_told_and_overwrites_nothing_unasked()
+    public async Task A_second_window_is_warned_before_it_overwrites_a_draft()
     {
         var (browser, item) = await IntakeAsync();
         var page = browser.Page;
@@ -125,7 +125,7 @@ public sealed partial class TypedWorkTests(AHost host)
             .TypeAsync(Draft(item) + "?lang=vi", page, ("draft", "0"), ("f.residence", "cửa sổ hai"))
             .ProblemAsync(409, "stale-version");
         refused.Text("detail").ShouldContain("ở cửa sổ khác lúc");
-        // the same text once more is no other text
+        // saving the same text again is no conflict
         await browser.TypeAsync(Draft(item), page, ("draft", "0"), ("f.residence", "cửa sổ một")).JsonAsync();
 
         var back = await RedirectAsync(
@@ -219,7 +219,7 @@ public sealed partial class TypedWorkTests(AHost host)
     }
 
     [Fact]
-    public async Task Whose_open_work_ends_is_said_before_it_is_sent()
+    public async Task The_check_page_names_the_open_tasks_of_others_that_will_be_cancelled()
     {
         var @case = (await host.OpenAdmissionAsync()).Text("id");
         // one branch goes ahead; the sponsors and the opinions wait in theirs
@@ -237,7 +237,7 @@ public sealed partial class TypedWorkTests(AHost host)
             .Items("openWorkItems")
             .Where(open =>
                 open.Text("id") != view.Text("id")
-                && open.Items("assignees").All(one => one.GetProperty("userName").GetString() != userName)
+                && open.Items("assignees").All(assignee => assignee.GetProperty("userName").GetString() != userName)
             )
             .ToArray();
         others.ShouldNotBeEmpty();

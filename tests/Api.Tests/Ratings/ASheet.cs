@@ -59,7 +59,7 @@ internal sealed class ASheet
             typed.Remove($"take.{KeyOf(@case)}");
     }
 
-    /// <summary>Who meets, and how many came; typed once for all rows.</summary>
+    /// <summary>Types the meeting's date, attendance and officers, once for all rows.</summary>
     /// <param name="on">as it is typed: 22/11/2026</param>
     public void Meet(
         string on,
@@ -85,8 +85,8 @@ internal sealed class ASheet
         )
             Type($"f.{part}", person);
         Type("rows.tellers", tellers.Length);
-        foreach (var (at, teller) in tellers.Index())
-            Type($"f.tellers[{at}].member", teller);
+        foreach (var (index, teller) in tellers.Index())
+            Type($"f.tellers[{index}].member", teller);
     }
 
     public async Task<SheetQuota> QuotaAsync()
@@ -105,7 +105,7 @@ internal sealed class ASheet
             .ToDraft()
             .Deserialize<Dictionary<string, string?[]>>()!;
 
-    /// <summary>What is sent of these rows, or of all.</summary>
+    /// <summary>The requests for these rows, or for all.</summary>
     public SheetRowRequest[] Requests(params CaseId[] only)
     {
         var form = Form;
@@ -118,11 +118,11 @@ internal sealed class ASheet
         ];
     }
 
-    /// <summary>Sends these rows, or all; says why which were not written.</summary>
+    /// <summary>Sends these rows, or all, and returns the refusals.</summary>
     public async Task<IReadOnlyList<Refusal>> SendAsync(params CaseId[] only) =>
         [.. (await host.Get<SheetCommands>().WriteAsync(viewer, key, Requests(only))).OfType<Refusal>()];
 
-    /// <summary>The second person finds the same sheet and confirms all that waits for him.</summary>
+    /// <summary>The second person opens the same sheet and confirms every waiting row.</summary>
     public async Task<IReadOnlyList<Refusal>> ConfirmAsync(Viewer second)
     {
         var sheet = await ReadAsync(host, second, key);

@@ -13,14 +13,14 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>What follows from ratings: commendations, and complaints that change a grade. Scenarios are called by their numbers.</summary>
+/// <summary>What follows from ratings: commendations, and complaints that change a grade.</summary>
 public sealed class AwardScenarioTests
 {
     private const string Commendation = "commendation",
         Complaint = "rating-complaint";
 
     [Fact]
-    public async Task Scenario_12_five_excellent_years_in_two_cells_are_due_a_missing_year_is_named_and_who_is_under_review_waits()
+    public async Task Five_excellent_years_qualify_for_an_award_unless_one_is_missing_or_under_review()
     {
         await using var host = await TimersHost.StartAsync("2026-12-28T08:00");
         await SuggestionTests.ImportAsync(host, Commendation);
@@ -66,7 +66,10 @@ public sealed class AwardScenarioTests
             ignoreOrder: true
         );
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
-        (await SuggestedAsync()).ShouldBe([Words(moved), OfTheYear(lacking), OfTheYear(awarded)], ignoreOrder: true);
+        (await SuggestedAsync()).ShouldBe(
+            [ForFiveYears(moved), ForOneYear(lacking), ForOneYear(awarded)],
+            ignoreOrder: true
+        );
         ByExample
             .Errors(await NominateAsync(host, reviewed, "five-years"))
             .ShouldContain($"{reviewed.Name} đang được xem xét lại kết quả xếp loại nên chưa đề nghị khen thưởng.");
@@ -75,7 +78,10 @@ public sealed class AwardScenarioTests
         await Noted.RateAsync(host, lacking, "excellent", null, 2024);
         await host.MoveToAsync("2026-12-29T08:00");
         (await DueAsync()).ShouldContain((lacking.Name, "5 năm liền xuất sắc"));
-        (await SuggestedAsync()).ShouldBe([Words(moved), Words(lacking), OfTheYear(awarded)], ignoreOrder: true);
+        (await SuggestedAsync()).ShouldBe(
+            [ForFiveYears(moved), ForFiveYears(lacking), ForOneYear(awarded)],
+            ignoreOrder: true
+        );
 
         // commended for the year: nothing more is due
         await Noted.AddAsync(
@@ -91,7 +97,7 @@ public sealed class AwardScenarioTests
             }
         );
         await host.MoveToAsync("2026-12-30T08:00");
-        (await SuggestedAsync()).ShouldBe([Words(moved), Words(lacking)], ignoreOrder: true);
+        (await SuggestedAsync()).ShouldBe([ForFiveYears(moved), ForFiveYears(lacking)], ignoreOrder: true);
 
         Viewer Officer() => new ARatingYear(host, default).As(Roles.OrganisationOfficer, DemoProvince.Commune);
         async Task<string[]> SuggestedAsync() =>
@@ -102,10 +108,10 @@ public sealed class AwardScenarioTests
             ];
         async Task<(string, string)[]> DueAsync()
         {
-            var reads = new RatingStore(host.Get<IStore>());
+            var ratings = new RatingStore(host.Get<IStore>());
             var lists = new RatingLists(
-                reads,
-                new RatingFigures(reads, host.Get<ViewContexts>()),
+                ratings,
+                new RatingFigures(ratings, host.Get<ViewContexts>()),
                 host.Get<ViewContexts>()
             );
             return
@@ -115,14 +121,14 @@ public sealed class AwardScenarioTests
                     .Items.Select(due => (due.Name, due.Words)),
             ];
         }
-        static string Words(MemberRecord member) =>
+        static string ForFiveYears(MemberRecord member) =>
             $"{member.Name}: 5 năm liền hoàn thành xuất sắc nhiệm vụ, chưa được khen 5 năm liền.";
-        static string OfTheYear(MemberRecord member) =>
+        static string ForOneYear(MemberRecord member) =>
             $"{member.Name}: hoàn thành xuất sắc nhiệm vụ năm 2026, chưa được khen trong năm.";
     }
 
     [Fact]
-    public async Task Scenario_11_good_becomes_excellent_though_the_places_are_taken_and_a_commendation_is_proposed_afterwards()
+    public async Task A_complaint_can_raise_a_grade_to_excellent_beyond_the_quota_and_allow_a_commendation()
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
         var forms = new ByExample(host);
@@ -190,7 +196,7 @@ public sealed class AwardScenarioTests
         (await NominateAsync(host, member, "year")).ShouldBeOfType<RunResult.Done>();
     }
 
-    /// <summary>Somebody opens a commendation by hand, and his cell proposes it.</summary>
+    /// <summary>Somebody opens a commendation by hand, and the member's cell proposes it.</summary>
     private static async Task<RunResult> NominateAsync(TimersHost host, MemberRecord member, string kind)
     {
         var forms = new ByExample(host);

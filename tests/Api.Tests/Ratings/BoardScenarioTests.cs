@@ -6,11 +6,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>Scenario 17: what the board of the rating counts, and who is late.</summary>
+/// <summary>The totals and the overdue tasks on the rating board.</summary>
 public sealed class BoardScenarioTests
 {
     [Fact]
-    public void Scenario_17_of_147994_members_6002_are_not_rated_and_121374_decided_are_85_47_per_cent_cut_off()
+    public void The_board_leaves_out_unrated_members_and_rounds_the_percentage_down()
     {
         var board = new Tally(new(2026, 12, 17));
         foreach (
@@ -32,7 +32,7 @@ public sealed class BoardScenarioTests
     }
 
     [Fact]
-    public async Task Scenario_17_on_17_December_a_cell_that_has_not_met_is_12_days_late_a_committee_4_with_its_members_and_0_with_its_cells()
+    public async Task Cells_and_committees_are_overdue_against_their_own_milestones()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);

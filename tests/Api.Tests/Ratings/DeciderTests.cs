@@ -17,23 +17,23 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>Who manages a leader's post decides on him: the commune, or the province where the register says so.</summary>
+/// <summary>
+/// The committee that manages a leader's post decides the rating: the commune, or the province if the register says so.
+/// </summary>
 public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private static readonly MemberRecord LeaderOfCommune = TheRatingOf2026.MembersOf(DemoProvince.MainCell)[10];
     private static readonly MemberRecord LeaderOfProvince = TheRatingOf2026.MembersOf(DemoProvince.MainCell)[11];
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task The_officer_of_who_decides_starts_the_case_and_steers_it_while_others_work_on_it(
-        bool managedAbove
-    )
+    public async Task The_officer_of_the_deciding_committee_starts_and_manages_the_case(bool managedAbove)
     {
         var cell = DemoProvince.MainCell;
         var leader = managedAbove ? LeaderOfProvince : LeaderOfCommune;
         var host = await HostAsync(WithLeaders, nameof(WithLeaders));
         var commune = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var province = TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
-        var (officer, other) = managedAbove ? (province, commune) : (commune, province);
+        var (officer, unrelatedOfficer) = managedAbove ? (province, commune) : (commune, province);
         Starters
             .PlacesOf(
                 host.Get<DefinitionStore>().Latest("leader-rating")!,
@@ -68,8 +68,10 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
         await forms.BringAsync(open.Id, "decision");
         (await host.StateAsync(open.Id))
             .WorkItems.Values.SelectMany(item => item.Assignees)
-            .ShouldNotContain(one => one.Person == officer.Person);
-        ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
+            .ShouldNotContain(assignee => assignee.Person == officer.Person);
+        ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(unrelatedOfficer)).May.Suspend).ShouldBe(
+            (true, false)
+        );
         var then = PaperPrinter.AsOf(
             (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, open.Id))!.Entries,
             int.MaxValue
@@ -81,21 +83,21 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
             .ShouldNotBeNull()
             .Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 
-        Viewer As(Actor one) =>
+        Viewer As(Actor actor) =>
             Viewer.Of(
                 "",
-                one.Person!.Value,
+                actor.Person!.Value,
                 "",
                 "",
                 host.Get<ReferenceDataCache>().Current.Directory,
                 host.Clock.Today
             );
-        async Task<CaseView> CaseAsync(Actor one) =>
-            (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();
+        async Task<CaseView> CaseAsync(Actor actor) =>
+            (await host.Get<CaseQueries>().CaseAsync(As(actor), open.Id, Language.Vietnamese)).ShouldNotBeNull();
     }
 
     [Theory, InlineData("leader-rating"), InlineData("member-rating")]
-    public async Task The_head_is_offered_the_start_only_while_he_stands_in_for_his_officer(string procedure)
+    public async Task The_head_can_start_a_case_only_while_the_officers_post_is_vacant(string procedure)
     {
         foreach (var vacant in (bool[])[false, true])
         {

@@ -12,11 +12,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>Nobody stands still while he is rated: people die, move and are disciplined, and some come before their turn.</summary>
+/// <summary>Members die, move or are disciplined during a rating, and some ratings must wait for others.</summary>
 public sealed class OnTheWayTests
 {
     [Fact]
-    public async Task Who_dies_before_the_vote_is_not_rated_and_keeps_nobody_on_the_sheet_waiting()
+    public async Task A_member_who_dies_before_the_vote_is_not_rated_and_keeps_nobody_on_the_sheet_waiting()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -59,7 +59,7 @@ public sealed class OnTheWayTests
     }
 
     [Fact]
-    public async Task Who_moves_before_the_vote_is_rated_in_his_new_cell_and_the_old_one_is_asked_about_him()
+    public async Task A_member_who_moves_before_the_vote_is_rated_by_the_new_cell_and_the_old_cell_comments()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -80,16 +80,16 @@ public sealed class OnTheWayTests
 
         var state = await host.StateAsync(rating.Of(member));
         state.Organisation.ShouldBe(DemoProvince.OneAccountCell);
-        var asked = state.WorkItems.Values.Single(item => item.Step == "former-cell-comment");
-        asked.Assignees.ShouldAllBe(one => one.Organisation == DemoProvince.MainCell);
-        state.Deadlines[asked.Deadline!.Value].Due.ShouldBe(new(2026, 11, 12));
+        var commentTask = state.WorkItems.Values.Single(item => item.Step == "former-cell-comment");
+        commentTask.Assignees.ShouldAllBe(assignee => assignee.Organisation == DemoProvince.MainCell);
+        state.Deadlines[commentTask.Deadline!.Value].Due.ShouldBe(new(2026, 11, 12));
         (await rating.Campaign.ListAsync("all", DemoProvince.OneAccountCell, "member-rating")).ShouldContain(row =>
             row.Case == rating.Of(member).ToString()
         );
     }
 
     [Fact]
-    public async Task Who_is_reprimanded_between_the_vote_of_his_cell_and_the_decision_is_not_decided_as_the_cell_proposed()
+    public async Task A_reprimand_after_the_cells_vote_rules_out_the_proposed_grade()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -149,24 +149,24 @@ public sealed class OnTheWayTests
     }
 
     [Fact]
-    public async Task A_leader_whose_post_is_not_rated_yet_is_late_for_nobody()
+    public async Task A_leader_whose_post_is_not_rated_yet_is_not_overdue()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         var leader = rating.Campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune).Person;
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-22T19:00");
-        foreach (var one in (PersonId[])[leader, member])
+        foreach (var ratedPerson in (PersonId[])[leader, member])
         {
-            await rating.ReportAsync(one);
-            await rating.Forms.DoAsync(rating.Of(one), "appraisal");
+            await rating.ReportAsync(ratedPerson);
+            await rating.Forms.DoAsync(rating.Of(ratedPerson), "appraisal");
         }
         await rating.MoveToAsync("2026-12-14T08:00");
         (await rating.Campaign.ListAsync("late.members", DemoProvince.Commune, RatingProcedures.Member))
             .Select(row => row.Case)
             .ShouldBe([rating.Of(member).ToString()]);
         (await host.StateAsync(rating.Of(leader)))
-            .Deadlines.Values.Single(one => one.Of == "decision-vote")
+            .Deadlines.Values.Single(deadline => deadline.Of == "decision-vote")
             .Due.ShouldBe(new(2026, 12, 31));
     }
 

@@ -12,15 +12,15 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>Who joins, moves or is disciplined in the year that is rated. Scenarios are called by their numbers.</summary>
+/// <summary>Members who join, move or are disciplined in the rated year.</summary>
 public sealed class PeopleScenarioTests
 {
     [Fact]
-    public async Task Scenarios_1_and_15_who_joined_on_1_June_is_rated_and_who_joined_a_day_later_is_not()
+    public async Task A_member_who_joined_on_1_June_is_rated_and_one_who_joined_a_day_later_is_not()
     {
         await using var host = await TheRatingOf2026.StartAsync(seed =>
-            Joined(
-                Joined(seed, DemoProvince.MainCell, new(2026, 5, 20), new(2026, 6, 19)),
+            WithJoinDates(
+                WithJoinDates(seed, DemoProvince.MainCell, new(2026, 5, 20), new(2026, 6, 19)),
                 DemoProvince.DelegatedCell,
                 new(2026, 6, 1),
                 new(2026, 6, 2)
@@ -34,15 +34,15 @@ public sealed class PeopleScenarioTests
             (await rating.Campaign.ListAsync("all", cell, RatingProcedures.Member))
                 .Select(row => row.Name)
                 .ShouldBe(members[..21].Select(TheRatingOf2026.Called), ignoreOrder: true);
-            var left = (
+            var excluded = (
                 await rating.Campaign.ListAsync("excluded", cell, RatingProcedures.Member)
             ).ShouldHaveSingleItem();
-            (left.Name, left.Words).ShouldBe((members[21].Name, "Kết nạp chưa đủ 6 tháng"));
+            (excluded.Name, excluded.Words).ShouldBe((members[21].Name, "Kết nạp chưa đủ 6 tháng"));
         }
     }
 
     [Fact]
-    public async Task Scenario_7_an_ordinary_member_who_was_reprimanded_has_not_completed_his_tasks_his_cell_may_be_excellent_and_the_board_shows_him()
+    public async Task A_reprimanded_member_gets_the_lowest_grade_but_the_cell_may_still_be_excellent()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -85,7 +85,7 @@ public sealed class PeopleScenarioTests
     }
 
     [Fact]
-    public async Task Scenario_8_who_moves_after_the_vote_keeps_it_and_its_decider_and_takes_the_result_along()
+    public async Task A_member_who_moves_after_the_vote_keeps_the_vote_the_decider_and_the_result()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -113,7 +113,7 @@ public sealed class PeopleScenarioTests
         await rating.Forms.BringAsync(rating.Of(member), "decision-vote");
         (await host.StateAsync(rating.Of(member)))
             .WorkItems.Values.Single()
-            .Assignees.ShouldAllBe(one => one.Organisation == DemoProvince.Commune);
+            .Assignees.ShouldAllBe(assignee => assignee.Organisation == DemoProvince.Commune);
         await rating.Forms.BringAsync(rating.Of(member), "notify");
         var grades = new List<string>();
         await host.Get<IStore>()
@@ -128,7 +128,7 @@ public sealed class PeopleScenarioTests
     }
 
     [Fact]
-    public async Task Scenario_14_78_points_of_2026_are_good_and_who_signs_them_on_5_January_2027_is_warned()
+    public async Task A_rating_for_2026_signed_in_2027_uses_the_old_scale_and_shows_a_warning()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -148,13 +148,13 @@ public sealed class PeopleScenarioTests
     }
 
     /// <summary>The probationary members of a cell joined on other days.</summary>
-    private static RegisterSeed Joined(RegisterSeed seed, OrganisationId cell, params DateOnly[] days)
+    private static RegisterSeed WithJoinDates(RegisterSeed seed, OrganisationId cell, params DateOnly[] days)
     {
         var joined = TheRatingOf2026
             .MembersOf(cell)
             .Where(member => member.State == MemberStates.Probationary)
             .Zip(days)
-            .ToDictionary(one => one.First.Id, one => one.Second);
+            .ToDictionary(pair => pair.First.Id, pair => pair.Second);
         return seed with
         {
             Members = () =>

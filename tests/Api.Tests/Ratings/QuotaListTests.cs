@@ -13,7 +13,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>Ten who are all proposed as excellent have two places, however and whenever their rows are decided.</summary>
+/// <summary>
+/// Ten members are proposed as excellent. The quota allows two, however and whenever their rows are decided.
+/// </summary>
 public abstract class QuotaListTests : IAsyncDisposable
 {
     private const string OneTooMany =
@@ -28,7 +30,7 @@ public abstract class QuotaListTests : IAsyncDisposable
     private Viewer Deputy => As(Roles.StandingDeputySecretary);
     private Viewer SecondPerson => As(Roles.OrganisationHead);
     private SheetKey OfMembers => new("decision", DemoProvince.Commune, null) { Campaign = rating.Campaign.Id };
-    private MemberRecord[] Ten => rating.WithoutPosts(DemoProvince.Commune)[..10];
+    private MemberRecord[] Candidates => rating.WithoutPosts(DemoProvince.Commune)[..10];
 
     public async ValueTask DisposeAsync()
     {
@@ -41,20 +43,20 @@ public abstract class QuotaListTests : IAsyncDisposable
     public async Task Rows_that_are_decided_one_by_one_get_no_more_places_than_their_list_has()
     {
         await ProposeAsync();
-        var acts = host.Get<WorkItemCommands>();
+        var commands = host.Get<WorkItemCommands>();
         var sheet = await MeetAsync(OfMembers);
         var rows = sheet.Requests();
 
         // one is decided, one waits for the second person
-        (await acts.CompleteAsync(Deputy, rows[0].Key, rows[0].Completion!)).Refusal.ShouldBeNull();
+        (await commands.CompleteAsync(Deputy, rows[0].Key, rows[0].Completion!)).Refusal.ShouldBeNull();
         (await sheet.ConfirmAsync(SecondPerson)).ShouldBeEmpty();
-        (await acts.CompleteAsync(Deputy, rows[1].Key, rows[1].Completion!)).Refusal.ShouldBeNull();
+        (await commands.CompleteAsync(Deputy, rows[1].Key, rows[1].Completion!)).Refusal.ShouldBeNull();
 
         foreach (
             var refusal in new[]
             {
-                await acts.CheckAsync(Deputy, rows[2].Key, rows[2].Completion!),
-                (await acts.CompleteAsync(Deputy, rows[2].Key, rows[2].Completion!)).Refusal,
+                await commands.CheckAsync(Deputy, rows[2].Key, rows[2].Completion!),
+                (await commands.CompleteAsync(Deputy, rows[2].Key, rows[2].Completion!)).Refusal,
             }
         )
             refusal
@@ -63,7 +65,7 @@ public abstract class QuotaListTests : IAsyncDisposable
                 .Single()
                 .Vi.ShouldBe($"Nhóm ngoài hệ thống chính trị: {OneTooMany}");
         sheet.Type(rows[2].Key.Case, "f.down", "true");
-        (await acts.CompleteAsync(Deputy, rows[2].Key, sheet.Requests()[2].Completion!)).Refusal.ShouldBeNull();
+        (await commands.CompleteAsync(Deputy, rows[2].Key, sheet.Requests()[2].Completion!)).Refusal.ShouldBeNull();
     }
 
     [Fact]
@@ -86,10 +88,10 @@ public abstract class QuotaListTests : IAsyncDisposable
     {
         var cases = await ProposeAsync();
         var sheet = await MeetAsync(OfMembers);
-        foreach (var one in cases[..2])
+        foreach (var postponed in cases[..2])
         {
-            sheet.Type(one, "newDate", "11/12/2026");
-            sheet.Type(one, "reason", "Chờ xác minh");
+            sheet.Type(postponed, "newDate", "11/12/2026");
+            sheet.Type(postponed, "reason", "Chờ xác minh");
         }
         Words(await sheet.QuotaAsync()).Places.ShouldBe("8/2");
         (await sheet.SendAsync(cases[..2])).ShouldBeEmpty();
@@ -169,19 +171,19 @@ public abstract class QuotaListTests : IAsyncDisposable
     }
 
     [Fact]
-    public Task Of_ten_who_ask_for_a_place_at_the_same_moment_two_get_one() => AllAtOnceAsync();
+    public Task Only_two_of_ten_concurrent_requests_get_a_place() => AllAtOnceAsync();
 
-    /// <param name="other">a second host, which takes every other row</param>
-    private protected async Task AllAtOnceAsync(Func<Task<TimersHost>>? other = null)
+    /// <param name="startSecondHost">a second host, which takes every other row</param>
+    private protected async Task AllAtOnceAsync(Func<Task<TimersHost>>? startSecondHost = null)
     {
         await ProposeAsync();
         var rows = (await MeetAsync(OfMembers)).Requests();
-        await using var second = other is null ? null : await other();
+        await using var second = startSecondHost is null ? null : await startSecondHost();
         var results = await Task.WhenAll(
             rows.Select(
-                (row, at) =>
+                (row, index) =>
                     Task.Run(async () =>
-                        at % 2 == 0
+                        index % 2 == 0
                             ? (
                                 await host.Get<WorkItemCommands>().CompleteAsync(Deputy, row.Key, row.Completion!)
                             ).Refusal
@@ -227,12 +229,12 @@ public abstract class QuotaListTests : IAsyncDisposable
             host = await TheRatingOf2026.StartAsync(postgres: await DatabaseAsync())
         );
         await rating.MoveToAsync("2026-11-22T19:00");
-        foreach (var member in Ten)
+        foreach (var member in Candidates)
             await rating.ReportAsync(member.Id);
         await rating.MoveToAsync("2026-12-10T08:00");
-        foreach (var member in Ten)
+        foreach (var member in Candidates)
             await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
-        return [.. Ten.Select(member => rating.Of(member.Id))];
+        return [.. Candidates.Select(member => rating.Of(member.Id))];
     }
 
     /// <summary>Holders of a post whom the commune manages, from the last quarter on.</summary>
@@ -247,9 +249,9 @@ public abstract class QuotaListTests : IAsyncDisposable
                 [
                     .. seed.Positions,
                     .. leaders.Select(
-                        (member, at) =>
+                        (member, index) =>
                             new Position(
-                                900_000 + at,
+                                900_000 + index,
                                 member.Id,
                                 member.Name,
                                 cell,

@@ -3,26 +3,29 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>A fifth of those at "tốt" or better may be excellent, in each group of like post, over all cells of the committee that decides. Scenarios are called by their numbers.</summary>
+/// <summary>
+/// A fifth of the members rated good or better may be excellent. The quota applies to each group of similar posts,
+/// across all cells of the deciding committee.
+/// </summary>
 public sealed class QuotaScenarioTests
 {
     [Fact]
-    public async Task Scenario_5_fifteen_for_twelve_places_the_standing_committee_chooses_two_of_four_equals_and_three_become_good()
+    public async Task With_fifteen_candidates_for_twelve_places_a_vote_breaks_the_tie_and_three_become_good()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         var members = rating.WithoutPosts(DemoProvince.Commune);
-        PersonId[] equals =
+        PersonId[] tied =
         [
             .. members.Where(member => member.Cell == DemoProvince.MainCell).Take(4).Select(member => member.Id),
         ];
-        PersonId[] others = [.. members.Select(member => member.Id).Except(equals)];
+        PersonId[] others = [.. members.Select(member => member.Id).Except(tied)];
         var higher = others[..10];
         var lower = others[10];
         var good = others[11..59];
         var completed = others[59..61];
         await rating.MoveToAsync("2026-11-22T19:00");
-        foreach (var member in equals)
+        foreach (var member in tied)
             await rating.ReportAsync(member, 91.5m, votes: new { excellent = 15, good = 5 });
         foreach (var member in higher)
             await rating.ReportAsync(member);
@@ -32,7 +35,7 @@ public sealed class QuotaScenarioTests
         foreach (var member in completed)
             await rating.ReportAsync(member, 60, "completed");
         await rating.MoveToAsync("2026-12-10T08:00");
-        foreach (var member in (PersonId[])[.. equals, .. higher, lower, .. good, .. completed])
+        foreach (var member in (PersonId[])[.. tied, .. higher, lower, .. good, .. completed])
             await rating.Forms.DoAsync(rating.Of(member), "appraisal");
 
         var sheet = await rating.SheetAsync("decision", Roles.StandingDeputySecretary, DemoProvince.Commune);
@@ -42,7 +45,7 @@ public sealed class QuotaScenarioTests
             "4 đồng chí bằng nhau ở 2 chỉ tiêu cuối của nhóm ngoài hệ thống chính trị; cấp ủy biểu quyết chọn."
         );
 
-        foreach (var (member, votes) in equals.Zip(new[] { 7, 6, 3, 2 }))
+        foreach (var (member, votes) in tied.Zip(new[] { 7, 6, 3, 2 }))
             sheet.Type(rating.Of(member), "f.tieFor", votes);
         var voted = await sheet.QuotaAsync();
         voted
@@ -61,24 +64,24 @@ public sealed class QuotaScenarioTests
         TheRatingOf2026.AgreeToTheList(sheet, "10/12/2026");
         (await sheet.SendAsync()).ShouldBeEmpty();
         (await sheet.ConfirmAsync(rating.Campaign.As(Roles.OrganisationHead, DemoProvince.Commune))).ShouldBeEmpty();
-        foreach (var member in (PersonId[])[.. equals[..2], .. higher])
+        foreach (var member in (PersonId[])[.. tied[..2], .. higher])
             (await rating.FoundAsync(member)).ShouldBe(("excellent", "list"));
-        foreach (var member in (PersonId[])[.. equals[2..], lower])
+        foreach (var member in (PersonId[])[.. tied[2..], lower])
             (await rating.FoundAsync(member)).ShouldBe(("good", "quota"));
     }
 
     [Fact]
-    public async Task Scenario_6_a_group_of_four_is_counted_with_the_next_one_of_thirty_and_both_have_six_places()
+    public async Task A_group_of_four_is_counted_with_the_next_one_of_thirty_and_both_have_six_places()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         PersonId[] members = [.. rating.WithoutPosts(DemoProvince.Commune).Take(34).Select(member => member.Id)];
         await rating.MoveToAsync("2026-11-22T19:00");
         // one of the four and five of the thirty
-        foreach (var (at, member) in members.Index())
+        foreach (var (index, member) in members.Index())
         {
-            var group = at < 4 ? TheRatingOf2026.Officers : TheRatingOf2026.Outside;
-            if (at is 0 or >= 4 and < 9)
+            var group = index < 4 ? TheRatingOf2026.Officers : TheRatingOf2026.Outside;
+            if (index is 0 or >= 4 and < 9)
                 await rating.ReportAsync(member, group: group);
             else
                 await rating.ReportAsync(member, 80, "good", group);

@@ -9,11 +9,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ratings;
 
-/// <summary>A cell rates everybody at one table, its committee first. Scenarios are called by their numbers.</summary>
+/// <summary>A cell rates all its members in one meeting, after its committee.</summary>
 public sealed class SittingScenarioTests
 {
     [Fact]
-    public async Task Scenario_10_members_are_refused_while_the_row_of_their_committee_is_empty_and_follow_it_on_the_same_sheet()
+    public async Task A_cell_votes_on_its_members_only_after_the_vote_on_its_committee_is_entered()
     {
         await using var host = await TheRatingOf2026.StartAsync(seed =>
             TheRatingOf2026.WithCommittees(seed, DemoProvince.MainCell)
@@ -36,7 +36,7 @@ public sealed class SittingScenarioTests
         var offer = await host.Get<CaseDryRun>().OfferAsync(waiting, ballot.Id, ByExample.ActorOf(ballot));
         offer.Obstacles.ShouldHaveSingleItem().First.ShouldBe([cell]);
 
-        // who confirms the counts does so when all rows are there
+        // the second person confirms the counts once all rows are entered
         var teller = TimersHost.As(Roles.Teller, DemoProvince.MainCell).Person!.Value.Value;
         (
             await rating.Forms.EnterAsync(cell, "collective-vote", new { secondPerson = teller })
@@ -48,16 +48,16 @@ public sealed class SittingScenarioTests
     }
 
     [Fact]
-    public async Task Scenario_10_the_committee_above_decides_on_members_no_earlier_than_on_their_collective()
+    public async Task The_committee_above_decides_on_members_no_earlier_than_on_their_collective()
     {
         var first = DemoProvince.OneAccountCell;
-        var other = TheRatingOf2026.CellOf13;
+        var second = TheRatingOf2026.CellOf13;
         await using var host = await TheRatingOf2026.StartAsync(seed =>
-            TheRatingOf2026.WithCommittees(seed, first, other)
+            TheRatingOf2026.WithCommittees(seed, first, second)
         );
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         await rating.MoveToAsync("2026-11-22T19:00");
-        foreach (var cell in (OrganisationId[])[first, other])
+        foreach (var cell in (OrganisationId[])[first, second])
         {
             await rating.Forms.BringAsync(rating.Of(cell), "collective-vote");
             await rating.Forms.DoAsync(rating.Of(cell), "collective-vote");
@@ -70,20 +70,22 @@ public sealed class SittingScenarioTests
                 new { collectivePoints = new { general = 30, results = 70 }, collectiveProposed = "excellent" }
             );
         }
-        var one = rating.Of(TheRatingOf2026.MembersOf(first)[4].Id);
-        var two = rating.Of(TheRatingOf2026.MembersOf(other)[4].Id);
+        var memberOfFirst = rating.Of(TheRatingOf2026.MembersOf(first)[4].Id);
+        var memberOfSecond = rating.Of(TheRatingOf2026.MembersOf(second)[4].Id);
         await rating.MoveToAsync("2026-12-10T08:00");
-        foreach (var member in (CaseId[])[one, two])
+        foreach (var member in (CaseId[])[memberOfFirst, memberOfSecond])
             await rating.Forms.DoAsync(member, "appraisal");
-        Refused(await rating.Forms.TryAsync(one, "decision-vote"));
+        ShouldBeRefused(await rating.Forms.TryAsync(memberOfFirst, "decision-vote"));
 
         await rating.MoveToAsync("2026-12-15T08:00");
         await rating.Forms.DoAsync(rating.Of(first), "collective-decision", new { meetingDate = "2026-12-15" });
-        Refused(await rating.Forms.TryAsync(one, "decision-vote", new { meetingDate = "2026-12-10" }));
-        await rating.Forms.DoAsync(rating.Of(other), "collective-decision", new { meetingDate = "2026-12-10" });
-        await rating.Forms.DoAsync(two, "decision-vote", new { meetingDate = "2026-12-10" });
+        ShouldBeRefused(
+            await rating.Forms.TryAsync(memberOfFirst, "decision-vote", new { meetingDate = "2026-12-10" })
+        );
+        await rating.Forms.DoAsync(rating.Of(second), "collective-decision", new { meetingDate = "2026-12-10" });
+        await rating.Forms.DoAsync(memberOfSecond, "decision-vote", new { meetingDate = "2026-12-10" });
 
-        static void Refused(RunResult result) =>
+        static void ShouldBeRefused(RunResult result) =>
             ByExample
                 .Errors(result)
                 .ShouldBe([
@@ -92,7 +94,7 @@ public sealed class SittingScenarioTests
     }
 
     [Fact]
-    public async Task Scenario_16_a_cell_of_25_is_one_line_and_one_sheet_and_who_is_put_off_keeps_nobody_waiting()
+    public async Task A_cell_of_25_is_rated_on_one_sheet_and_a_postponed_member_delays_nobody()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
@@ -101,7 +103,7 @@ public sealed class SittingScenarioTests
             await rating.PrepareAsync(member);
         await rating.MoveToAsync("2026-11-22T19:00");
 
-        // the secretary and whoever counts with him have it together
+        // the secretary and the tellers share this task
         var inbox = await host.Get<InboxQueries>()
             .InboxAsync(
                 rating.Campaign.As(Roles.CellSecretary, TheRatingOf2026.CellOf25),
@@ -116,16 +118,16 @@ public sealed class SittingScenarioTests
 
         var sheet = await rating.SheetAsync("cell-sitting", Roles.CellSecretary, TheRatingOf2026.CellOf25);
         sheet.Rows.Count.ShouldBe(25);
-        var late = rating.Of(members[9]);
-        sheet.Type(late, "reason", "Đi công tác");
-        sheet.Type(late, "newDate", "02/12/2026");
-        (await sheet.SendAsync(late))
+        var postponed = rating.Of(members[9]);
+        sheet.Type(postponed, "reason", "Đi công tác");
+        sheet.Type(postponed, "newDate", "02/12/2026");
+        (await sheet.SendAsync(postponed))
             .ShouldHaveSingleItem()
             .Errors["newDate"]
             .Single()
             .Vi.ShouldBe("Ngày họp 02/12/2026 sau hạn của đợt là 01/12/2026; đồng chí chọn ngày sớm hơn.");
 
-        sheet.Type(late, "newDate", "29/11/2026");
+        sheet.Type(postponed, "newDate", "29/11/2026");
         sheet.Meet("22/11/2026", present: 24, members[0], members[3], members[4], members[1], members[5], members[6]);
         foreach (var member in members)
             sheet.Type(rating.Of(member), "f.votes.excellent", 24);
@@ -133,12 +135,12 @@ public sealed class SittingScenarioTests
         (await sheet.ConfirmAsync(rating.Campaign.As(Roles.CellDeputy, TheRatingOf2026.CellOf25))).ShouldBeEmpty();
         var states = await Task.WhenAll(members.Select(member => host.StateAsync(rating.Of(member))));
         states.Count(state => state.WorkItems.Values.Single().Step == "cell-report").ShouldBe(24);
-        var left = states.Single(state => state.Id == late).WorkItems.Values.Single();
-        (left.Step, left.Together?.PutOff).ShouldBe(("cell-vote", new DateOnly(2026, 11, 29)));
+        var remainingTask = states.Single(state => state.Id == postponed).WorkItems.Values.Single();
+        (remainingTask.Step, remainingTask.Together?.PutOff).ShouldBe(("cell-vote", new DateOnly(2026, 11, 29)));
     }
 
     [Fact]
-    public async Task Scenario_18_a_cell_of_two_official_members_cannot_meet_and_its_members_are_rated_once_it_is_merged()
+    public async Task A_cell_of_two_official_members_cannot_meet_and_its_members_are_rated_once_it_is_merged()
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);

@@ -79,14 +79,14 @@ internal sealed class TheRatingOf2026
 
     public CaseId Of(OrganisationId organisation) => organisations[organisation];
 
-    /// <summary>As lists of cases call a member.</summary>
+    /// <summary>The title of a member's case in lists.</summary>
     public static string Called(MemberRecord member) => $"{member.Name}, năm 2026";
 
     /// <summary>The members of a cell, the official ones first.</summary>
     public static MemberRecord[] MembersOf(OrganisationId cell) =>
         [.. TimersHost.Demo.Members().Select(row => row.Record).Where(record => record.Cell == cell)];
 
-    /// <summary>Official members of the cells below who lead, decide and enter nothing.</summary>
+    /// <summary>Full members within an organisation who have no post, seat or account.</summary>
     public MemberRecord[] WithoutPosts(OrganisationId within)
     {
         var demo = TimersHost.Demo;
@@ -109,10 +109,10 @@ internal sealed class TheRatingOf2026
         ];
     }
 
-    /// <summary>The clock alone: what runs in the mornings is not asked for here.</summary>
+    /// <summary>Moves the clock without running the daily jobs.</summary>
     public Task MoveToAsync(string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
-    /// <summary>The member hands in his review, and the committee of his cell proposes the same.</summary>
+    /// <summary>The member submits a self-review, and the cell committee proposes the same grade.</summary>
     public async Task PrepareAsync(
         PersonId member,
         decimal points = 95,
@@ -133,7 +133,7 @@ internal sealed class TheRatingOf2026
         await Forms.DoAsync(Of(member), "cell-proposal", new { points, proposed = grade });
     }
 
-    /// <summary>From the review to the report of the cell, in whose ballot all agree unless it is told.</summary>
+    /// <summary>Runs from the self-review to the cell's report. The vote is unanimous by default.</summary>
     public async Task ReportAsync(
         PersonId member,
         decimal points = 95,

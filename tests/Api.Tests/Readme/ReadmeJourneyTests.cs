@@ -3,12 +3,12 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Readme;
 
-/// <summary>What README shows is run as it stands there.</summary>
+/// <summary>Runs the README's script exactly as it is printed.</summary>
 [Trait("speed", "slow")]
 public sealed partial class ReadmeJourneyTests
 {
     [Fact]
-    public async Task The_journey_of_README_carries_an_applicant_to_official_membership_with_curl_alone()
+    public async Task The_README_script_takes_an_applicant_to_full_membership_with_curl_alone()
     {
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00" }

@@ -29,7 +29,7 @@ public sealed partial class SecurityChecklistTests
     }
 
     [Fact]
-    public void What_is_met_names_a_test_and_what_is_documented_names_a_page()
+    public void A_met_requirement_names_a_test_and_a_documented_one_links_to_a_page()
     {
         var unproven = Requirement()
             .Matches(Page)

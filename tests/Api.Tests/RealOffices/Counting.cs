@@ -3,7 +3,7 @@ using Procedures.Api.Tests.Ways;
 
 namespace Procedures.Api.Tests.RealOffices;
 
-/// <summary>The numbers of a meeting at which everybody is present and agrees. The page must say how many that are.</summary>
+/// <summary>The counts of a meeting where everybody attends and agrees. The page must show the number of voters.</summary>
 internal static partial class Counting
 {
     public static string Of(Question question, Screen page)
@@ -24,7 +24,7 @@ internal static partial class Counting
         return CountsPeople().IsMatch(question.Label) && Voters(page) is [_, ..] all ? all : "1";
     }
 
-    /// <summary>Four fifths of the most.</summary>
+    /// <summary>Four fifths of the maximum.</summary>
     private static string GoodPoints(Question question)
     {
         var most = question.Input.Closest("tr")?.QuerySelector("td.number")?.TextContent ?? "100";

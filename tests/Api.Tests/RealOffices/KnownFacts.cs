@@ -15,8 +15,8 @@ internal static partial class KnownFacts
     /// <summary>Null: any answer will do.</summary>
     public static string? AnswerTo(Question question, Screen page, DateOnly today)
     {
-        var asked = $"{page.TextOf("h1")} › {question.Label}";
-        var answer = Facts.FirstOrDefault(fact => fact.Label.IsMatch(asked)).Answer;
+        var fullLabel = $"{page.TextOf("h1")} › {question.Label}";
+        var answer = Facts.FirstOrDefault(fact => fact.Label.IsMatch(fullLabel)).Answer;
         if (answer == "-")
             return "";
         if (Distance().Match(answer ?? "") is not { Success: true } distance)

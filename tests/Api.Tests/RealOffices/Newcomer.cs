@@ -5,7 +5,7 @@ using Procedures.Api.Tests.Ways;
 namespace Procedures.Api.Tests.RealOffices;
 
 /// <summary>
-/// Fills in one form without examples, and without knowing its drawing. A newcomer answers what the page shows and demands,
+/// Fills in one form without examples, and without knowing its workflow. A newcomer answers what the page shows and demands,
 /// leaves alone what is filled in already, and corrects what an error points at.
 /// </summary>
 internal sealed partial class Newcomer(Screen page, DateOnly today)
@@ -68,10 +68,10 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
         }
         else if (field.QuerySelector("button[value^='add-row:']") is { } addRow)
             await page.PressAsync(addRow);
-        else if (questions is [var wrong, ..])
+        else if (questions is [var invalidQuestion, ..])
         {
-            refused.Add((wrong.Name, wrong.Value));
-            await AnswerAsync(wrong, error);
+            refused.Add((invalidQuestion.Name, invalidQuestion.Value));
+            await AnswerAsync(invalidQuestion, error);
         }
     }
 
@@ -95,12 +95,12 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
 
     private async Task SearchAsync(Question question, IElement search, string? known)
     {
-        var taken = ChosenElsewhere(question);
+        var alreadyChosen = ChosenElsewhere(question);
         await page.PressAsync(search);
         if ((known is not null || page.Find("[name=id]") is null) && page.Type("q", known ?? "Mẫu"))
             await page.PressAsync(page.Find("[role=search] button")!);
         var found = page.All("[name=id]").Select(row => (row.GetAttribute("value")!, Screen.Words(row.ParentElement!)));
-        if (page.Type("id", Choose(question, found, known, taken)))
+        if (page.Type("id", Choose(question, found, known, alreadyChosen)))
             await page.PressAsync(page.Find(".stay button")!);
         else
             await page.OpenAsync(page.Find("a.back")!.GetAttribute("href")!);
@@ -110,12 +110,12 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
         Question question,
         IEnumerable<(string Value, string Words)> options,
         string? known,
-        string[] taken
+        string[] alreadyChosen
     ) =>
         options
             .Where(option => !refused.Contains((question.Name, option.Value)))
             .OrderByDescending(option => known is not null && option.Words.StartsWith(known, StringComparison.Ordinal))
-            .ThenBy(option => taken.Contains(option.Value))
+            .ThenBy(option => alreadyChosen.Contains(option.Value))
             .Select(option => option.Value)
             .FirstOrDefault("");
 

@@ -80,9 +80,9 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
                 await ShouldFinishAsync(PlannedCase.Of(earlier));
         }
         var walker = new Walker(office, log) { HasExamples = false, Period = $"{RealOffice.FirstDay.Year - 1}" };
-        var drawing = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
+        var definition = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
 
-        var started = await walker.StartAsync(drawing, organisation, member);
+        var started = await walker.StartAsync(definition, organisation, member);
         var id = started.ShouldNotBeNull($"Nobody can start {planned.Procedure}. {string.Join('\n', log.Faults)}");
         if (await walker.CarryAsync(id))
             await walker.ReadCaseAsync(id);
@@ -94,7 +94,7 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
             "office-ways",
             $"{planned.Procedure}\t{planned.About}\t{office.Today:O}\t{found.State.Outcome}\t{path}"
         );
-        if (drawing.Start.Every is not null)
+        if (definition.Start.Every is not null)
             found.State.Occasion!.Period!.Id.ShouldBe(walker.Period);
         found.State.Outcome.ShouldBe(planned.Outcome, $"{path} {log.Refusals.Values.LastOrDefault()}");
     }

@@ -106,14 +106,14 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         var (organisation, member) = await office.FindAsync(planned.About);
         foreach (var earlier in planned.After)
             await walker.CarryAsync(await StartAsync(walker, PlannedCase.Of(earlier)));
-        var drawing = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
-        return (await walker.StartAsync(drawing, organisation, member)).ShouldNotBeNull();
+        var definition = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
+        return (await walker.StartAsync(definition, organisation, member)).ShouldNotBeNull();
     }
 
     private async Task RunOutAsync(CaseId id, Deadline limit)
     {
         var found = await office.ReadAsync(id);
-        var span = found.Definition.Spans.Single(drawn => drawn.Id == limit.Of);
+        var span = found.Definition.Spans.Single(candidate => candidate.Id == limit.Of);
         var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
         // a span that a secret step has started reminds nobody, so its step repeats the limit
         if (span is { ComesByItself: false, Ladder: null })

@@ -9,7 +9,7 @@ using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;
 
-/// <summary>Acts on the register with past days, and their corrections, in whatever order a seed brings them.</summary>
+/// <summary>Backdated register changes and their corrections, in a seeded random order.</summary>
 public sealed class BackdatedActsTests : IAsyncLifetime
 {
     private const int Days = 120,
@@ -32,40 +32,40 @@ public sealed class BackdatedActsTests : IAsyncLifetime
         PlayAsync(seed: 31, acts: 2_000);
 
     [Theory, InlineData(1), InlineData(2), Trait("part", "province")]
-    public Task So_do_those_of_other_seeds(int seed) => PlayAsync(seed, acts: 2_000);
+    public Task Other_seeds_also_leave_a_tree_and_every_member_in_a_cell(int seed) => PlayAsync(seed, acts: 2_000);
 
     private async Task PlayAsync(int seed, int acts)
     {
         random = new(seed);
         var officer = await host.AsAsync(Province);
-        var taken = new Dictionary<string, int>();
+        var acceptedByKind = new Dictionary<string, int>();
         for (var number = 1; number <= acts; number++)
         {
             var (kind, address, body) = Next(number);
             using var answer = await officer.PostAsJsonAsync(address, body);
-            var told = $"seed {seed}, act {number}: {address} {JsonSerializer.Serialize(body)}";
-            ((int)answer.StatusCode).ShouldBeLessThan(500, told);
-            taken[kind] = taken.GetValueOrDefault(kind) + (answer.IsSuccessStatusCode ? 1 : 0);
+            var description = $"seed {seed}, act {number}: {address} {JsonSerializer.Serialize(body)}";
+            ((int)answer.StatusCode).ShouldBeLessThan(500, description);
+            acceptedByKind[kind] = acceptedByKind.GetValueOrDefault(kind) + (answer.IsSuccessStatusCode ? 1 : 0);
             if (answer.IsSuccessStatusCode && kind is ("committee" or "cell" or "member"))
-                await KeepAsync(kind, answer);
+                await RememberIdAsync(kind, answer);
             if (number % CheckEvery == 0)
-                (await FaultsAsync()).ShouldBeEmpty(told);
+                (await FaultsAsync()).ShouldBeEmpty(description);
         }
-        taken.Where(kind => kind.Value == 0).ShouldBeEmpty("every kind of act is taken at times");
+        acceptedByKind.Where(kind => kind.Value == 0).ShouldBeEmpty("every kind of act is taken at times");
     }
 
-    private async Task KeepAsync(string kind, HttpResponseMessage answer)
+    private async Task RememberIdAsync(string kind, HttpResponseMessage answer)
     {
-        var made = await answer.JsonAsync();
+        var created = await answer.JsonAsync();
         if (kind == "member")
-            members.Add(made.Id("person"));
+            members.Add(created.Id("person"));
         else
-            (kind == "cell" ? cells : committees).Add(made.Id("organisation"));
+            (kind == "cell" ? cells : committees).Add(created.Id("organisation"));
     }
 
     private (string Kind, string Address, object Body) Next(int number)
     {
-        // the first acts lay the ground on the first day
+        // the first actions create organisations and members on the first date
         var from = number <= 30 ? First : First.AddDays(random.Next(Days + 1));
         var roll = number switch
         {
@@ -169,7 +169,7 @@ public sealed class BackdatedActsTests : IAsyncLifetime
         var faults = new List<string>();
         foreach (var id in committees.Concat(cells))
             faults.AddRange(
-                days.Where(day => directory.Get(new(id)).Exists(day) && !HangsInTree(directory, new(id), day))
+                days.Where(day => directory.Get(new(id)).Exists(day) && !IsConnectedToRoot(directory, new(id), day))
                     .Take(1)
                     .Select(day => $"organisation {id} on {day}")
             );
@@ -196,7 +196,7 @@ public sealed class BackdatedActsTests : IAsyncLifetime
         return faults;
     }
 
-    private static bool HangsInTree(OrganisationDirectory directory, OrganisationId id, DateOnly day)
+    private static bool IsConnectedToRoot(OrganisationDirectory directory, OrganisationId id, DateOnly day)
     {
         var seen = new HashSet<OrganisationId>();
         while (id != directory.Root)

@@ -11,7 +11,7 @@ public sealed class CampaignMistakeTests(CampaignMistakeTests.Host host) : IClas
     public sealed class Host : AHost;
 
     [Fact]
-    public async Task A_merged_cell_leaves_the_scope_and_a_discarded_campaign_takes_its_cases_along()
+    public async Task A_merged_cell_leaves_the_scope_and_a_discarded_campaign_closes_its_cases()
     {
         var campaign = await PlannedAsync(endsFrom: "2026-01-01", endsTo: "2027-12-31");
         await host.SendAsync(campaign).JsonAsync();

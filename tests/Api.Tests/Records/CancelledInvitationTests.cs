@@ -13,7 +13,7 @@ public sealed class CancelledInvitationTests(CancelledInvitationTests.Host host)
     public sealed class Host : AHost;
 
     [Fact]
-    public async Task Whoever_was_invited_hears_when_he_leaves_the_cell_or_the_cell_is_merged()
+    public async Task An_invitation_is_cancelled_when_its_recipient_leaves_the_cell_or_the_cell_is_merged()
     {
         await host.MoveClockAsync("2026-01-23");
         var meeting = await host.MeetingAsync(12, "2/2026");

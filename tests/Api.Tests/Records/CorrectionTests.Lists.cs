@@ -72,24 +72,24 @@ public abstract partial class CorrectionTests
     public async Task A_decision_stays_in_force_except_for_the_row_that_was_reopened()
     {
         var members = (await host.PlainMembersAsync(RatingCell))[^2..];
-        var kept = await RatingAsync(members[0]);
+        var unchanged = await RatingAsync(members[0]);
         var redone = await RatingAsync(members[1]);
         var meeting = new { meetingDate = "2026-01-05" };
-        await RateUntilAsync(kept, "notify", meeting, number: "71");
+        await RateUntilAsync(unchanged, "notify", meeting, number: "71");
         await RateUntilAsync(redone, "notify", meeting, number: "71");
         await host.Get<FrozenPapers>().FreezeWaitingAsync(TestContext.Current.CancellationToken);
 
         await host.DoAsync(Province, $"/api/cases/{redone}/reopen-from/cell-vote", new { reason = "Đếm nhầm phiếu" });
         await RateUntilAsync(redone, "notify", meeting, number: "72");
 
-        foreach (var id in (string[])[kept, redone])
+        foreach (var id in (string[])[unchanged, redone])
         {
             var notice = (await PaperAsync(id, "decision-1")).Notices.ShouldHaveSingleItem().In(Language.Vietnamese);
             notice.ShouldStartWith($"Hết hiệu lực một phần. Phần về {await NameAsync(members[1])}");
             notice.ShouldEndWith("bằng văn bản số 72 ngày 05/01/2026. Các phần khác vẫn có hiệu lực.");
         }
         var otherMember = new Viewer("", new PersonId(members[0]), "", "", [], false, new(2026, 1, 5));
-        (await VoidRowsAsync(kept, otherMember)).ShouldBeEmpty("he may not know the reopened case");
+        (await VoidRowsAsync(unchanged, otherMember)).ShouldBeEmpty("he may not know the reopened case");
 
         var amending = (await PaperAsync(redone, "decision-2")).Html;
         amending.ShouldContain("sửa đổi Quyết định số 71, ngày 05/01/2026");
@@ -97,10 +97,10 @@ public abstract partial class CorrectionTests
         (await PaperAsync(redone, "cell-report-4")).Html.ShouldContain("sửa đổi Báo cáo số 71,");
 
         var page = await host.GetAsync(Province, $"/api/members/{members[1]}");
-        var story = page.Items("ratings")[0].Texts("story").ToList();
-        var vote = story.FindIndex(line => line.Contains("phiếu", StringComparison.Ordinal));
-        var voided = story.FindIndex(line => line.Contains("quyết định 71", StringComparison.Ordinal));
-        vote.ShouldBeGreaterThan(voided, string.Join('\n', story));
+        var history = page.Items("ratings")[0].Texts("story").ToList();
+        var vote = history.FindIndex(line => line.Contains("phiếu", StringComparison.Ordinal));
+        var voided = history.FindIndex(line => line.Contains("quyết định 71", StringComparison.Ordinal));
+        vote.ShouldBeGreaterThan(voided, string.Join('\n', history));
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public abstract partial class CorrectionTests
     {
         var views = host.Get<ViewContexts>();
         var context = views.Context(views.ProvinceReader(), Language.Vietnamese);
-        var discipline = ToldPapers.All.Single(drawing => drawing.Id == "member-discipline");
+        var discipline = ToldPapers.All.Single(definition => definition.Id == "member-discipline");
         var correction = new StepCorrected("cell-vote", Entry: 1, Votes(12), Votes(11), "Đếm nhầm");
 
         var change = FormChanges.Of(correction, discipline, seesPrivate: true, context).ShouldHaveSingleItem();

@@ -4,7 +4,7 @@ using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;
 
-// The one "Sửa", which chooses the mechanism, and what outlives a reopening.
+// The "Sửa" (Edit) button, which chooses how to correct, and what survives a reopening.
 public abstract partial class CorrectionTests
 {
     [Fact]
@@ -226,7 +226,7 @@ public abstract partial class CorrectionTests
     }
 
     [Fact]
-    public async Task What_decides_is_proposed_and_one_click_reopens_the_step_with_the_right_value()
+    public async Task A_change_that_affects_the_outcome_is_proposed_and_approving_it_reopens_the_step()
     {
         var (meeting, _, _) = await HeldAsync(20);
         var page = await host.ScreenAsync(SecretaryOf(20), $"/cases/{meeting}/correct/meeting?field=proposal");
@@ -235,12 +235,12 @@ public abstract partial class CorrectionTests
 
         page.TextOf("form")!.ShouldContain("Hết hiệu lực");
         await page.PressMainAsync();
-        (await AskedAsync()).ShouldContain(meeting);
+        (await CasesAwaitingConsentAsync()).ShouldContain(meeting);
         var officer = await host.ScreenAsync(Commune, $"/cases/{meeting}/correct/meeting/answer");
         officer.TextOf(".changes")!.ShouldContain("Đề nghị sửa đường");
         await officer.PressMainAsync();
 
-        (await AskedAsync()).ShouldNotContain(meeting);
+        (await CasesAwaitingConsentAsync()).ShouldNotContain(meeting);
         var open = ACase.FirstItem(await host.CaseAsync(meeting));
         var fields = (await host.GetAsync(SecretaryOf(20), $"/api/work-items/{open}"))
             .GetProperty("form")
@@ -251,7 +251,7 @@ public abstract partial class CorrectionTests
     }
 
     [Fact]
-    public async Task Whoever_may_not_discard_a_case_is_told_who_can_and_asks_from_the_same_page()
+    public async Task Whoever_may_not_discard_a_case_can_ask_a_colleague_from_the_same_page()
     {
         var id = await AdmissionAsync("Hà Văn Thừa", until: "cell-committee-check");
         var page = await host.ScreenAsync(host.Secretary, $"/cases/{id}/correct?whole=case");

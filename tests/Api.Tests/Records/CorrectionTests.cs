@@ -63,10 +63,10 @@ public abstract partial class CorrectionTests(AHost host)
         await host.TryAsync(SecretaryOf(22), $"{address}/answer", new { agrees = true })
             .ProblemAsync(403, "not-allowed");
 
-        (await AskedAsync()).ShouldContain(meeting);
+        (await CasesAwaitingConsentAsync()).ShouldContain(meeting);
         await host.DoAsync(Commune, $"{address}/answer", new { agrees = true });
 
-        (await AskedAsync()).ShouldNotContain(meeting);
+        (await CasesAwaitingConsentAsync()).ShouldNotContain(meeting);
         (await host.RecordsAsync("absence", wrong), await host.RecordsAsync("absence", right)).ShouldBe((0, 1));
         var counted = await host.Get<MeetingStore>().OfAsync(ReadScope.ForSystem, "/", ["cell-meeting"], ["2026-01"]);
         var figure = counted.Single(row => row.Cell.Value == 22);
@@ -84,12 +84,12 @@ public abstract partial class CorrectionTests(AHost host)
         await host.DoAsync(Commune, $"{address}/answer", new { agrees = false, reason = "Sổ biên bản ghi vắng" });
 
         (await host.RecordsAsync("absence", members[^1])).ShouldBe(1);
-        (await AskedAsync()).ShouldNotContain(meeting);
+        (await CasesAwaitingConsentAsync()).ShouldNotContain(meeting);
         await host.TryAsync(Commune, $"{address}/answer", new { agrees = true }).ProblemAsync(409, "already-done");
     }
 
     [Fact]
-    public async Task What_would_change_the_outcome_or_what_followed_is_refused()
+    public async Task A_correction_that_would_change_the_outcome_or_later_steps_is_refused()
     {
         var (_, address, members) = await HeldAsync(24);
         object[] deciding =
@@ -120,7 +120,7 @@ public abstract partial class CorrectionTests(AHost host)
     }
 
     [Fact]
-    public async Task What_an_issued_paper_says_is_not_corrected_behind_it()
+    public async Task A_value_printed_on_an_issued_paper_cannot_be_corrected_silently()
     {
         var meeting = await host.MeetingAsync(18);
         var form = Held();
@@ -162,7 +162,7 @@ public abstract partial class CorrectionTests(AHost host)
     }
 
     [Fact]
-    public async Task No_officer_corrects_his_own_absence_alone()
+    public async Task No_officer_corrects_their_own_absence_alone()
     {
         var officer = (await host.GetAsync(Commune, "/api/me")).Id("person");
         var meeting = await host.MeetingAsync((await host.MemberAsync(officer)).GetProperty("cell").Id());
@@ -177,11 +177,11 @@ public abstract partial class CorrectionTests(AHost host)
         (await host.RecordsAsync("absence", officer)).ShouldBe(1);
     }
 
-    private async Task<string[]> AskedAsync() =>
+    private async Task<string[]> CasesAwaitingConsentAsync() =>
         [
             .. (await host.GetAsync(Commune, "/api/cases/corrections"))
                 .Items()
-                .Select(asked => asked.GetProperty("case").Text("id")),
+                .Select(proposal => proposal.GetProperty("case").Text("id")),
         ];
 }
 

@@ -15,10 +15,10 @@ public sealed class DaysLaterTests(DaysLaterTests.Host host) : IClassFixture<Day
         var meeting = await host.MeetingAsync(21);
         var member = (await host.PlainMembersAsync(21))[^1];
         var address = $"/api/cases/{meeting}/correct/meeting";
-        var keeper = await host.AsAsync(Administrator);
-        await keeper.EnteredAsync(
+        var administrator = await host.AsAsync(Administrator);
+        await administrator.EnteredAsync(
             "rule/removal.months",
-            await keeper.AskedAsync("rule/removal.months", "2026-01-01", ("count", 1))
+            await administrator.AskedAsync("rule/removal.months", "2026-01-01", ("count", 1))
         );
         await host.SendAsync(meeting, Held(member)).JsonAsync();
         await host.MoveClockAsync("2026-01-12");

@@ -34,7 +34,7 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
     }
 
     [Fact]
-    public async Task An_extract_keeps_the_head_and_the_addressee_of_its_paper_when_the_issuer_is_moved_backwards()
+    public async Task An_extract_keeps_the_head_and_the_addressee_of_its_paper_after_a_backdated_move_of_the_issuer()
     {
         await TakeOwnHostAsync();
         const string Template = "template/meeting-resolution";

@@ -57,7 +57,7 @@ public sealed class LivedInRecordsTests(LivedInHost host)
 
     /// <summary>Finds the next kind of step whose form cannot be read again, or shown again.</summary>
     [Fact]
-    public async Task Every_step_that_is_offered_for_correction_or_reopening_can_be_looked_at()
+    public async Task Every_step_that_is_offered_for_correction_or_reopening_has_a_working_preview()
     {
         var pages = await PortalSession.SignInAsync(host, Province);
         var seen = new HashSet<string>();

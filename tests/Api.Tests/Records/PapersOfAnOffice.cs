@@ -55,10 +55,10 @@ internal static class PapersOfAnOffice
     public static async Task ChangeEverythingAsync(this AHost host, HttpClient administrator)
     {
         var register = await host.Get<ReferenceDataCache>().RefreshAsync();
-        // saving a template checks every drawing, so only those are saved by which a paper here is printed
-        var drawn = (await host.PapersAsync()).Select(printed => printed.Paper.Definition).ToArray();
+        // saving a template checks every workflow, so only the templates in use are saved
+        var paperDefinitions = (await host.PapersAsync()).Select(printed => printed.Paper.Definition).ToArray();
         var used = register.Shipped.Templates.Where(template =>
-            template.Key[0] == TemplateKind.Part || drawn.Any(paper => paper.Template == template.Key)
+            template.Key[0] == TemplateKind.Part || paperDefinitions.Any(paper => paper.Template == template.Key)
         );
         foreach (var (name, html) in used)
             await administrator
@@ -67,7 +67,7 @@ internal static class PapersOfAnOffice
                     await administrator.AskedAsync($"template/{name}", LongAgo, ("html", $"{html}<p>Câu mới thêm.</p>"))
                 )
                 .DoneAsync(host);
-        var cited = drawn.SelectMany(paper => paper.Grounds);
+        var cited = paperDefinitions.SelectMany(paper => paper.Grounds);
         foreach (
             var rule in cited
                 .Where(rule => rule != PrintedPaper.ByCompetence)

@@ -24,7 +24,7 @@ internal static class TheRecords
     public static async Task<HttpResponseMessage> TryAsync(this AHost host, string user, string address, object body) =>
         await (await host.AsAsync(user)).PostAsJsonAsync(address, body);
 
-    /// <summary>The answer; nothing where there is none.</summary>
+    /// <summary>Posts a request that must succeed. Returns its JSON, or the default for an empty response.</summary>
     public static async Task<JsonElement> DoAsync(this AHost host, string user, string address, object body)
     {
         var answer = await host.TryAsync(user, address, body);

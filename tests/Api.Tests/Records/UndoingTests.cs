@@ -13,7 +13,7 @@ namespace Procedures.Api.Tests.Records;
 /// <summary>Giving up a case, and what the register's corrections do to cases and accounts.</summary>
 public abstract class UndoingTests(AHost host)
 {
-    private static readonly object Why = new { reason = "Ghi nhầm người" },
+    private static readonly object WithReason = new { reason = "Ghi nhầm người" },
         Died = new { state = "deceased", from = "2026-01-02" };
 
     [Fact]
@@ -35,9 +35,9 @@ public abstract class UndoingTests(AHost host)
         var (_, _, item) = await host.UntilAsync("cell-resolution");
         var address = $"/api/cases/{item.GetProperty("case").Text("id")}/discard";
 
-        await host.TryAsync(host.Secretary, address, Why).ProblemAsync(403, "not-allowed");
+        await host.TryAsync(host.Secretary, address, WithReason).ProblemAsync(403, "not-allowed");
         await host.TryAsync(Province, address, new { }).ProblemAsync(422, "reason-missing");
-        await host.DoAsync(Province, address, Why);
+        await host.DoAsync(Province, address, WithReason);
 
         await host.ShouldVerifyAsync();
     }
@@ -97,24 +97,24 @@ public abstract class UndoingTests(AHost host)
     }
 
     [Fact]
-    public async Task A_death_ends_his_open_case_and_its_undoing_brings_both_back()
+    public async Task A_death_closes_the_members_case_and_undoing_it_restores_both()
     {
         var member = (await host.PlainMembersAsync(19))[0];
         var commendation = await host.OpenAboutAsync("commendation", 19, member);
 
         await host.DoAsync(Commune, $"/api/members/{member}/end", Died);
-        await FollowedAsync();
+        await RerouteAsync();
         (await host.CaseAsync(commendation)).Text("outcome").ShouldBe("subject-died");
 
-        await host.DoAsync(Commune, $"/api/members/{member}/undo-end", Why);
-        await FollowedAsync();
+        await host.DoAsync(Commune, $"/api/members/{member}/undo-end", WithReason);
+        await RerouteAsync();
         (await host.MemberAsync(member)).Text("state").ShouldBe("official");
         (await host.CaseAsync(commendation)).Items("openWorkItems").ShouldHaveSingleItem();
         await host.ShouldVerifyAsync();
     }
 
     [Fact]
-    public async Task The_account_of_the_dead_is_disabled_and_comes_back_with_the_undoing()
+    public async Task A_death_disables_the_account_and_undoing_it_enables_the_account()
     {
         const string User = "kiemphieu.o16";
         var member = await PersonAsync(User);
@@ -124,7 +124,7 @@ public abstract class UndoingTests(AHost host)
         await host.DoAsync(Province, $"/api/members/{member}/end", Died);
         (await SignInAsync()).IsSuccessStatusCode.ShouldBeFalse();
 
-        await host.DoAsync(Province, $"/api/members/{member}/undo-end", Why);
+        await host.DoAsync(Province, $"/api/members/{member}/undo-end", WithReason);
         (await SignInAsync()).IsSuccessStatusCode.ShouldBeTrue();
     }
 
@@ -160,17 +160,21 @@ public abstract class UndoingTests(AHost host)
     public async Task Two_entries_of_one_person_are_joined_with_their_cases_and_records()
     {
         var members = await host.PlainMembersAsync(31);
-        var twice = members[^1];
-        var kept = members[^2];
-        var commendation = await host.OpenAboutAsync("commendation", 31, twice);
-        await host.SendAsync(await host.MeetingAsync(31), Held(twice)).JsonAsync();
+        var duplicate = members[^1];
+        var original = members[^2];
+        var commendation = await host.OpenAboutAsync("commendation", 31, duplicate);
+        await host.SendAsync(await host.MeetingAsync(31), Held(duplicate)).JsonAsync();
 
-        await host.DoAsync(Province, $"/api/members/{twice}/join", new { sameAs = kept, reason = "Ghi hai lần" });
-        await FollowedAsync();
+        await host.DoAsync(
+            Province,
+            $"/api/members/{duplicate}/join",
+            new { sameAs = original, reason = "Ghi hai lần" }
+        );
+        await RerouteAsync();
 
-        (await host.CaseAsync(commendation)).GetProperty("subject").Id().ShouldBe(kept);
-        (await host.RecordsAsync("absence", twice), await host.RecordsAsync("absence", kept)).ShouldBe((0, 1));
-        (await CountedIn2025Async(31)).Intersect([twice, kept]).ShouldBe([kept]);
+        (await host.CaseAsync(commendation)).GetProperty("subject").Id().ShouldBe(original);
+        (await host.RecordsAsync("absence", duplicate), await host.RecordsAsync("absence", original)).ShouldBe((0, 1));
+        (await CountedIn2025Async(31)).Intersect([duplicate, original]).ShouldBe([original]);
         await host.ShouldVerifyAsync();
     }
 
@@ -183,7 +187,7 @@ public abstract class UndoingTests(AHost host)
         var member = (await host.PlainMembersAsync(31))[0];
 
         await host.DoAsync(Province, $"/api/members/{applicant}/join", new { sameAs = member, reason = "Ghi hai lần" });
-        await FollowedAsync();
+        await RerouteAsync();
 
         var admission = await host.CaseAsync(id);
         admission.Text("state").ShouldBe("suspended");
@@ -221,7 +225,7 @@ public abstract class UndoingTests(AHost host)
     }
 
     [Fact]
-    public async Task A_move_that_is_undone_gives_the_dead_his_post_until_his_death()
+    public async Task Undoing_the_move_of_a_deceased_member_restores_their_post_until_their_death()
     {
         var deputy = await PersonAsync("phobithu.o21");
         var move = new
@@ -234,7 +238,7 @@ public abstract class UndoingTests(AHost host)
         await host.DoAsync(Province, $"/api/members/{deputy}/move", move);
         await host.DoAsync(Province, $"/api/members/{deputy}/end", new { state = "deceased", from = "2026-01-04" });
 
-        await host.DoAsync(Province, $"/api/members/{deputy}/undo-move", Why);
+        await host.DoAsync(Province, $"/api/members/{deputy}/undo-move", WithReason);
 
         LastDaysOfPosts(deputy).ShouldBe([new DateOnly(2026, 1, 3)]);
     }
@@ -243,9 +247,9 @@ public abstract class UndoingTests(AHost host)
     public async Task The_people_of_a_meeting_are_those_of_its_day_and_were_present()
     {
         var here = await host.PlainMembersAsync(23);
-        var came = (await host.PlainMembersAsync(24))[0];
-        var left = here[0];
-        foreach (var (member, to) in new[] { (left, 24), (came, 23) })
+        var newcomer = (await host.PlainMembersAsync(24))[0];
+        var leaver = here[0];
+        foreach (var (member, to) in new[] { (leaver, 24), (newcomer, 23) })
             await host.DoAsync(
                 Province,
                 $"/api/members/{member}/move",
@@ -259,12 +263,12 @@ public abstract class UndoingTests(AHost host)
             );
         var meeting = await host.MeetingAsync(23);
 
-        foreach (var notThere in new[] { came, here[1] })
+        foreach (var notThere in new[] { newcomer, here[1] })
         {
             var refused = await host.SendAsync(meeting, ChairedBy(notThere)).ProblemAsync(422, "invalid");
             refused.GetProperty("errors").EnumerateObject().Select(error => error.Name).ShouldBe(["chair"]);
         }
-        await host.SendAsync(meeting, ChairedBy(left)).JsonAsync();
+        await host.SendAsync(meeting, ChairedBy(leaver)).JsonAsync();
 
         Dictionary<string, object?> ChairedBy(int member) => new(Held(here[1])) { ["chair"] = member };
     }
@@ -272,16 +276,18 @@ public abstract class UndoingTests(AHost host)
     [Fact]
     public async Task A_rule_value_outside_its_bounds_is_refused_at_its_field()
     {
-        var keeper = await host.AsAsync(Administrator);
-        var asked = await keeper.AskedAsync("rule/meeting.day", "2026-02-01", ("count", 32));
+        var administrator = await host.AsAsync(Administrator);
+        var request = await administrator.AskedAsync("rule/meeting.day", "2026-02-01", ("count", 32));
 
-        var refused = await keeper.PostAsJsonAsync("/api/rules/rule/meeting.day", asked).ProblemAsync(422, "invalid");
+        var refused = await administrator
+            .PostAsJsonAsync("/api/rules/rule/meeting.day", request)
+            .ProblemAsync(422, "invalid");
 
         refused.GetProperty("errors").EnumerateObject().Select(error => error.Name).ShouldBe(["typed.count"]);
     }
 
     [Fact]
-    public async Task Half_an_emoji_is_refused_in_words()
+    public async Task Half_an_emoji_is_refused_with_a_message()
     {
         var item = ACase.FirstItem(await host.CaseAsync(await host.MeetingAsync(33)));
         using var body = new StringContent(
@@ -308,7 +314,7 @@ public abstract class UndoingTests(AHost host)
         PostsOf(person).Where(post => post.To is null).Select(post => post.Organisation.Value);
 
     /// <summary>A request waits only some seconds for the cases to follow.</summary>
-    private Task<int> FollowedAsync() => host.Get<Rerouting>().FollowAsync();
+    private Task<int> RerouteAsync() => host.Get<Rerouting>().FollowAsync();
 
     private async Task<int[]> CountedIn2025Async(int cell) =>
         [

@@ -15,7 +15,7 @@ internal sealed class Robot(AHost host)
 
     public List<string> Way { get; } = [];
 
-    /// <summary>Who looks where the case stands: the cell's secretary, or somebody who sees a confidential step too.</summary>
+    /// <summary>The user who reads the case: the cell's secretary, or somebody who also sees restricted steps.</summary>
     public string Reader { get; init; } = host.Secretary;
 
     /// <summary>Outcomes to take instead of the first, by step.</summary>
@@ -67,7 +67,7 @@ internal sealed class Robot(AHost host)
         );
     }
 
-    /// <param name="until">the step at which to leave the case; its end when not told</param>
+    /// <param name="until">the step at which to leave the case; null: run to the end</param>
     public async Task<JsonElement> DriveAsync(string caseId, string? until = null)
     {
         var reader = await host.AsAsync(Reader);
@@ -92,13 +92,13 @@ internal sealed class Robot(AHost host)
     public async Task DoAsync(JsonElement open)
     {
         var userName = open.Items("assignees")
-            .Select(one => one.GetProperty("userName").GetString())
+            .Select(assignee => assignee.GetProperty("userName").GetString())
             .First(name => name is not null)!;
         var client = await host.AsAsync(userName);
         var item = await client.GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync();
         var today = (await client.GetAsync("/api/me").JsonAsync()).Text("now")[..10];
         var wanted = Outcomes.GetValueOrDefault(item.GetProperty("step").Text("id"));
-        var outcome = item.Items("outcomes").FirstOrDefault(each => wanted is null || each.Text("id") == wanted)
+        var outcome = item.Items("outcomes").FirstOrDefault(offered => wanted is null || offered.Text("id") == wanted)
             is { ValueKind: JsonValueKind.Object } found
             ? found
             : (JsonElement?)null;
@@ -129,8 +129,8 @@ internal sealed class Robot(AHost host)
     {
         var due = @case
             .Items("deadlines")
-            .Where(each => each.Text("state") == "waiting")
-            .Select(each => each.Text("due"))
+            .Where(deadline => deadline.Text("state") == "waiting")
+            .Select(deadline => deadline.Text("due"))
             .Order(StringComparer.Ordinal)
             .FirstOrDefault();
         due.ShouldNotBeNull($"nothing waits after {string.Join(" → ", Way)}: {@case}");

@@ -11,11 +11,11 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
     public async Task A_second_procedure_of_the_same_matter_runs_to_its_end_too()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = await administrator.DrawingAsync("admission");
+        var workflow = await administrator.DrawingAsync("admission");
         foreach (var stamp in new[] { "id", "version", "links" })
-            drawing.Remove(stamp);
-        (drawing["definitionId"], drawing["name"]) = ("admission-of-officers", "Kết nạp cán bộ");
-        await administrator.SaveAsync(drawing, publish: true).SavedAsync();
+            workflow.Remove(stamp);
+        (workflow["definitionId"], workflow["name"]) = ("admission-of-officers", "Kết nạp cán bộ");
+        await administrator.SaveAsync(workflow, publish: true).SavedAsync();
         var robot = new Robot(host);
         var admitted = await robot.DriveAsync((await robot.OpenWithExamplesAsync("admission-of-officers")).Text("id"));
         admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.Way));
@@ -43,8 +43,8 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
             .ShouldBeGreaterThan(0, "the daily job opens the recognitions that the register calls for");
         var recognition = (await secretary.GetAsync("/api/cases?procedure=recognition&state=running").JsonAsync())
             .Items()
-            .Single(each => each.GetProperty("subject").GetProperty("id").GetInt32() == person);
-        // by hand there is no second one
+            .Single(row => row.GetProperty("subject").GetProperty("id").GetInt32() == person);
+        // a second case cannot be opened manually
         var problem = await secretary
             .PostAsJsonAsync(
                 "/api/cases",

@@ -126,7 +126,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
-    public async Task A_long_list_is_corrected_until_a_later_step_has_carried_it_on()
+    public async Task A_long_list_is_corrected_until_a_later_step_has_copied_it()
     {
         var page = await BeginAsync();
         await page.ReadRowsAsync(Csv(Header, Enumerable.Range(1, 60).Select(number => Applicant(number))));
@@ -185,7 +185,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Theory, InlineData("B", 1), InlineData("C", 0)]
-    public async Task Saved_rows_are_logged_and_those_of_a_restricted_case_stay_inside(string @class, int rows)
+    public async Task Exported_rows_are_logged_and_those_of_a_restricted_case_are_not_exported(string @class, int rows)
     {
         await StartAsync();
         var json = await File.ReadAllTextAsync(
@@ -248,9 +248,9 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
 
     private async Task StartAsync()
     {
-        var drawing = office.Reference.Definitions.LatestEvenIfOff("recruitment")!;
-        await office.BeginAsync(Province, drawing);
-        id = (await walker.StartAsync(drawing, Province)).ShouldNotBeNull();
+        var definition = office.Reference.Definitions.LatestEvenIfOff("recruitment")!;
+        await office.BeginAsync(Province, definition);
+        id = (await walker.StartAsync(definition, Province)).ShouldNotBeNull();
     }
 
     private async Task<Screen> ApplicationsAsync()

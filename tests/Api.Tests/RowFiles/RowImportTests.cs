@@ -176,7 +176,11 @@ public sealed class RowImportTests
     [InlineData("1;2;\n2;7;", "1 2", "")]
     [InlineData("1;7;0\n3;2;1", "1 3", "")]
     [InlineData("Tổng hợp;7;không", "Tổng hợp", "")]
-    public async Task Column_numbers_and_sums_are_no_rows_but_small_marks_are(string rows, string codes, string skipped)
+    public async Task Rows_of_column_numbers_and_totals_are_skipped_but_rows_of_low_marks_are_kept(
+        string rows,
+        string codes,
+        string skipped
+    )
     {
         var (imported, _) = await ReadAsync("Mã;Điểm;Vắng\n" + rows);
 

@@ -16,9 +16,9 @@ public sealed class ReindexTests
         var cases = await CountAsync(file, "cases");
         (await CountAsync(file, "search_texts")).ShouldBeGreaterThan(0);
 
-        var (code, said) = await InProcess.RunAsync("reindex", $"--Database:Sqlite={file}");
+        var (code, output) = await InProcess.RunAsync("reindex", $"--Database:Sqlite={file}");
 
-        code.ShouldBe(0, said);
+        code.ShouldBe(0, output);
         (await CountAsync(file, "search_texts")).ShouldBe(0);
         (await CountAsync(file, "search_stamp")).ShouldBe(0);
         (await CountAsync(file, "cases")).ShouldBe(cases);

@@ -150,7 +150,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Whatever_was_typed_finds_itself()
+    public async Task Text_with_special_characters_is_found_by_the_same_text()
     {
         string[] pieces =
         [
@@ -187,7 +187,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Verify_finds_what_is_missing_and_a_new_index_mends_it()
+    public async Task Verify_finds_what_is_missing_and_a_new_index_fixes_it()
     {
         var @case = await RequestAsync(new { reason = "Sửa cầu treo" });
         await Indexer.CatchUpAsync();

@@ -38,7 +38,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("lý lịch rõ ràng thôn 6", "text", "Chi bộ thôn 6")]
     [InlineData("chịu trách nhiệm thi hành", "text", "chịu trách nhiệm thi hành")]
     [InlineData("không có mạng", "guide", "Sắp đến kỳ họp tháng")]
-    public async Task The_best_answer_stands_first_and_opens(string typed, string kind, string words)
+    public async Task The_best_result_comes_first_and_opens(string typed, string kind, string words)
     {
         foreach (var user in new[] { "tochuc.xa01", "chuyenvien.tinh" })
         {
@@ -51,7 +51,7 @@ public abstract class SearchTests(AHost host)
     }
 
     [Fact]
-    public async Task It_says_how_it_understood_the_words_and_offers_to_widen()
+    public async Task The_page_shows_how_it_read_the_query_and_offers_a_wider_search()
     {
         var secretary = await SearchAsync("bithu.thon1", "mat the thon 1");
 
@@ -68,7 +68,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("SH 2025/2")]
     [InlineData("1-NQ/ĐU")]
     [InlineData("lý lịch rõ ràng xác nhận đúng")]
-    public async Task What_lies_in_another_commune_is_not_found(string typed)
+    public async Task Data_of_another_commune_is_not_found(string typed)
     {
         (await SearchAsync("tochuc.xa01", typed)).Texts(".found .list").ShouldNotBeEmpty();
         (await SearchAsync("tochuc.o32", typed)).Texts(".found .list").ShouldBeEmpty();
@@ -78,7 +78,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("%")]
     [InlineData("_ \\ \u0001 \ufffe")]
     [InlineData("<script>zq</script>")]
-    public async Task Signs_find_nothing(string typed) =>
+    public async Task Special_characters_find_nothing(string typed) =>
         (await SearchAsync("chuyenvien.tinh", typed))
             .Texts(".understood")
             .ShouldHaveSingleItem()
@@ -173,7 +173,7 @@ public abstract class SearchTests(AHost host)
     [Theory]
     [InlineData("chuyenvien.tinh")]
     [InlineData("tochuc.trungtam")]
-    public async Task Confirmations_for_badges_stand_only_in_the_list_of_all_campaigns(string user)
+    public async Task Confirmations_for_badges_appear_only_in_the_list_of_all_campaigns(string user)
     {
         var officer = await AtAsync(user, "/campaigns");
         officer.Text.ShouldNotContain("Chi bộ xác nhận");

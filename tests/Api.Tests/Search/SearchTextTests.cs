@@ -42,7 +42,7 @@ public sealed class SearchTextTests
     [InlineData("tháng 13", "tháng 13", null)]
     [InlineData("Thắng 12", "Thắng 12", null)]
     [InlineData("thôn 3, xã Mẫu 77", "thôn 3 xã Mẫu 77", null)]
-    public void A_time_is_taken_out_of_the_words(string typed, string words, string? period)
+    public void A_date_or_period_is_extracted_from_the_query(string typed, string words, string? period)
     {
         var text = SearchText.Parse(typed, Today);
 
@@ -51,7 +51,7 @@ public sealed class SearchTextTests
 
     [Fact]
     public void A_case_number_is_read_however_it_is_typed() =>
-        Holds(
+        CheckForAll(
             from year in Gen.Choose(2000, 2099)
             from serial in Gen.OneOf(Gen.Choose(1, 12), Gen.Choose(1, 200_000))
             from gap in Gen.Elements("", " ", "-")
@@ -64,7 +64,7 @@ public sealed class SearchTextTests
 
     [Fact]
     public void A_paper_number_is_read_beside_any_words() =>
-        Holds(
+        CheckForAll(
             from serial in Gen.Choose(1, 9_999)
             from lead in Gen.Elements("", "số ", "0")
             from words in Words
@@ -80,7 +80,7 @@ public sealed class SearchTextTests
 
     [Fact]
     public void A_month_without_a_year_is_the_latest_that_has_begun_and_the_words_stay() =>
-        Holds(
+        CheckForAll(
             from month in Gen.Choose(1, 12)
             from days in Gen.Choose(0, 800)
             from words in Words
@@ -125,7 +125,7 @@ public sealed class SearchTextTests
             "\ufffe",
             "\u0301",
         ];
-        Holds(Gen.Elements(pieces).ArrayOf().Select(string.Concat), typed =>
+        CheckForAll(Gen.Elements(pieces).ArrayOf().Select(string.Concat), typed =>
         {
             var text = SearchText.Parse(typed, Today);
             text.Words.Split(' ').Length.ShouldBeLessThanOrEqualTo(SearchWords.MostWords);
@@ -134,7 +134,7 @@ public sealed class SearchTextTests
         });
     }
 
-    private static void Holds<T>(Gen<T> samples, Action<T> check)
+    private static void CheckForAll<T>(Gen<T> samples, Action<T> check)
     {
         var seed = FSharpOption<Replay>.Some(new Replay(new Rnd(27, 12_2026_1), null));
         Check.One(

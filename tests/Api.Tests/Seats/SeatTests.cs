@@ -73,8 +73,8 @@ public abstract class SeatTests(AHost host)
     [Fact]
     public async Task The_titles_of_an_imported_list_become_seats_and_its_cell_can_vote_on_earlier_days()
     {
-        var commune = await FoundAsync("Đảng bộ xã Mẫu 902", "grassroots-committee", parent: 1);
-        var cell = await FoundAsync("Chi bộ thôn Mẫu 902", "cell", commune);
+        var commune = await CreateOrganisationAsync("Đảng bộ xã Mẫu 902", "grassroots-committee", parent: 1);
+        var cell = await CreateOrganisationAsync("Chi bộ thôn Mẫu 902", "cell", commune);
         var import = await UploadAsync(
             """
             Chi bộ,Họ và tên,Ngày sinh,Ngày vào Đảng,Ngày chính thức,Chức vụ trong Đảng
@@ -90,7 +90,7 @@ public abstract class SeatTests(AHost host)
         await page.PressAsync(
             page.Find("[value='title/cap uy vien=full-committee']").ShouldNotBeNull(Screen.Words(page.Main))
         );
-        await ReadAsync(import);
+        await WaitUntilReadAsync(import);
         await page.OpenAsync($"/imports/{import}");
         await page.PressMainAsync();
         await page.FollowAsync("a[href='/seats/suggestions']");
@@ -117,8 +117,8 @@ public abstract class SeatTests(AHost host)
     [Fact]
     public async Task The_preview_of_a_rollout_names_what_a_unit_lacks_while_a_unit_that_is_off_lacks_nothing()
     {
-        var commune = await FoundAsync("Đảng bộ xã Mẫu 903", "grassroots-committee", parent: 1);
-        await FoundAsync("Chi bộ thôn Mẫu 903", "cell", commune);
+        var commune = await CreateOrganisationAsync("Đảng bộ xã Mẫu 903", "grassroots-committee", parent: 1);
+        await CreateOrganisationAsync("Chi bộ thôn Mẫu 903", "cell", commune);
         var cells = Topic.All.Select(group => new { group = group.Id, units = new[] { commune } });
         (await PostAsync(Administrator, "/api/rollout", new { cells, to = "off" })).EnsureSuccessStatusCode();
 
@@ -207,7 +207,7 @@ public abstract class SeatTests(AHost host)
         await PostAsync(by, $"/api/approvals/{newest.GetProperty("number")}/approve", new { }).JsonAsync();
     }
 
-    private async Task<int> FoundAsync(string name, string type, int parent)
+    private async Task<int> CreateOrganisationAsync(string name, string type, int parent)
     {
         var founded = await PostAsync(
                 Administrator,
@@ -231,11 +231,11 @@ public abstract class SeatTests(AHost host)
         var import = (await officer.PostAsync("/api/imports?kind=members&name=ds.csv", content).JsonAsync())
             .GetProperty("number")
             .GetInt32();
-        await ReadAsync(import);
+        await WaitUntilReadAsync(import);
         return import;
     }
 
-    private async Task ReadAsync(int import)
+    private async Task WaitUntilReadAsync(int import)
     {
         var officer = await host.AsAsync("chuyenvien.tinh");
         await Eventually.TrueAsync(

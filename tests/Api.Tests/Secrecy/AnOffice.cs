@@ -15,15 +15,15 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-/// <summary>A case that waits at an open decision, with what a call may name in it.</summary>
+/// <summary>A case that waits at an unrestricted decision, with the ids that requests can use.</summary>
 internal sealed record Scene(Guid Case, int Item, int Deadline)
 {
-    // where the secret never came up these name nothing
+    // in the office without a secret, these ids do not exist
     public int SecretItem { get; init; } = 90_001;
     public int SecretDeadline { get; init; } = 90_002;
     public int SecretToken { get; init; } = 90_003;
 
-    /// <summary>A case that is secret as a whole; else the one in which a step is.</summary>
+    /// <summary>The restricted case, or else the case with the restricted step.</summary>
     public Guid SecretCase
     {
         get => field == default ? Case : field;
@@ -32,41 +32,41 @@ internal sealed record Scene(Guid Case, int Item, int Deadline)
 
     public Guid CaseOf(Names names) => names == Names.Known ? Case : SecretCase;
 
-    /// <summary>The name of its open work in addresses, or of the secret one.</summary>
+    /// <summary>The key of the ordinary task or of the restricted one.</summary>
     public string KeyOf(Names names) =>
         new WorkItemKey(new CaseId(CaseOf(names)), names == Names.Known ? Item : SecretItem).ToString();
 }
 
-/// <param name="Scene">a case of his own to act on, so that nobody finds what another has done</param>
+/// <param name="Scene">a separate case for each outsider, so that their actions do not interfere</param>
 internal sealed record Outsider(string Who, string UserName, int Person, HttpClient Api, HttpClient Pages, Scene Scene);
 
 /// <summary>
-/// An installation with cases that went the same open way on the same day. With a secret step, a head has looked into one of them and does so with the others; with a
-/// secret case, an inspector looks into one of the members. Without, neither ever came up.
+/// One of two installations with the same ordinary cases. It may also have a restricted step (a head's review) or a
+/// restricted case (an inspector's review of a member).
 /// </summary>
 internal sealed class AnOffice : IAsyncDisposable
 {
-    /// <summary>Part of all that was typed where only the circle reads. No answer to anybody else may hold it.</summary>
+    /// <summary>Occurs in all restricted input. No response to an outsider may contain it.</summary>
     public const string Kept = "zq7vongtrong";
-    private const string Typed = "Kín " + Kept;
+    private const string SecretText = "Kín " + Kept;
 
-    private bool hasSecret,
-        hasCase,
+    private bool hasSecretStep,
+        hasSecretCase,
         isOfPersonnel;
 
-    private sealed class Quiet : AHost
+    private sealed class QuietHost : AHost
     {
         protected override IReadOnlyDictionary<string, string?> Settings =>
             new Dictionary<string, string?> { ["Workflows"] = QuietProcedures.Folder };
     }
 
-    public AHost Host { get; } = new Quiet();
+    public AHost Host { get; } = new QuietHost();
     public IReadOnlyList<Outsider> Outsiders { get; private set; } = [];
 
     /// <summary>Somebody of the cell about whom nothing is known.</summary>
     public int Somebody { get; private set; }
 
-    /// <summary>The case in which the secret is past.</summary>
+    /// <summary>The case whose restricted part is finished.</summary>
     public Scene Past { get; private set; } = new(default, 0, 0);
 
     /// <summary>A campaign over all cells.</summary>
@@ -106,7 +106,7 @@ internal sealed class AnOffice : IAsyncDisposable
         Outsiders = insiders;
     }
 
-    /// <summary>What campaigns do in the background is done.</summary>
+    /// <summary>Finishes the background work of campaigns.</summary>
     public Task SettleAsync() => Host.Factory.Services.GetRequiredService<CampaignLauncher>().RunAsync();
 
     /// <param name="wholeCase">what is secret is a case, not a step of one</param>
@@ -115,8 +115,8 @@ internal sealed class AnOffice : IAsyncDisposable
     {
         var office = new AnOffice
         {
-            hasSecret = withSecret && !wholeCase,
-            hasCase = withSecret && wholeCase,
+            hasSecretStep = withSecret && !wholeCase,
+            hasSecretCase = withSecret && wholeCase,
             isOfPersonnel = personnel,
         };
         await office.Host.InitializeAsync();
@@ -153,31 +153,33 @@ internal sealed class AnOffice : IAsyncDisposable
             .ToArray();
         var concerned = members[0];
         var plain = members[1];
-        var left = members[2];
+        var formerOfficer = members[2];
         Somebody = members[3];
         var accounts = Host.Factory.Services.GetRequiredService<AccountStore>();
         var password = (await accounts.FindAsync(Host.Secretary))!.PasswordHash;
-        foreach (var (userName, person) in new[] { ("concerned", concerned), ("plain", plain), ("left", left) })
+        foreach (
+            var (userName, person) in new[] { ("concerned", concerned), ("plain", plain), ("left", formerOfficer) }
+        )
             await accounts.SaveAsync(new Account(userName, password, new PersonId(person), true, userName));
 
-        // he is head and officer while the cases are looked into, and nothing any more when the walk begins
+        // this person holds the posts during the reviews, and loses them before the comparison
 
-        (string Role, OrganisationId Organisation)[] held =
+        (string Role, OrganisationId Organisation)[] formerPosts =
         [
             (Roles.OrganisationOfficer, DemoProvince.MainCommittee),
             (Roles.OrganisationHead, DemoProvince.Commune),
         ];
         if (wholeCase)
         {
-            held = [.. held, (Roles.InspectionOfficer, DemoProvince.MainCommittee)];
+            formerPosts = [.. formerPosts, (Roles.InspectionOfficer, DemoProvince.MainCommittee)];
             await Host
                 .Factory.Services.GetRequiredService<DefinitionStore>()
                 .ImportAsync(RestrictedProcedure.Json, publish: true);
         }
-        foreach (var (role, organisation) in held)
+        foreach (var (role, organisation) in formerPosts)
             await administrator
                 .PostAsJsonAsync(
-                    $"/api/users/{left}/posts",
+                    $"/api/users/{formerOfficer}/posts",
                     new
                     {
                         role,
@@ -186,7 +188,7 @@ internal sealed class AnOffice : IAsyncDisposable
                     }
                 )
                 .ApprovedAsync(Host);
-        var posts = (await administrator.GetAsync($"/api/users/{left}").JsonAsync())
+        var posts = (await administrator.GetAsync($"/api/users/{formerOfficer}").JsonAsync())
             .Items("posts")
             .Select(post => post.GetProperty("id").GetInt32())
             .ToArray();
@@ -262,7 +264,7 @@ internal sealed class AnOffice : IAsyncDisposable
         }
         foreach (var post in posts)
             await administrator
-                .PostAsJsonAsync($"/api/users/{left}/posts/{post}/end", new { to = "2026-01-04" })
+                .PostAsJsonAsync($"/api/users/{formerOfficer}/posts/{post}/end", new { to = "2026-01-04" })
                 .JsonAsync();
 
         var found = new List<Outsider>();
@@ -305,13 +307,13 @@ internal sealed class AnOffice : IAsyncDisposable
             praised
         );
         var sitting = await prepare.SittingAsync(committee, [vote], Bodies.FullCommittee);
-        if (hasCase && !isOfPersonnel)
+        if (hasSecretCase && !isOfPersonnel)
         {
             var inspector = prepare.Holder(restricted.Holder, committee);
             var secret = await prepare.OpenAboutAsync(restricted.Id, inspector, DemoProvince.MainCell, concerned);
             var commands = Host.Factory.Services.GetRequiredService<SittingCommands>();
             (
-                await commands.AddAsync(prepare.Viewer(inspector), sitting.Case, new([secret], Typed, Before: 1))
+                await commands.AddAsync(prepare.Viewer(inspector), sitting.Case, new([secret], SecretText, Before: 1))
             ).ShouldBeNull();
         }
         var deadline = (await prepare.ReadAsync(sitting.Case)).State.WorkItems[sitting.Item].Deadline;
@@ -347,7 +349,7 @@ internal sealed class AnOffice : IAsyncDisposable
         return @case.Text("id");
     }
 
-    /// <summary>The head lays a case to rest, with a reason that is nobody else's business.</summary>
+    /// <summary>The head suspends a case for a restricted reason.</summary>
     public async Task<Guid> RestAsync() =>
         (await BeginAsync(await Host.AsAsync(Host.Secretary), "Người tạm dừng", outcome: "rest")).Case;
 
@@ -355,18 +357,18 @@ internal sealed class AnOffice : IAsyncDisposable
     {
         if (isOfPersonnel)
             await PersonnelScenes.SwitchOnAsync(Host);
-        if (isOfPersonnel && !hasCase)
+        if (isOfPersonnel && !hasSecretCase)
             await PersonnelScenes.IssueOtherPapersAsync(Host.Factory.Services);
-        if (!hasCase)
-            return (Nowhere(), Nowhere());
+        if (!hasSecretCase)
+            return (MissingCase(), MissingCase());
         return isOfPersonnel
             ? await PersonnelScenes.AddAsync(Host.Factory.Services, concerned)
             : (await ReviewAsync(concerned, ends: false), await ReviewAsync(Somebody, ends: true));
     }
 
-    private static Scene Nowhere() => new(default, 0, 0) { SecretCase = Guid.CreateVersion7() };
+    private static Scene MissingCase() => new(default, 0, 0) { SecretCase = Guid.CreateVersion7() };
 
-    /// <summary>The inspector looks into a member, and has done with it or not.</summary>
+    /// <summary>The inspector opens a review of a member, and claims or completes it.</summary>
     private async Task<Scene> ReviewAsync(int member, bool ends)
     {
         var inspector = await Host.AsAsync(Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value));
@@ -385,9 +387,9 @@ internal sealed class AnOffice : IAsyncDisposable
         await inspector
             .CompleteAsync(
                 await inspector.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync(),
-                new JsonObject { ["reason"] = Typed },
+                new JsonObject { ["reason"] = SecretText },
                 "accept",
-                comment: Typed
+                comment: SecretText
             )
             .JsonAsync();
         var id = opened.Text("id");
@@ -409,9 +411,9 @@ internal sealed class AnOffice : IAsyncDisposable
         await inspector
             .CompleteAsync(
                 await inspector.GetAsync($"/api/work-items/{key}").JsonAsync(),
-                new JsonObject { ["finding"] = Typed, ["scan"] = new JsonArray(SecretFile) },
+                new JsonObject { ["finding"] = SecretText, ["scan"] = new JsonArray(SecretFile) },
                 "done",
-                comment: Typed
+                comment: SecretText
             )
             .JsonAsync();
         return scene;
@@ -421,9 +423,9 @@ internal sealed class AnOffice : IAsyncDisposable
         (await reader.GetAsync($"/api/cases/{@case}/events").JsonAsync())
             .Items()
             .SelectMany(entry => entry.Items("events"))
-            .Where(one => one.Text("kind") == "token-placed")
-            .Select(one => one.GetProperty("token"))
-            .Single(one => one.Text("node") == step)
+            .Where(@event => @event.Text("kind") == "token-placed")
+            .Select(@event => @event.GetProperty("token"))
+            .Single(token => token.Text("node") == step)
             .GetProperty("id")
             .GetInt32();
 
@@ -470,17 +472,17 @@ internal sealed class AnOffice : IAsyncDisposable
         await officer
             .CompleteAsync(
                 await officer.GetAsync($"/api/work-items/{check.Text("id")}").JsonAsync(),
-                hasSecret ? new JsonObject { ["note"] = Typed } : [],
-                hasSecret ? "matter" : "on",
-                comment: hasSecret ? Typed : null
+                hasSecretStep ? new JsonObject { ["note"] = SecretText } : [],
+                hasSecretStep ? "matter" : "on",
+                comment: hasSecretStep ? SecretText : null
             )
             .JsonAsync();
         var open = await secretary.GetAsync($"/api/cases/{id}").JsonAsync();
         var scene = new Scene(Guid.Parse(id), ItemOf(open, "decide"), DeadlineOf(open, "decide"));
-        return hasSecret ? await LookIntoAsync(scene, outcome) : scene;
+        return hasSecretStep ? await LookIntoAsync(scene, outcome) : scene;
     }
 
-    /// <summary>The head takes the case on his desk, or has done with it.</summary>
+    /// <summary>The head claims the restricted task, or completes it if an outcome is given.</summary>
     private async Task<Scene> LookIntoAsync(Scene scene, string? outcome)
     {
         var head = await Host.AsAsync(Host.UserWith(Roles.OrganisationHead, DemoProvince.Commune.Value));
@@ -501,12 +503,12 @@ internal sealed class AnOffice : IAsyncDisposable
                 await head.GetAsync($"/api/work-items/{scene.KeyOf(Names.Secret)}").JsonAsync(),
                 new JsonObject
                 {
-                    ["finding"] = Typed,
+                    ["finding"] = SecretText,
                     ["scan"] = new JsonArray(SecretFile),
                     ["again"] = "2026-06-01",
                 },
                 outcome,
-                comment: Typed
+                comment: SecretText
             )
             .JsonAsync();
         return scene;

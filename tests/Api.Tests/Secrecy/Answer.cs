@@ -10,8 +10,10 @@ using Procedures.Api.Tests.Documents;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-/// <param name="Text">as it came</param>
-/// <param name="Told">what an outsider could read out of it: without what two installations name differently, ids that are made up and the time of day</param>
+/// <param name="Text">the response body</param>
+/// <param name="Told">
+/// the status, headers and body, without generated ids and times, which differ between installations
+/// </param>
 internal sealed partial record Answer(int Status, string Text, string Told)
 {
     private static readonly string[] Headers =
@@ -59,12 +61,12 @@ internal sealed partial record Answer(int Status, string Text, string Told)
         return Of(office, outsider, (int)answer.StatusCode, text, headers.ToString());
     }
 
-    /// <summary>What a workbook says, its lines in any order: the mails of one morning are written by several hands at once.</summary>
+    /// <summary>The sorted rows of a workbook. Morning emails are written in parallel, so their order varies.</summary>
     private static async Task<string> SheetOf(HttpResponseMessage answer) =>
         string.Join(
             '\n',
-            Place()
-                .Replace(Moment().Replace(await PartOf(answer, "xl/worksheets/sheet1.xml"), "{time}"), "")
+            CellReference()
+                .Replace(ExcelDateTime().Replace(await PartOf(answer, "xl/worksheets/sheet1.xml"), "{time}"), "")
                 .Split("</row>")
                 .Order(StringComparer.Ordinal)
         );
@@ -79,17 +81,17 @@ internal sealed partial record Answer(int Status, string Text, string Told)
 
     public static Answer Of(AnOffice office, Outsider outsider, int status, string text, string headers = "")
     {
-        var told = $"{status}\n{headers}{WebUtility.HtmlDecode(text)}"
+        var normalised = $"{status}\n{headers}{WebUtility.HtmlDecode(text)}"
             .Replace(outsider.Scene.Case.ToString(), "{case}", StringComparison.Ordinal)
             .Replace(office.Past.Case.ToString(), "{past}", StringComparison.Ordinal);
-        told = Sealed().Replace(told, "{sealed}");
-        told = Made().Replace(told, "{id}");
-        told = Within().Replace(told, "$1-#");
-        told = Time().Replace(told, "{time}");
-        return new(status, text, Numbered().Replace(told, "$1#"));
+        normalised = OpaqueToken().Replace(normalised, "{sealed}");
+        normalised = GeneratedId().Replace(normalised, "{id}");
+        normalised = IdSuffix().Replace(normalised, "$1-#");
+        normalised = Time().Replace(normalised, "{time}");
+        return new(status, text, NumericId().Replace(normalised, "$1#"));
     }
 
-    /// <summary>As a list whose rows may stand in any order: the mails of one morning are written by several hands at once.</summary>
+    /// <summary>Sorts the rows. Morning emails are written in parallel, so their order varies.</summary>
     public Answer InAnyOrder() =>
         this with
         {
@@ -99,7 +101,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
             ),
         };
 
-    /// <summary>A list with all its pages: which rows of one moment stand on the first is chance.</summary>
+    /// <summary>Reads all pages of a list, because rows with the same time may be on either page.</summary>
     public static async Task<Answer> WholeAsync(
         AnOffice office,
         Outsider outsider,
@@ -110,7 +112,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     {
         var page = await OfAsync(office, outsider, step, address, body);
         var whole = page;
-        for (var pages = 1; pages < 50 && Next().Match(page.Text) is { Success: true } next; pages++)
+        for (var pages = 1; pages < 50 && NextCursor().Match(page.Text) is { Success: true } next; pages++)
         {
             page = await OfAsync(
                 office,
@@ -125,7 +127,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     }
 
     [GeneratedRegex("""(?:"next":"|cursor=)([\w%=-]+)(?="[,}]|"\s+rel="next")""")]
-    private static partial Regex Next();
+    private static partial Regex NextCursor();
 
     [GeneratedRegex(@"\},\{|\}\],|</?tr[^>]*>")]
     private static partial Regex Row();
@@ -134,15 +136,15 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     [GeneratedRegex(
         """data:image/png;base64,[\w+/=]+|CfDJ8[\w-]+|eyJ[\w.-]+|nonce[-=]"?[\w+/=]+"?|"traceId":"[^"]*"|"next":"[^"]*"|cursor=[\w%=-]+"""
     )]
-    private static partial Regex Sealed();
+    private static partial Regex OpaqueToken();
 
     [GeneratedRegex(
         @"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}|[0-9a-f]{32}|\b[0-9a-f]{16}\b|\b[0-9a-f]{8}(?: [0-9a-f]{8}){7}\b"
     )]
-    private static partial Regex Made();
+    private static partial Regex GeneratedId();
 
     [GeneratedRegex(@"(\{(?:case|past|id)\})[-.:][\d.]+")]
-    private static partial Regex Within();
+    private static partial Regex IdSuffix();
 
     [GeneratedRegex(
         """\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)?|(?<="(?:at|\w+At|came)":)\d{13}|(?<="expiresIn":)\d+|\b\d\d:\d\d\b"""
@@ -151,13 +153,13 @@ internal sealed partial record Answer(int Status, string Text, string Told)
 
     /// <summary>A day with its time, as Excel counts it.</summary>
     [GeneratedRegex(@"(?<=<v>)\d{5}\.\d+(?=</v>)")]
-    private static partial Regex Moment();
+    private static partial Regex ExcelDateTime();
 
     [GeneratedRegex(@"\sr=""[A-Z]*\d+""")]
-    private static partial Regex Place();
+    private static partial Regex CellReference();
 
     [GeneratedRegex(
         """("(?:id|item|workItem|token|scope|deadline|parent|lastId|host|event)":\s?|(?:/|%2F)(?:extend|repair|repair-together|take-back|outbox)(?:/|%2F))\d+"""
     )]
-    private static partial Regex Numbered();
+    private static partial Regex NumericId();
 }

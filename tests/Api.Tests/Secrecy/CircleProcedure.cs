@@ -1,8 +1,8 @@
 namespace Procedures.Api.Tests.Secrecy;
 
 /// <summary>
-/// A procedure that may come to a secret step beside the open way: an officer passes a request on, and when there is a matter that only a circle may know, a
-/// head looks into it meanwhile. Its outcome, its step, its paper and its deadline are need-to-know.
+/// An officer forwards a request. If the officer reports a confidential matter, a head reviews it in parallel. That
+/// outcome and the review's step, paper and deadline are restricted.
 /// </summary>
 internal static class CircleProcedure
 {

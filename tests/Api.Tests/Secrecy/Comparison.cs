@@ -4,20 +4,20 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-/// <summary>Asks both offices the same and keeps where their answers part.</summary>
+/// <summary>Sends the same requests to both offices and records where the responses differ.</summary>
 internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
 {
     private readonly ConcurrentDictionary<
         (string Who, string Route, Names Names),
         (string Address, string With, string Without)
     > pages = [];
-    private int asked;
+    private int comparedCount;
 
     public ConcurrentQueue<string> Differences { get; } = [];
 
-    /// <summary>The best answer that anybody got from a route: 200 where it gave him something.</summary>
+    /// <summary>The lowest status code that anybody got from each route.</summary>
     public ConcurrentDictionary<string, int> Answered { get; } = [];
-    public int Asked => asked;
+    public int Asked => comparedCount;
 
     /// <summary>How many of these answers were to a call or a form that may change something.</summary>
     public int Acts { get; private set; }
@@ -37,7 +37,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         await ReadAsync(Outsiders.Except(Walkers), unread);
     }
 
-    /// <summary>Reading changes nothing: all at once, each outsider by himself.</summary>
+    /// <summary>Reading changes nothing, so the outsiders read in parallel.</summary>
     private Task ReadAsync(IEnumerable<(Outsider With, Outsider Without)> readers, Step[] steps) =>
         Parallel.ForEachAsync(readers, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (outsider, _) =>
         {
@@ -59,20 +59,20 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         foreach (var names in new[] { Names.Secret, Names.Past, Names.Known })
         {
             var address = Walk.Address(step, with, outsider.With, names)!;
-            var other = Walk.Address(step, without, outsider.Without, names)!;
+            var twin = Walk.Address(step, without, outsider.Without, names)!;
             var body = walk.Body(step, with, outsider.With, names);
-            var otherBody = walk.Body(step, without, outsider.Without, names);
+            var twinBody = walk.Body(step, without, outsider.Without, names);
             if (!done.Add(address + body))
                 continue;
             var answers = step.EndsWith("/outbox")
                 ?
                 [
                     (await Answer.WholeAsync(with, outsider.With, step, address, body)).InAnyOrder(),
-                    (await Answer.WholeAsync(without, outsider.Without, step, other, otherBody)).InAnyOrder(),
+                    (await Answer.WholeAsync(without, outsider.Without, step, twin, twinBody)).InAnyOrder(),
                 ]
                 : await Task.WhenAll(
                     Answer.OfAsync(with, outsider.With, step, address, body),
-                    Answer.OfAsync(without, outsider.Without, step, other, otherBody)
+                    Answer.OfAsync(without, outsider.Without, step, twin, twinBody)
                 );
             Compare(
                 $"{outsider.With.Who}: {step} ({names})",
@@ -92,7 +92,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         }
     }
 
-    /// <summary>Posts every form of the pages that were read, as it stands and naming what is secret.</summary>
+    /// <summary>Posts every form of the pages that were read, once unchanged and once with restricted ids.</summary>
     public async Task FillInAsync()
     {
         foreach (var outsider in Outsiders)
@@ -105,23 +105,23 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
                     .ThenBy(page => page.Key.Route, StringComparer.Ordinal)
                     .ThenBy(page => page.Key.Names)
             )
-            foreach (var (form, other) in Form.On(read.With, read.Address).Zip(Form.On(read.Without, read.Address)))
+            foreach (var (form, twin) in Form.On(read.With, read.Address).Zip(Form.On(read.Without, read.Address)))
             foreach (var secret in new[] { false, true })
             {
-                var (mine, others) = secret
-                    ? (form.Naming(outsider.With.Scene), other.Naming(outsider.Without.Scene))
-                    : (form, other);
-                if (!done.Add(mine.ToString()))
+                var (formWithSecret, formWithoutSecret) = secret
+                    ? (form.Naming(outsider.With.Scene), twin.Naming(outsider.Without.Scene))
+                    : (form, twin);
+                if (!done.Add(formWithSecret.ToString()))
                     continue;
                 var answers = await Task.WhenAll(
-                    mine.PostAsync(with, outsider.With),
-                    others.PostAsync(without, outsider.Without)
+                    formWithSecret.PostAsync(with, outsider.With),
+                    formWithoutSecret.PostAsync(without, outsider.Without)
                 );
                 Acts++;
-                // a form may have moved a milestone, of which the cases hear in the background
+                // a form may have moved a milestone, which updates the cases in the background
                 await Task.WhenAll(with.SettleAsync(), without.SettleAsync());
                 Compare(
-                    $"{outsider.With.Who}: form {mine.Name} of {page.Route} ({page.Names}{(secret ? ", naming the secret" : "")})",
+                    $"{outsider.With.Who}: form {formWithSecret.Name} of {page.Route} ({page.Names}{(secret ? ", naming the secret" : "")})",
                     answers[0],
                     answers[1],
                     false
@@ -130,10 +130,13 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         }
     }
 
-    /// <summary>Reads everything about a case that has no twin: it may be seen to rest, and nothing that the circle wrote or that its step is called.</summary>
+    /// <summary>
+    /// Reads every route of a suspended case that only one office has. None may reveal the restricted step or its
+    /// input.
+    /// </summary>
     public async Task ReadOfAsync(Guid @case)
     {
-        foreach (var outsider in with.Outsiders.Select(one => one with { Scene = new Scene(@case, 1, 1) }))
+        foreach (var outsider in with.Outsiders.Select(person => person with { Scene = new Scene(@case, 1, 1) }))
         foreach (
             var step in walk.Steps.Where(step =>
                 step.Reads
@@ -163,11 +166,16 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
                 );
     }
 
-    /// <summary>What went out to each of them, mails and their lines in any order: those of one morning are written by several hands at once.</summary>
+    /// <summary>Compares each outsider's emails, ignoring their order.</summary>
     public async Task MailsAsync()
     {
-        foreach (var (one, other) in Outsiders)
-            Compare($"{one.Who}: mails", await MailsAsync(with, one), await MailsAsync(without, other), false);
+        foreach (var (withSecret, twin) in Outsiders)
+            Compare(
+                $"{withSecret.Who}: mails",
+                await MailsAsync(with, withSecret),
+                await MailsAsync(without, twin),
+                false
+            );
     }
 
     private static async Task<Answer> MailsAsync(AnOffice office, Outsider outsider)
@@ -198,7 +206,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
 
     private void Compare(string what, Answer with, Answer without, bool searched)
     {
-        Interlocked.Increment(ref asked);
+        Interlocked.Increment(ref comparedCount);
         if (with.Text.Contains(AnOffice.Kept, StringComparison.Ordinal) && !searched)
             Differences.Enqueue($"{what} tells what only the circle reads");
         if (with.Told == without.Told)

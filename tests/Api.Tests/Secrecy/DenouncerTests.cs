@@ -13,18 +13,18 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-/// <summary>Who has denounced somebody is known to the officers who keep the letter, and stands nowhere else.</summary>
+/// <summary>Only the officer who keeps the letter can see who wrote a denunciation.</summary>
 public sealed class DenouncerTests
 {
     private const string Name = "Trần Thị Vọng Nguyệt",
         Procedure = "test-denunciation";
 
     [Fact]
-    public async Task The_denouncer_stands_in_no_list_mail_or_search_column_and_only_the_keeper_reads_the_name()
+    public async Task The_denouncer_is_in_no_list_mail_or_search_column_and_only_the_keeper_reads_the_name()
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
-        var folder = Path.Combine(AppContext.BaseDirectory, "workflows", "denunciation", "workflow.json");
-        var drawn = (await File.ReadAllTextAsync(folder))
+        var file = Path.Combine(AppContext.BaseDirectory, "workflows", "denunciation", "workflow.json");
+        var workflow = (await File.ReadAllTextAsync(file))
             .Replace(
                 "\"definitionId\": \"denunciation\"",
                 $"\"definitionId\": \"{Procedure}\"",
@@ -32,18 +32,18 @@ public sealed class DenouncerTests
             )
             .Replace("\"id\": \"denunciation-", $"\"id\": \"{Procedure}-", StringComparison.Ordinal)
             .Replace("\"byOrder\": true", "\"byOrder\": false", StringComparison.Ordinal);
-        await host.Get<DefinitionStore>().ImportAsync(drawn, publish: true);
+        await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
 
         // from 26-7-2026 the commune is the grassroots committee of all its cells
-        var accounts = TimersHost
-            .Demo.Positions.Where(one => one.Organisation == DemoProvince.Commune)
-            .Select(one => one.Person)
+        var officials = TimersHost
+            .Demo.Positions.Where(post => post.Organisation == DemoProvince.Commune)
+            .Select(post => post.Person)
             .Distinct()
             .ToArray();
         var officer = TimersHost.As(Roles.InspectionOfficer, DemoProvince.Commune);
         var head = TimersHost.As(Roles.InspectionHead, DemoProvince.Commune);
-        var keeper = accounts.First(person => person != officer.Person && person != head.Person);
-        var about = TimersHost
+        var keeper = officials.First(person => person != officer.Person && person != head.Person);
+        var accused = TimersHost
             .Demo.Members()
             .First(row =>
                 row.Record.Cell == DemoProvince.MainCell
@@ -53,7 +53,7 @@ public sealed class DenouncerTests
         var open = new OpenCase(
             CaseIds.New(),
             DemoProvince.MainCell,
-            new Subject(Subject.Member, about.Id, null, about.Name),
+            new Subject(Subject.Member, accused.Id, null, accused.Name),
             CaseJson.Empty
         )
         {
@@ -118,7 +118,7 @@ public sealed class DenouncerTests
         object data
     )
     {
-        var item = @case.WorkItems.Values.Single(one => one.Step == step);
+        var item = @case.WorkItems.Values.Single(task => task.Step == step);
         return Done(
             await host.Runner.RunAsync(
                 @case.Id,

@@ -7,7 +7,7 @@ namespace Procedures.Api.Tests.Secrecy;
 [Collection<WithOwnProcedures>]
 public sealed class DisclosedTests(AHost host)
 {
-    /// <summary>Nominees are known to who prepares them until the congress has met.</summary>
+    /// <summary>Until the congress has met, only the person who prepares the nominees can see them.</summary>
     private const string Procedure = """
         { "id": "nominate-1", "definitionId": "nominate", "name": "Chuẩn bị đại hội", "version": 1, "isLatest": true, "isPublished": true,
           "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},

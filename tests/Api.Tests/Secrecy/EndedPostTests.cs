@@ -13,17 +13,17 @@ public sealed class EndedPostTests(PostgresServer postgres)
     }
 
     [Fact]
-    public async Task Whose_post_has_ended_reads_no_more_on_any_host_from_that_moment()
+    public async Task Ending_a_post_removes_access_on_every_host_at_once()
     {
         var database = await postgres.NewDatabaseAsync();
-        await using var one = new HostOn(database);
-        await one.InitializeAsync();
-        await using var other = new HostOn(database);
-        await other.InitializeAsync();
-        var here = await one.AsAsync(one.Secretary);
-        var there = await other.AsAsync(one.Secretary);
-        var administrator = await one.AsAsync(one.UserWith("administrator"));
-        var @case = (await one.OpenAdmissionAsync()).Text("id");
+        await using var first = new HostOn(database);
+        await first.InitializeAsync();
+        await using var second = new HostOn(database);
+        await second.InitializeAsync();
+        var here = await first.AsAsync(first.Secretary);
+        var there = await second.AsAsync(first.Secretary);
+        var administrator = await first.AsAsync(first.UserWith("administrator"));
+        var @case = (await first.OpenAdmissionAsync()).Text("id");
         foreach (var client in new[] { here, there })
         {
             await client.GetAsync($"/api/cases/{@case}").JsonAsync();

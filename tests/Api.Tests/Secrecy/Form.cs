@@ -8,8 +8,8 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
 {
     private static readonly string[] OfEveryPage = ["/language", "/sign-out"];
 
-    /// <summary>They end the session or the day of the walk: their calls come last in it.</summary>
-    private static readonly string[] Ends = ["sign-out-everywhere", "end-session", "clock"];
+    /// <summary>These forms end the session or move the clock. Their API routes are called last instead.</summary>
+    private static readonly string[] SkippedForms = ["sign-out-everywhere", "end-session", "clock"];
 
     public static IReadOnlyList<Form> On(string page, string address) =>
         [
@@ -30,10 +30,10 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
                     form.Fields.FirstOrDefault(field => field.Key == "_handler").Value ?? form.Action,
                     form.Fields
                 ))
-                .Where(form => !Ends.Contains(form.Name)),
+                .Where(form => !SkippedForms.Contains(form.Name)),
         ];
 
-    /// <summary>The same naming secret work in place of the open one.</summary>
+    /// <summary>The same form with the restricted task's key in place of the ordinary one.</summary>
     public Form Naming(Scene scene) =>
         this with
         {
@@ -58,9 +58,9 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
         using var answer = await outsider.Pages.PostAsync(Address, typed);
         if (answer.Headers.Location is not { } next || (int)answer.StatusCode is < 300 or > 399)
             return await Answer.OfAsync(office, outsider, answer);
-        // where it leads, with what has come of it
-        using var led = await outsider.Pages.GetAsync(next);
-        return await Answer.OfAsync(office, outsider, led);
+        // the page after the redirect shows the result
+        using var redirected = await outsider.Pages.GetAsync(next);
+        return await Answer.OfAsync(office, outsider, redirected);
     }
 
     public override string ToString() =>
@@ -72,7 +72,7 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
         foreach (var element in form.Elements)
             if (
                 element.GetAttribute("name") is { Length: > 0 } name
-                && WordsOf(element) is { } words
+                && ValueOf(element) is { } words
                 && (
                     element is not (IHtmlInputElement { Type: "radio" } or IHtmlButtonElement)
                     || chosen.Add(element is IHtmlButtonElement ? "" : name)
@@ -81,7 +81,7 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
                 yield return KeyValuePair.Create(name, words);
     }
 
-    private static string? WordsOf(IHtmlElement element) =>
+    private static string? ValueOf(IHtmlElement element) =>
         element switch
         {
             IHtmlInputElement { Type: "file" or "submit" or "image" or "reset" or "button" } => null,

@@ -24,7 +24,7 @@ public sealed class PostgresLogTests(APostgresHost shared, PostgresServer server
     protected override AHost NewHost() => new APostgresHost(server);
 }
 
-/// <summary>The audit log and the access log of an office with one restricted case. Whoever reads a whole log takes a host of their own.</summary>
+/// <summary>The audit log and the access log of an office with one restricted case. A test that reads a whole log uses its own host.</summary>
 public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
 {
     private HttpClient inspector = null!;
@@ -73,7 +73,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     }
 
     [Fact]
-    public async Task The_head_reads_who_has_looked_also_after_the_case_has_closed()
+    public async Task The_head_can_read_the_access_log_after_the_case_has_closed()
     {
         await OpenCaseAsync();
         await CompleteAsync("finding", "done");
@@ -94,13 +94,13 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     }
 
     [Fact]
-    public async Task A_secretary_reads_the_entries_about_his_own_committee_and_every_publication()
+    public async Task A_secretary_reads_the_entries_about_their_own_committee_and_every_publication()
     {
         await TakeOwnHostAsync();
         await OpenCaseAsync();
         var ways = await WaysIn.OfAsync(Host);
         await ways.ResetPassword().ApprovedAsync(Host);
-        await ways.PublishAsync("admission", drawing => drawing["name"] = "Kết nạp").JsonAsync();
+        await ways.PublishAsync("admission", workflow => workflow["name"] = "Kết nạp").JsonAsync();
 
         (await ActsAsync("bithu.trungtam")).ShouldBe([
             "procedure-published",
@@ -115,7 +115,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     }
 
     [Fact]
-    public async Task Reading_many_members_counts_like_taking_a_list_and_reading_them_again_does_not()
+    public async Task Reading_many_members_counts_as_an_export_and_reading_them_again_does_not()
     {
         await TakeOwnHostAsync();
         await OpenCaseAsync();

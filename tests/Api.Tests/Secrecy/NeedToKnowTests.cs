@@ -7,14 +7,14 @@ namespace Procedures.Api.Tests.Secrecy;
 public sealed partial class NeedToKnowTests
 {
     [Fact]
-    public void A_stricter_class_that_is_added_is_closed_from_its_first_day()
+    public void Any_class_above_C_is_restricted_too()
     {
         ((Confidentiality)((int)Confidentiality.C + 1)).IsNeedToKnow().ShouldBeTrue();
         Confidentiality.B.IsNeedToKnow().ShouldBeFalse();
     }
 
     [Fact]
-    public void Nobody_compares_classes_himself()
+    public void Only_NeedToKnow_compares_confidentiality_classes()
     {
         var sources = Directory
             .EnumerateFiles(Path.Combine(Repository.Root, "src"), "*.*", SearchOption.AllDirectories)
@@ -28,11 +28,11 @@ public sealed partial class NeedToKnowTests
                 && !file.EndsWith("/NeedToKnow.cs", StringComparison.Ordinal)
             );
         sources
-            .Where(file => OfItsOwn().IsMatch(File.ReadAllText(file)))
+            .Where(file => DirectComparison().IsMatch(File.ReadAllText(file)))
             .Select(file => Path.GetRelativePath(Repository.Root, file))
             .ShouldBeEmpty("Ask IsNeedToKnow(), or hold a column against NeedToKnow.From.");
     }
 
     [GeneratedRegex(@"Confidentiality\.C\b|\bclass\s*(?:<=?|>=?|=|<>)\s*\d")]
-    private static partial Regex OfItsOwn();
+    private static partial Regex DirectComparison();
 }

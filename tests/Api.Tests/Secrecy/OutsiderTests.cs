@@ -5,15 +5,15 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Secrecy;
 
 /// <summary>
-/// Two installations, equal but for one thing: in one of them a secret step has come up, or a secret case. Whoever stands outside its circle gets the same answers from
-/// both, whatever he reads, searches, posts or names.
+/// Two installations differ only in one restricted step or case. People without access must get the same responses from
+/// both, whatever they read, search for or post.
 /// </summary>
 [StartsFirst]
 [Trait("speed", "slow")]
 public sealed class OutsiderTests(ITestOutputHelper output)
 {
-    /// <summary>What changes a case for good, in the order in which a case can bear it.</summary>
-    private static readonly string[] Ends =
+    /// <summary>Routes that change a case permanently, in an order in which each can succeed.</summary>
+    private static readonly string[] FinalCaseRoutes =
     [
         "/complete",
         "/take-back",
@@ -25,69 +25,78 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     ];
 
     /// <summary>What ends sessions and accounts.</summary>
-    private static readonly string[] Last = ["/sign-in", "/end", "/disable", "/password", "/sign-out-everywhere"];
+    private static readonly string[] SessionEndingRoutes =
+    [
+        "/sign-in",
+        "/end",
+        "/disable",
+        "/password",
+        "/sign-out-everywhere",
+    ];
 
     [Fact, Trait("part", "secrecy")]
     public async Task Every_page_and_every_route_answers_an_outsider_as_if_the_secret_step_had_never_come_up()
     {
-        await using var offices = await Two.OpenAsync(wholeCase: false);
-        var (told, calls) = await WalkAsync(offices);
+        await using var offices = await OfficePair.OpenAsync(wholeCase: false);
+        var (comparison, calls) = await WalkAsync(offices);
 
-        // why a case rests is as secret as the step that laid it to rest
-        await told.ReadOfAsync(await offices.With.RestAsync());
-        await EndAsync(told, calls);
+        // the reason for a suspension is as restricted as the step that caused it
+        await comparison.ReadOfAsync(await offices.With.RestAsync());
+        await EndAsync(comparison, calls);
     }
 
     /// <summary>These two may read and do the most, so a leak most likely shows to them.</summary>
     [Fact]
     public async Task Every_page_and_every_route_answers_the_cells_secretary_and_an_administrator_as_if_there_were_no_secret_case()
     {
-        await using var offices = await Two.OpenAsync(wholeCase: true);
+        await using var offices = await OfficePair.OpenAsync(wholeCase: true);
         string[] walkers = [offices.With.Host.Secretary, offices.With.Host.UserWith(Roles.Administrator)];
 
-        var (told, calls) = await WalkAsync(offices, outsider => walkers.Contains(outsider.UserName));
+        var (comparison, calls) = await WalkAsync(offices, outsider => walkers.Contains(outsider.UserName));
 
-        await EndAsync(told, calls);
+        await EndAsync(comparison, calls);
     }
 
     [Fact, Trait("part", "secrecy")]
-    public async Task Scenario_18_of_discipline_every_page_and_every_route_answers_an_outsider_and_an_administrator_as_if_there_were_no_secret_case()
+    public async Task Every_page_and_every_route_answers_an_outsider_and_an_administrator_as_if_there_were_no_secret_case()
     {
-        await using var offices = await Two.OpenAsync(wholeCase: true);
-        var (told, calls) = await WalkAsync(offices);
-        await EndAsync(told, calls);
+        await using var offices = await OfficePair.OpenAsync(wholeCase: true);
+        var (comparison, calls) = await WalkAsync(offices);
+        await EndAsync(comparison, calls);
     }
 
     [Theory, InlineData(true), InlineData(false), Trait("part", "secrecy")]
     public async Task An_unconfirmed_account_is_answered_the_same_inside_and_outside_of_a_circle(bool wholeCase)
     {
-        await using var offices = await Two.OpenAsync(wholeCase);
+        await using var offices = await OfficePair.OpenAsync(wholeCase);
         await offices.With.LockInsidersAsync();
         await offices.Without.LockInsidersAsync();
         var walk = await Walk.ThroughAsync(offices.With);
-        var told = new Comparison(offices.With, offices.Without, walk);
+        var comparison = new Comparison(offices.With, offices.Without, walk);
 
-        await told.ReadAsync(walk.Steps.Where(step => step.Reads));
-        await told.CallAsync(InOrder(walk.Steps.Where(step => !step.Reads && !Last.Any(step.EndsWith))));
+        await comparison.ReadAsync(walk.Steps.Where(step => step.Reads));
+        await comparison.CallAsync(
+            InOrder(walk.Steps.Where(step => !step.Reads && !SessionEndingRoutes.Any(step.EndsWith)))
+        );
 
-        told.Answered["/work"].ShouldBe(200);
-        told.Differences.ShouldBeEmpty(string.Join("\n", told.Differences.Take(60)));
+        comparison.Answered["/work"].ShouldBe(200);
+        comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
     }
 
     [Fact, Trait("part", "secrecy")]
     public async Task Every_page_and_every_route_answers_an_outsider_as_if_there_were_no_plan_and_no_appointment()
     {
-        await using var offices = await Two.OpenAsync(wholeCase: true, personnel: true);
+        await using var offices = await OfficePair.OpenAsync(wholeCase: true, personnel: true);
 
-        var (told, calls) = await WalkAsync(offices);
+        var (comparison, calls) = await WalkAsync(offices);
 
-        await EndAsync(told, calls);
+        await EndAsync(comparison, calls);
     }
 
     [Fact, Trait("part", "secrecy")]
-    public async Task An_administrator_does_every_act_that_he_is_offered_and_knows_no_more_than_before()
+    public async Task No_available_action_reveals_a_restricted_case_to_an_administrator()
     {
-        await using var offices = await Two.OpenAsync(wholeCase: true);
+        await using var offices = await OfficePair.OpenAsync(wholeCase: true);
         var aimedActs = 0;
         foreach (var office in new[] { offices.With, offices.Without })
         {
@@ -98,70 +107,74 @@ public sealed class OutsiderTests(ITestOutputHelper output)
             office.AimAdministratorAt(ways.InsiderId);
         }
         var walk = await Walk.ThroughAsync(offices.With);
-        var told = new Comparison(offices.With, offices.Without, walk);
+        var comparison = new Comparison(offices.With, offices.Without, walk);
         var pages = walk.Steps.Where(step => step.Reads).ToArray();
 
-        await told.ReadAsync(pages);
-        await told.FillInAsync();
-        // only the acts on his own sessions are left out: he has to read again
-        await told.CallAsync(InOrder(walk.Steps.Where(step => !step.Reads && !EndsOwnSession(step))));
-        told.Answered.Clear();
-        await told.ReadAsync(pages);
+        await comparison.ReadAsync(pages);
+        await comparison.FillInAsync();
+        // the administrator must stay signed in to read again
+        await comparison.CallAsync(InOrder(walk.Steps.Where(step => !step.Reads && !EndsOwnSession(step))));
+        comparison.Answered.Clear();
+        await comparison.ReadAsync(pages);
 
-        output.WriteLine($"{aimedActs + told.Acts} acts, {told.Asked} answers compared");
-        told.Differences.ShouldBeEmpty(string.Join("\n", told.Differences.Take(60)));
-        told.Answered["/api/users"].ShouldBe(200);
-        told.Answered["/cases/{id}"].ShouldBe(200);
+        output.WriteLine($"{aimedActs + comparison.Acts} acts, {comparison.Asked} answers compared");
+        comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
+        comparison.Answered["/api/users"].ShouldBe(200);
+        comparison.Answered["/cases/{id}"].ShouldBe(200);
 
         static bool EndsOwnSession(Step step) =>
-            Last.Any(step.EndsWith) && !step.Route.StartsWith("/api/users", StringComparison.Ordinal);
+            SessionEndingRoutes.Any(step.EndsWith) && !step.Route.StartsWith("/api/users", StringComparison.Ordinal);
     }
 
     private static IEnumerable<Step> InOrder(IEnumerable<Step> calls) =>
-        calls.OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(Ends, step.EndsWith) + 1);
+        calls.OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(FinalCaseRoutes, step.EndsWith) + 1);
 
-    private static async Task<(Comparison Told, Step[] Calls)> WalkAsync(
-        Two offices,
+    private static async Task<(Comparison Comparison, Step[] Calls)> WalkAsync(
+        OfficePair offices,
         Func<Outsider, bool>? walks = null
     )
     {
         var walk = await Walk.ThroughAsync(offices.With);
-        var told = new Comparison(offices.With, offices.Without, walk) { WalksEveryRoute = walks ?? (_ => true) };
+        var comparison = new Comparison(offices.With, offices.Without, walk) { WalksEveryRoute = walks ?? (_ => true) };
 
-        await told.ReadAsync(walk.Steps.Where(step => step.Reads));
+        await comparison.ReadAsync(walk.Steps.Where(step => step.Reads));
         Step[] calls = [.. walk.Steps.Where(step => !step.Reads)];
-        walk.Steps.Where(step => step.Reads && told.Answered[step.Route] >= 300 && !Walk.Refused.Contains(step.Route))
-            .Select(step => $"{step.Route} {told.Answered[step.Route]}")
+        walk.Steps.Where(step =>
+                step.Reads && comparison.Answered[step.Route] >= 300 && !Walk.Refused.Contains(step.Route)
+            )
+            .Select(step => $"{step.Route} {comparison.Answered[step.Route]}")
             .Distinct()
             .ShouldBeEmpty(
                 "Nobody got to read these: say in Walk what stands in their addresses, so that they are walked with something to show."
             );
 
-        await told.FillInAsync();
-        await told.CallAsync(InOrder(calls.Where(step => !Last.Any(step.EndsWith))));
+        await comparison.FillInAsync();
+        await comparison.CallAsync(InOrder(calls.Where(step => !SessionEndingRoutes.Any(step.EndsWith))));
 
         // a month later deadlines have passed, and mornings have brought their mails
         foreach (var office in new[] { offices.With, offices.Without })
             await (await office.Host.AsAsync(office.Host.Secretary))
                 .PostAsJsonAsync("/api/simulation/clock", new { advance = "P30D" })
                 .JsonAsync();
-        await told.MailsAsync();
-        await told.ReadAsync(walk.Steps.Where(step => step.Reads && !step.Route.Contains('{')));
-        return (told, calls);
+        await comparison.MailsAsync();
+        await comparison.ReadAsync(walk.Steps.Where(step => step.Reads && !step.Route.Contains('{')));
+        return (comparison, calls);
     }
 
-    private async Task EndAsync(Comparison told, Step[] calls)
+    private async Task EndAsync(Comparison comparison, Step[] calls)
     {
-        await told.CallAsync(
-            calls.Where(step => Last.Any(step.EndsWith)).OrderBy(step => Array.FindIndex(Last, step.EndsWith))
+        await comparison.CallAsync(
+            calls
+                .Where(step => SessionEndingRoutes.Any(step.EndsWith))
+                .OrderBy(step => Array.FindIndex(SessionEndingRoutes, step.EndsWith))
         );
-        output.WriteLine($"{told.Asked} answers compared");
-        told.Differences.ShouldBeEmpty(string.Join("\n", told.Differences.Take(60)));
+        output.WriteLine($"{comparison.Asked} answers compared");
+        comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
     }
 
-    private sealed record Two(AnOffice With, AnOffice Without) : IAsyncDisposable
+    private sealed record OfficePair(AnOffice With, AnOffice Without) : IAsyncDisposable
     {
-        public static async Task<Two> OpenAsync(bool wholeCase, bool personnel = false)
+        public static async Task<OfficePair> OpenAsync(bool wholeCase, bool personnel = false)
         {
             var offices = await Task.WhenAll(
                 Task.Run(() => AnOffice.OpenAsync(withSecret: true, wholeCase, personnel)),

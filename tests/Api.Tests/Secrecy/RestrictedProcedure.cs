@@ -1,6 +1,6 @@
 namespace Procedures.Api.Tests.Secrecy;
 
-/// <summary>A procedure whose cases only a circle knows: an inspection officer opens one about a member and examines what is said of him.</summary>
+/// <summary>A procedure with restricted cases: an inspection officer examines a report about a member.</summary>
 internal static class RestrictedProcedure
 {
     public const string Id = "restricted";

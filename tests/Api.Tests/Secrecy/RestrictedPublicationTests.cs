@@ -44,9 +44,9 @@ public sealed class RestrictedPublicationTests(AHost host)
             .Version.ShouldBe(1);
     }
 
-    private static void RenameFirstStep(JsonNode drawing) =>
-        drawing["root"] = JsonNode.Parse(
-            drawing["root"]!.ToJsonString().Replace("\"report\"", "\"receive\"", StringComparison.Ordinal)
+    private static void RenameFirstStep(JsonNode workflow) =>
+        workflow["root"] = JsonNode.Parse(
+            workflow["root"]!.ToJsonString().Replace("\"report\"", "\"receive\"", StringComparison.Ordinal)
         );
 
     private async Task OpenAsync(int member) =>

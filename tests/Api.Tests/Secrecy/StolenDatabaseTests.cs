@@ -75,7 +75,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         await ShouldHideAndServeAsync(Services);
 
         await WorkAsync();
-        await CarryAsync("denunciation", members.Dequeue());
+        await ProcessAsync("denunciation", members.Dequeue());
         await ShouldOpenUpAsync();
         await ShouldHideAndServeAsync(Services);
 
@@ -88,20 +88,20 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     }
 
     [Fact, Trait("needs", "postgres"), Trait("part", "storage")]
-    public async Task The_same_holds_on_PostgreSQL_after_a_restore_an_upgrade_and_a_new_key()
+    public async Task No_row_reveals_a_sanction_on_PostgreSQL_after_a_restore_an_upgrade_and_a_new_key()
     {
         await WorkAsync();
         var backup = folder.File("backup.db");
         await BackupsWith(key: "").WriteAsync(backup);
         var connection = await postgres.NewDatabaseAsync();
-        var (code, said) = await InProcess.RunAsync([
+        var (code, output) = await InProcess.RunAsync([
             "restore",
             backup,
             $"--Database:Postgres={connection}",
             $"--Database:Key={First}",
             $"--Backup:Key={BackupSecret}",
         ]);
-        code.ShouldBe(0, said);
+        code.ShouldBe(0, output);
 
         var settings = new Dictionary<string, string?> { ["Database:Postgres"] = connection, ["Database:Key"] = First };
         await using var restored = await Installation.StartAsync(settings);
@@ -115,10 +115,10 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     /// <summary>Expels one member by a case, leaves a case about another open, and corrects and expels a third by hand.</summary>
     private async Task WorkAsync()
     {
-        // the straight way ends in the heaviest sanction
+        // the main path ends in the heaviest sanction
         expelled.Add(members.Dequeue());
-        await CarryAsync(Discipline, expelled[^1]);
-        await CarryAsync(Leaving, members.Dequeue(), isEnough: @case => @case.Version > 1);
+        await ProcessAsync(Discipline, expelled[^1]);
+        await ProcessAsync(Leaving, members.Dequeue(), isEnough: @case => @case.Version > 1);
 
         var member = members.Dequeue();
         var officer = ground.Seed.Positions.First(post => post.Role == Roles.ProvincialOrganisationOfficer).Person;
@@ -137,17 +137,17 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         expelled.Add(member);
     }
 
-    private async Task CarryAsync(string procedure, MemberRecord subject, Func<CaseState, bool>? isEnough = null)
+    private async Task ProcessAsync(string procedure, MemberRecord subject, Func<CaseState, bool>? isEnough = null)
     {
         var log = new Log();
         var walker = new Walker(office, log);
-        var drawing = office.Reference.Definitions.LatestEvenIfOff(procedure)!;
-        var id = (await walker.StartAsync(drawing, ground with { Member = subject.Id })).ShouldNotBeNull();
+        var definition = office.Reference.Definitions.LatestEvenIfOff(procedure)!;
+        var id = (await walker.StartAsync(definition, ground with { Member = subject.Id })).ShouldNotBeNull();
         (await walker.CarryAsync(id, isEnough)).ShouldBeTrue(string.Join('\n', log.Faults));
         cases.Add((subject, (await office.ReadAsync(id)).State));
     }
 
-    /// <summary>A case that is no longer restricted names its subject. It must keep no alias, or that would name him elsewhere.</summary>
+    /// <summary>A case that is no longer restricted names its subject. It must keep no alias, or that would identify the subject elsewhere.</summary>
     private async Task ShouldOpenUpAsync()
     {
         var opened = cases.Last(about => about.Case.Procedure == Leaving);

@@ -32,7 +32,7 @@ internal static class StoredWords
         return found;
     }
 
-    /// <summary>What packed texts say, with whichever dictionary; of other bytes, the letters that they spell.</summary>
+    /// <summary>Decompresses packed text. Other bytes are read as UTF-8.</summary>
     public static string Unpacked(byte[] stored)
     {
         var text = Encoding.UTF8.GetString(stored is [_, 0x28, 0xB5, 0x2F, 0xFD, ..] ? Packed.Open(stored) : stored);

@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Secrecy;
 public sealed class TakenListsOfTheCircleTests
 {
     [Fact]
-    public async Task What_only_a_circle_may_know_leaves_the_house_in_no_list_not_even_in_one_of_somebody_who_is_in_it()
+    public async Task Exports_leave_out_restricted_cases_even_for_people_with_access()
     {
         await using var office = await AnOffice.OpenAsync(withSecret: true, wholeCase: true);
         var inspector = await office.Host.AsAsync(

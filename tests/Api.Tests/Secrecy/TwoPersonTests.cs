@@ -62,7 +62,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
             (await LatestActsAsync())[0].ShouldNotStartWith("request-", customMessage: way);
         }
 
-        // he is a clerk now, so work could pass to him
+        // the administrator is a clerk now, and could inherit tasks
         await administrator
             .PostAsJsonAsync($"/api/users/{ways.InsiderId}/disable", new { reason = "Nghỉ" })
             .ApprovedAsync(Host);
@@ -74,7 +74,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_new_password_goes_to_one_responsible_person_and_its_owner_is_told()
+    public async Task A_new_password_goes_to_one_responsible_person_and_its_owner_is_notified()
     {
         var request = await ways.ResetPassword().WaitsAsync(Host);
         (await ways.ResetPassword().WaitsAsync(Host)).ShouldBe(request);
@@ -101,11 +101,11 @@ public abstract class TwoPersonTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Only_what_was_read_and_still_waits_can_be_approved()
+    public async Task Only_an_unchanged_pending_request_can_be_approved()
     {
-        var publication = await ways.PublishAsync("denunciation", drawing => drawing["name"] = "Giải quyết đơn")
+        var publication = await ways.PublishAsync("denunciation", workflow => workflow["name"] = "Giải quyết đơn")
             .WaitsAsync(Host);
-        await ways.SaveAsync("denunciation", drawing => drawing["customProperties"]!["procedure"]!["class"] = "B");
+        await ways.SaveAsync("denunciation", workflow => workflow["customProperties"]!["procedure"]!["class"] = "B");
         await AnswerAsync(SecondPerson.OfProvince, publication, "approve").ProblemAsync(409, "stale-draft");
 
         var declined = await ways.ResetPassword().WaitsAsync(Host);
@@ -123,7 +123,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_rule_outlives_its_approvers_and_then_the_servers_operator_answers()
+    public async Task When_no_approver_is_left_the_operator_approves_at_the_server()
     {
         var commands = Host.Factory.Services.GetRequiredService<RequestCommands>();
         var request = await ways.ResetPassword().WaitsAsync(Host);

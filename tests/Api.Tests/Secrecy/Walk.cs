@@ -11,7 +11,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-/// <summary>A call as it is told; what it names of an office is filled in for each.</summary>
+/// <summary>A request template. Each office fills in its own ids.</summary>
 /// <param name="Route">"/api/cases/{id}/events"</param>
 /// <param name="Body">schema of what it is sent; null: nothing</param>
 internal sealed record Step(
@@ -22,7 +22,7 @@ internal sealed record Step(
     string Query = ""
 )
 {
-    /// <summary>A board's first address as a workbook is read like a page, and noted in the protocol like every list.</summary>
+    /// <summary>False for the export of a campaign: it is a GET, but it writes to the audit log.</summary>
     public bool Reads => Method == "GET" && Route != "/api/campaigns/{id}/excel";
 
     public bool EndsWith(string end) => Route.EndsWith(end, StringComparison.Ordinal);
@@ -30,7 +30,7 @@ internal sealed record Step(
     public override string ToString() => $"{Method} {Route}{Query}";
 }
 
-/// <summary>What a call names: something that everybody may know, something that is secret in one of the offices, or the case in which the secret is past.</summary>
+/// <summary>Which ids a request uses: restricted ones, those of a finished restricted part, or ordinary ones.</summary>
 internal enum Names
 {
     Secret,
@@ -38,11 +38,13 @@ internal enum Names
     Known,
 }
 
-/// <summary>Every way into an installation, read off the running host: whatever route or page is added is walked, or the test says that it is not.</summary>
+/// <summary>Every route and page of the running host. A new route is either covered or fails the test.</summary>
 internal sealed partial class Walk
 {
-    /// <summary>Drawings of procedures, which administrators write with the secret steps in them. They are read here, not written.</summary>
-    private static readonly string[] Drawn =
+    /// <summary>
+    /// Routes of workflow definitions, in which administrators see restricted steps. They are only read here.
+    /// </summary>
+    private static readonly string[] DefinitionRoutes =
     [
         "/elsa/api/workflow-definition",
         "/elsa/api/bulk-actions",
@@ -50,7 +52,7 @@ internal sealed partial class Walk
         "/elsa/api/descriptors",
     ];
 
-    /// <summary>What has nothing to show in these offices, or shows itself only on the way through a form.</summary>
+    /// <summary>Routes that have nothing to show in these offices, or that open only from a form.</summary>
     public static readonly string[] Refused =
     [
         // nobody has brought in a list, changed the calendar or filed a scan that others may see
@@ -65,7 +67,7 @@ internal sealed partial class Walk
         "/administration/calendar/remove",
         "/api/files/{id}",
         "/files/{id}",
-        // no case rests, ended without a word for its period, has a fault, a deadline that can be extended or a step that its outsider has just sent
+        // no case is suspended, missed or faulty, or has a deadline to extend or a step to undo
         "/cases/{id}/resume",
         "/cases/{id}/reopen",
         "/cases/{id}/repair/{token}",
@@ -118,7 +120,7 @@ internal sealed partial class Walk
         // no case has a circle of its own
         "/api/cases/{id}/circle",
         "/cases/{id}/circle",
-        // the procedure has no day from which it opens cases; Studio's own page leads on, its hubs and drawings want what only its program sends
+        // the procedure has no start date; Studio's page redirects, and its other routes need Studio's own requests
         "/api/begin/first-days/{procedure}",
         "/studio",
         "/elsa/hubs/workflow-instance",
@@ -130,7 +132,7 @@ internal sealed partial class Walk
     ];
 
     /// <summary>Lists and tabs that a page or a route shows only when it is asked.</summary>
-    private static readonly Dictionary<string, string[]> Further = new()
+    private static readonly Dictionary<string, string[]> ExtraQueries = new()
     {
         ["/api/cases"] =
         [
@@ -257,19 +259,22 @@ internal sealed partial class Walk
                 // the forms of a page are posted as it shows them
                 if (
                     (isPage && method != "GET")
-                    || (method != "GET" && Drawn.Any(drawn => route.StartsWith(drawn, StringComparison.Ordinal)))
+                    || (
+                        method != "GET"
+                        && DefinitionRoutes.Any(prefix => route.StartsWith(prefix, StringComparison.Ordinal))
+                    )
                 )
                     continue;
                 var described = bodies.TryGetValue($"{method} {route}".ToUpperInvariant(), out var schema);
                 foreach (
-                    var one in route.Contains(List, StringComparison.Ordinal)
+                    var expandedRoute in route.Contains(List, StringComparison.Ordinal)
                         ? lists.Select(list => route.Replace(List, list, StringComparison.Ordinal))
                         : [route]
                 )
                     steps.Add(
                         new(
                             method,
-                            one,
+                            expandedRoute,
                             isPage || !route.Contains("/api/", StringComparison.Ordinal),
                             method == "GET" ? null
                                 : described ? schema
@@ -284,7 +289,7 @@ internal sealed partial class Walk
             .ShouldBeEmpty("These are described, and not among the endpoints.");
         steps = [.. steps.DistinctBy(step => step.ToString())];
         steps.AddRange(
-            Further.SelectMany(more =>
+            ExtraQueries.SelectMany(more =>
                 steps
                     .Where(step => step.Reads && step.Route == more.Key)
                     .ToArray()
@@ -298,16 +303,16 @@ internal sealed partial class Walk
         return new(document.GetProperty("components").GetProperty("schemas"), steps);
     }
 
-    /// <summary>The address in an office; null when the route has a part of which nobody has said here what stands there.</summary>
+    /// <summary>The address in an office; null if the route has a parameter that is not listed here.</summary>
     public static string? Address(Step step, AnOffice office, Outsider outsider, Names names)
     {
         var scene = names == Names.Past ? office.Past : outsider.Scene;
         var item = scene.KeyOf(names);
         var parts = step.Route.Split('/');
-        for (var at = 1; at < parts.Length; at++)
-            if (parts[at].StartsWith('{'))
+        for (var index = 1; index < parts.Length; index++)
+            if (parts[index].StartsWith('{'))
             {
-                var told = (parts[at - 1], parts[at].Trim('{', '}')) switch
+                var value = (parts[index - 1], parts[index].Trim('{', '}')) switch
                 {
                     ("cases" or "workflow-instances" or "instances" or "q", "id") => scene.CaseOf(names).ToString(),
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
@@ -365,9 +370,9 @@ internal sealed partial class Walk
                     ("status", "code") => "404",
                     _ => null,
                 };
-                if (told is null)
+                if (value is null)
                     return null;
-                parts[at] = told;
+                parts[index] = value;
             }
         if (step.Query.StartsWith(SealedQuery, StringComparison.Ordinal))
             return step.Route
@@ -389,7 +394,7 @@ internal sealed partial class Walk
 
     private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>A body by the route's own description: what it may name of a case is named, everything else is something of its type.</summary>
+    /// <summary>Builds a body from the route's schema, with the case's ids and sample values for the rest.</summary>
     public string? Body(Step step, AnOffice office, Outsider outsider, Names names) =>
         step.Body is { } schema ? Value("", schema, office, outsider, names, 0)?.ToJsonString() : null;
 
@@ -402,7 +407,7 @@ internal sealed partial class Walk
             case "workItem":
                 return known ? scene.Item : scene.SecretItem;
             case "items":
-                return schema.TryGetProperty("items", out var each) && each.TryGetProperty("$ref", out _)
+                return schema.TryGetProperty("items", out var itemSchema) && itemSchema.TryGetProperty("$ref", out _)
                     ? new JsonArray(new JsonObject { ["id"] = scene.KeyOf(names) })
                     : new JsonArray(scene.KeyOf(names));
             case "deadline":
@@ -410,7 +415,7 @@ internal sealed partial class Walk
             case "token":
                 return scene.SecretToken;
             case "substitute":
-            case "to" when !IsDay(schema):
+            case "to" when !IsDate(schema):
                 return outsider.Person;
             case "workingDays":
                 return 2;
@@ -431,7 +436,7 @@ internal sealed partial class Walk
             case "version" or "revision":
                 return 1;
         }
-        if (IsDay(schema))
+        if (IsDate(schema))
             return "2026-01-05";
         if (schema.TryGetProperty("$ref", out var reference) && depth < 6)
             return schemas.TryGetProperty(reference.GetString()!.Split('/')[^1], out var found)
@@ -450,21 +455,24 @@ internal sealed partial class Walk
             "object" when schema.TryGetProperty("properties", out var properties) && depth < 6 => new JsonObject(
                 properties
                     .EnumerateObject()
-                    .Select(one =>
-                        KeyValuePair.Create(one.Name, Value(one.Name, one.Value, office, outsider, names, depth + 1))
+                    .Select(property =>
+                        KeyValuePair.Create(
+                            property.Name,
+                            Value(property.Name, property.Value, office, outsider, names, depth + 1)
+                        )
                     )
             ),
             _ => new JsonObject(),
         };
     }
 
-    private static bool IsDay(JsonElement schema) =>
+    private static bool IsDate(JsonElement schema) =>
         schema.TryGetProperty("format", out var format) && format.GetString() == "date";
 
     private static string? TypeOf(JsonElement schema) =>
         !schema.TryGetProperty("type", out var type) ? null
         : type.ValueKind == JsonValueKind.String ? type.GetString()
-        : type.EnumerateArray().Select(one => one.GetString()).FirstOrDefault(one => one != "null");
+        : type.EnumerateArray().Select(name => name.GetString()).FirstOrDefault(name => name != "null");
 
     [GeneratedRegex(@"\{(\**\w+)[^{}]*\}")]
     private static partial Regex Parameter();

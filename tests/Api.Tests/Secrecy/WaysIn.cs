@@ -75,14 +75,14 @@ internal sealed class WaysIn(HttpClient administrator, int self, int insider, in
                     }
                 ),
             ["a lower class"] = () =>
-                PublishAsync("suspension", drawing => drawing["customProperties"]!["procedure"]!["class"] = "B"),
+                PublishAsync("suspension", workflow => workflow["customProperties"]!["procedure"]!["class"] = "B"),
             ["a wider circle, through Studio"] = () =>
-                PublishInStudioAsync("denunciation", drawing =>
-                    drawing["customProperties"]!["procedure"]!["circle"]!.AsObject().Remove("sees")
+                PublishInStudioAsync("denunciation", workflow =>
+                    workflow["customProperties"]!["procedure"]!["circle"]!.AsObject().Remove("sees")
                 ),
             ["a secret step for himself"] = () =>
-                PublishAsync("admission", drawing =>
-                    Step(drawing, "political-review")["who"] = JsonNode.Parse(
+                PublishAsync("admission", workflow =>
+                    Step(workflow, "political-review")["who"] = JsonNode.Parse(
                         """[{"role":"administrator","of":"province"}]"""
                     )
                 ),
@@ -130,8 +130,8 @@ internal sealed class WaysIn(HttpClient administrator, int self, int insider, in
             }
         );
 
-    public static JsonNode Step(JsonNode drawing, string id) =>
-        drawing["root"]!["activities"]!.AsArray().Single(step => (string?)step!["id"] == id)!;
+    public static JsonNode Step(JsonNode workflow, string id) =>
+        workflow["root"]!["activities"]!.AsArray().Single(step => (string?)step!["id"] == id)!;
 
     public async Task<HttpResponseMessage> PublishAsync(string procedure, Action<JsonNode> change, params object[] move)
     {

@@ -16,11 +16,11 @@ public class DemoProvinceTests
     [Fact]
     public void The_full_province_has_the_real_counts()
     {
-        var types = Full.Organisations.CountBy(o => o.Types[0].Value).ToDictionary();
+        var types = Full.Organisations.CountBy(organisation => organisation.Types[0].Value).ToDictionary();
         types["direct-superior"].ShouldBe(139);
-        Full.Organisations.Count(o =>
-                o.Name.StartsWith("Đảng bộ xã Mẫu", StringComparison.Ordinal)
-                || o.Name.StartsWith("Đảng bộ phường Mẫu", StringComparison.Ordinal)
+        Full.Organisations.Count(organisation =>
+                organisation.Name.StartsWith("Đảng bộ xã Mẫu", StringComparison.Ordinal)
+                || organisation.Name.StartsWith("Đảng bộ phường Mẫu", StringComparison.Ordinal)
             )
             .ShouldBe(135);
         types["grassroots-committee"].ShouldBe(313);
@@ -34,16 +34,19 @@ public class DemoProvinceTests
     public void The_small_province_is_the_beginning_of_the_full_one()
     {
         Small
-            .Organisations.Select(o => (o.Id, o.Code, o.Name))
-            .ShouldBe(Full.Organisations.Take(Small.Organisations.Count).Select(o => (o.Id, o.Code, o.Name)));
+            .Organisations.Select(organisation => (organisation.Id, organisation.Code, organisation.Name))
+            .ShouldBe(
+                Full.Organisations.Take(Small.Organisations.Count)
+                    .Select(organisation => (organisation.Id, organisation.Code, organisation.Name))
+            );
         Small.Members().ShouldBe(Full.Members().Take(Small.MemberCount));
         Small.Positions.ShouldBe(Full.Positions.Take(Small.Positions.Count));
         Small.BodyMembers.ShouldBe(Full.BodyMembers.Take(Small.BodyMembers.Count));
-        Full.Accounts.Select(a => a.UserName).ShouldContain(Small.Accounts[^1].UserName);
+        Full.Accounts.Select(account => account.UserName).ShouldContain(Small.Accounts[^1].UserName);
     }
 
     [Fact]
-    public void It_is_the_same_on_every_run()
+    public void The_generated_members_are_the_same_on_every_run()
     {
         DemoProvince.Small().Members().ShouldBe(Small.Members());
         var full = DemoProvince.Full();
@@ -54,28 +57,30 @@ public class DemoProvinceTests
     [Fact]
     public void Ids_codes_member_numbers_and_user_names_are_unique()
     {
-        Full.Organisations.Select(o => o.Id.Value).ShouldBe(Enumerable.Range(1, Full.Organisations.Count));
-        Full.Organisations.DistinctBy(o => o.Code).Count().ShouldBe(Full.Organisations.Count);
-        Full.Members().Select(m => m.Person.Value).ShouldBe(Enumerable.Range(1, Full.MemberCount));
-        Full.Members().DistinctBy(m => m.Record.MemberNumber).Count().ShouldBe(Full.MemberCount);
-        Full.Accounts.DistinctBy(a => a.UserName).Count().ShouldBe(Full.Accounts.Count);
-        Full.Accounts.DistinctBy(a => a.Person).Count().ShouldBe(Full.Accounts.Count);
+        Full.Organisations.Select(organisation => organisation.Id.Value)
+            .ShouldBe(Enumerable.Range(1, Full.Organisations.Count));
+        Full.Organisations.DistinctBy(organisation => organisation.Code).Count().ShouldBe(Full.Organisations.Count);
+        Full.Members().Select(member => member.Person.Value).ShouldBe(Enumerable.Range(1, Full.MemberCount));
+        Full.Members().DistinctBy(member => member.Record.MemberNumber).Count().ShouldBe(Full.MemberCount);
+        Full.Accounts.DistinctBy(account => account.UserName).Count().ShouldBe(Full.Accounts.Count);
+        Full.Accounts.DistinctBy(account => account.Person).Count().ShouldBe(Full.Accounts.Count);
     }
 
     [Fact]
-    public void Two_cells_stand_at_the_size_from_which_one_elects_a_committee()
+    public void Two_cells_are_just_below_and_at_the_size_that_elects_a_committee()
     {
         MemberRecord[] Of(OrganisationId cell) =>
             [
                 .. Small
                     .Members()
                     .Select(member => member.Record)
-                    .Where(one => one.Cell == cell && one.State == MemberStates.Official),
+                    .Where(record => record.Cell == cell && record.State == MemberStates.Official),
             ];
         Of(DemoProvince.CellOfEight).Length.ShouldBe(8);
-        (Of(DemoProvince.CellOfNine).Length, Of(DemoProvince.CellOfNine).Count(one => one.TemporaryElsewhere)).ShouldBe(
-            (9, 1)
-        );
+        (
+            Of(DemoProvince.CellOfNine).Length,
+            Of(DemoProvince.CellOfNine).Count(member => member.TemporaryElsewhere)
+        ).ShouldBe((9, 1));
         Small
             .Directory()
             .Body(DemoProvince.CommuneWithoutStandingCommittee, Bodies.StandingCommittee, After)
@@ -88,10 +93,10 @@ public class DemoProvinceTests
     public void The_scenes_have_their_members(string scene, int official, int probationary)
     {
         var cell = scene == "main" ? DemoProvince.MainCell : DemoProvince.TinyCell;
-        var members = Small.Members().Where(m => m.Cell == cell).Select(m => m.Record).ToList();
-        members.Count(m => m.State == MemberStates.Official).ShouldBe(official);
-        members.Count(m => m.State == MemberStates.Probationary).ShouldBe(probationary);
-        members.Count(m => m.MayVote(DemoProvince.Start)).ShouldBe(official);
+        var members = Small.Members().Where(member => member.Cell == cell).Select(member => member.Record).ToList();
+        members.Count(member => member.State == MemberStates.Official).ShouldBe(official);
+        members.Count(member => member.State == MemberStates.Probationary).ShouldBe(probationary);
+        members.Count(member => member.MayVote(DemoProvince.Start)).ShouldBe(official);
     }
 
     [Fact]
@@ -116,7 +121,9 @@ public class DemoProvinceTests
             var now = table.For("admission", cell, After, directory);
             (now.Case, now.Decider, now.DeciderBody).ShouldBe(("d", DemoProvince.Commune, "standing-committee"));
         }
-        foreach (var cell in Full.Organisations.Where(o => OrganisationTypes.IsCell(o.Types[0].Value)))
+        foreach (
+            var cell in Full.Organisations.Where(organisation => OrganisationTypes.IsCell(organisation.Types[0].Value))
+        )
         {
             foreach (var day in new[] { Before, After })
             {
@@ -128,18 +135,18 @@ public class DemoProvinceTests
         }
         var without = directory
             .ChildrenAt(DemoProvince.CommuneWithoutStandingCommittee, After)
-            .First(c => directory.TypeAt(c, After) == "cell");
+            .First(child => directory.TypeAt(child, After) == "cell");
         table.For("admission", without, After, directory).DeciderBody.ShouldBe("full-committee");
     }
 
     [Fact]
-    public void Committees_have_the_sizes_of_the_scenarios_and_consist_of_official_members_below_them()
+    public void Committees_have_their_expected_sizes_and_consist_of_official_members_below_them()
     {
         var directory = Small.Directory();
         directory.Body(DemoProvince.MainCommittee, Bodies.FullCommittee, DemoProvince.Start).Length.ShouldBe(15);
         directory.Body(DemoProvince.DelegatedCommittee, Bodies.FullCommittee, DemoProvince.Start).Length.ShouldBe(15);
         directory.Body(DemoProvince.Commune, Bodies.StandingCommittee, DemoProvince.Start).Length.ShouldBe(9);
-        var members = Full.Members().ToDictionary(m => m.Person, m => m.Record);
+        var members = Full.Members().ToDictionary(member => member.Person, member => member.Record);
         var full = Full.Directory();
         foreach (var seat in Full.BodyMembers)
         {
@@ -149,8 +156,8 @@ public class DemoProvinceTests
         }
         foreach (var post in Full.Positions)
             members[post.Person].State.ShouldBe(MemberStates.Official);
-        Full.BodyMembers.GroupBy(m => (m.Organisation, m.Body))
-            .ShouldAllBe(g => g.Select(m => m.Person).Distinct().Count() == g.Count());
+        Full.BodyMembers.GroupBy(member => (member.Organisation, member.Body))
+            .ShouldAllBe(body => body.Select(member => member.Person).Distinct().Count() == body.Count());
     }
 
     [Fact]
@@ -182,7 +189,7 @@ public class DemoProvinceTests
             }
         )
             Small.Accounts.ShouldContain(
-                a => a.Role == role && a.Organisation == organisation,
+                account => account.Role == role && account.Organisation == organisation,
                 $"{role} of {organisation}"
             );
     }
@@ -190,11 +197,11 @@ public class DemoProvinceTests
     [Fact]
     public void The_probationers_of_the_main_cell_have_a_helper_who_can_sign_in()
     {
-        var helper = Small.Accounts.Single(a => a.Role == Roles.Helper).Person;
+        var helper = Small.Accounts.Single(account => account.Role == Roles.Helper).Person;
         Small
             .Members()
-            .Where(m => m.Cell == DemoProvince.MainCell && m.Record.State == MemberStates.Probationary)
-            .ShouldAllBe(m => m.Record.Helper == helper);
+            .Where(member => member.Cell == DemoProvince.MainCell && member.Record.State == MemberStates.Probationary)
+            .ShouldAllBe(member => member.Record.Helper == helper);
     }
 
     [Fact]
@@ -207,10 +214,10 @@ public class DemoProvinceTests
         (acting.Role, acting.How).ShouldBe((Roles.CellDeputy, Holder.AsDeputy));
         var people = Small
             .Members()
-            .Where(m => m.Cell == DemoProvince.OneAccountCell)
-            .Select(m => m.Person)
+            .Where(member => member.Cell == DemoProvince.OneAccountCell)
+            .Select(member => member.Person)
             .ToHashSet();
-        Small.Accounts.Count(a => people.Contains(a.Person)).ShouldBe(1);
+        Small.Accounts.Count(account => people.Contains(account.Person)).ShouldBe(1);
     }
 
     [Fact]
@@ -230,21 +237,21 @@ public class DemoProvinceTests
     {
         var ends = Small
             .Members()
-            .Where(m => m.Record.State == MemberStates.Probationary)
-            .Select(m => m.Record.ProbationEnd!.Value)
+            .Where(member => member.Record.State == MemberStates.Probationary)
+            .Select(member => member.Record.ProbationEnd!.Value)
             .ToList();
         ends.ShouldContain(new DateOnly(2026, 3, 5));
-        ends.Count(e => e <= DemoProvince.Start.AddDays(90)).ShouldBeGreaterThan(3);
-        ends.Count(e => e > DemoProvince.Start.AddDays(90)).ShouldBeGreaterThan(3);
+        ends.Count(end => end <= DemoProvince.Start.AddDays(90)).ShouldBeGreaterThan(3);
+        ends.Count(end => end > DemoProvince.Start.AddDays(90)).ShouldBeGreaterThan(3);
         ends.Min().ShouldBeGreaterThan(new DateOnly(2025, 12, 1));
         ends.Distinct().Count().ShouldBeGreaterThan(ends.Count / 2);
-        Full.Members().Count(m => m.Record.State == MemberStates.Probationary).ShouldBeInRange(3_000, 5_000);
+        Full.Members().Count(member => member.Record.State == MemberStates.Probationary).ShouldBeInRange(3_000, 5_000);
     }
 
     [Fact]
     public void Every_date_of_a_member_follows_the_one_before_it_and_names_are_plainly_synthetic()
     {
-        foreach (var member in Full.Members().Select(m => m.Record))
+        foreach (var member in Full.Members().Select(member => member.Record))
         {
             member.Name.ShouldContain(" Mẫu ");
             Ethnicities.IsKnown(member.Ethnicity).ShouldBeTrue();
@@ -262,7 +269,7 @@ public class DemoProvinceTests
     }
 
     [Fact]
-    public void So_many_cells_hold_their_next_congress_in_2027()
+    public void In_2027_a_congress_is_due_in_3494_cells()
     {
         var officials = Full.Members()
             .Where(member => member.Record.State == MemberStates.Official)
@@ -270,26 +277,26 @@ public class DemoProvinceTests
             .CountBy(member => member.Record.Cell)
             .ToDictionary();
         var due = Full.Congresses()
-            .Where(one =>
-                one.Record.Data.GetProperty("termUntil").GetString()!.StartsWith("2027", StringComparison.Ordinal)
+            .Where(congress =>
+                congress.Record.Data.GetProperty("termUntil").GetString()!.StartsWith("2027", StringComparison.Ordinal)
             )
-            .Select(one => one.Organisation)
+            .Select(congress => congress.Organisation)
             .ToArray();
         due.Count(cell => officials[cell] >= 3).ShouldBe(3_494);
         due.Where(cell => officials[cell] < 3).ShouldBe([DemoProvince.TinyCell], "too small for a congress");
     }
 
     [Fact]
-    public void Work_of_every_role_finds_somebody_in_every_organisation()
+    public void Every_role_has_an_assignee_with_an_account_in_every_organisation()
     {
         var directory = Full.Directory();
-        var accounts = Full.Accounts.Select(a => a.Person).ToHashSet();
+        var accounts = Full.Accounts.Select(account => account.Person).ToHashSet();
         foreach (var organisation in Full.Organisations)
         foreach (var role in Roles.Shipped.All)
         foreach (var day in new[] { Before, After })
             directory
                 .Holders(role, organisation.Id, day)
-                .Any(h => accounts.Contains(h.Person))
+                .Any(holder => accounts.Contains(holder.Person))
                 .ShouldBeTrue($"{role} of {organisation.Name} on {day}");
     }
 }

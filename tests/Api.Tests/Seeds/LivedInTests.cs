@@ -31,7 +31,7 @@ public sealed class LivedInPostgresHost(PostgresServer server) : AHost
 public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
 {
     [Fact, Trait("part", "faults")]
-    public async Task A_host_that_is_killed_in_the_past_carries_on_where_it_was_and_does_not_begin_again()
+    public async Task A_host_that_is_killed_while_seeding_the_demo_resumes_where_it_stopped()
     {
         using var folder = new TemporaryFolder();
         var file = folder.File("procedures.db");
@@ -48,18 +48,18 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
                     typeof(Program).Assembly.Location,
                     "--urls",
                     "http://127.0.0.1:0",
-                    .. settings.Select(one => $"--{one.Key}={one.Value}"),
+                    .. settings.Select(setting => $"--{setting.Key}={setting.Value}"),
                 ],
                 Path.Combine(Repository.Root, "src", "Api")
             )
         )
         {
             await first.LinesAsync(line => line.Contains("cases of past months", StringComparison.Ordinal));
-            while (string.CompareOrdinal(Reached(file), "2025-11-01") < 0)
+            while (string.CompareOrdinal(SeedingProgress(file), "2025-11-01") < 0)
                 await Task.Delay(20);
             await first.KillAsync();
         }
-        Reached(file).ShouldStartWith("2025-");
+        SeedingProgress(file).ShouldStartWith("2025-");
 
         await using (var second = await AppProcess.StartAsync(settings))
         {
@@ -69,7 +69,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
                 "its officials know what each step asks for"
             );
         }
-        Reached(file).ShouldBe("whole");
+        SeedingProgress(file).ShouldBe("whole");
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
         Count(
                 file,
@@ -82,7 +82,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
     }
 
-    private static string? Reached(string file) =>
+    private static string? SeedingProgress(string file) =>
         Read(file, "select value from settings where name = 'demo-past'") as string;
 
     private static int Count(string file, string sql) =>
@@ -111,24 +111,24 @@ public abstract class LivedInTests(AHost host)
     );
 
     [Fact]
-    public async Task Every_case_stands_where_it_was_left_and_its_history_is_whole()
+    public async Task Every_demo_case_waits_at_its_planned_step_and_passes_verification()
     {
         var cases = (await CasesAsync("&procedure=admission"))
             .Concat(await CasesAsync("&procedure=recognition"))
-            .ToDictionary(one => one.GetProperty("subject").Text("name"));
-        foreach (var left in DemoAdmission.All)
+            .ToDictionary(row => row.GetProperty("subject").Text("name"));
+        foreach (var admission in DemoAdmission.All)
         {
-            var @case = await AskAsync("quantri", $"/api/cases/{cases[left.Applicant].Text("id")}");
-            @case.Items("faults").ShouldBeEmpty(left.Applicant);
-            if (left.Waits is null)
-                @case.Text("state").ShouldBe("finished", left.Applicant);
+            var @case = await GetAsync("quantri", $"/api/cases/{cases[admission.Applicant].Text("id")}");
+            @case.Items("faults").ShouldBeEmpty(admission.Applicant);
+            if (admission.Waits is null)
+                @case.Text("state").ShouldBe("finished", admission.Applicant);
             else
                 @case
                     .Items("openWorkItems")
                     .Select(item => item.GetProperty("step").Text("id"))
-                    .ShouldContain(left.Waits, left.Applicant);
+                    .ShouldContain(admission.Waits, admission.Applicant);
         }
-        cases.Values.Count(one => one.GetProperty("procedure").Text("id") == "recognition").ShouldBeGreaterThan(4);
+        cases.Values.Count(row => row.GetProperty("procedure").Text("id") == "recognition").ShouldBeGreaterThan(4);
         using var report = new StringWriter();
         (await host.Factory.Services.VerifyAsync(report)).ShouldBe(0, report.ToString());
     }
@@ -143,17 +143,17 @@ public abstract class LivedInTests(AHost host)
         string paper
     )
     {
-        var listed = (await AskAsync(user, $"/api/cases?procedure={procedure}")).Items();
+        var listed = (await GetAsync(user, $"/api/cases?procedure={procedure}")).Items();
 
         var finished = listed.First(@case => @case.Text("state") == "finished");
-        var whole = await AskAsync(user, $"/api/cases/{finished.Text("id")}");
-        whole.Items("papers").ShouldContain(made => made.Text("name").Contains(paper, StringComparison.Ordinal));
+        var whole = await GetAsync(user, $"/api/cases/{finished.Text("id")}");
+        whole.Items("papers").ShouldContain(issued => issued.Text("name").Contains(paper, StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task The_ratings_of_a_cell_share_one_decision_without_a_campaign()
     {
-        var rated = (await AskAsync("bithu.o33", "/api/cases?procedure=member-rating")).Items();
+        var rated = (await GetAsync("bithu.o33", "/api/cases?procedure=member-rating")).Items();
         var names = rated.Select(@case => @case.GetProperty("subject").Text("name").Split(',')[0]).ToList();
 
         var decision = await host.WordAsync(rated[0].Text("id"), "decision-1", "bithu.o33");
@@ -167,23 +167,23 @@ public abstract class LivedInTests(AHost host)
     {
         var sitting = (await CasesAsync("&procedure=committee-sitting")).ShouldHaveSingleItem();
 
-        var agenda = await AskAsync("vanthu.xa01", $"/api/cases/{sitting.Text("id")}/agenda");
+        var agenda = await GetAsync("vanthu.xa01", $"/api/cases/{sitting.Text("id")}/agenda");
 
         agenda.Items().Length.ShouldBeGreaterThanOrEqualTo(3);
-        var papers = (await AskAsync("vanthu.xa01", $"/api/cases/{sitting.Text("id")}")).Items("papers");
+        var papers = (await GetAsync("vanthu.xa01", $"/api/cases/{sitting.Text("id")}")).Items("papers");
         papers.ShouldNotBeEmpty("the invitation has gone out");
     }
 
     [Fact]
-    public async Task Late_work_is_of_several_procedures_and_one_holder_has_answered_an_urging()
+    public async Task Overdue_tasks_span_several_procedures_and_one_follow_up_has_an_answer()
     {
-        var late = (await AskAsync("bithu.tinh", "/api/late")).Items();
+        var late = (await GetAsync("bithu.tinh", "/api/late")).Items();
 
         var prefixes = late.Select(item => item.Text("number").Split(' ')[0]).ToArray();
         prefixes.Distinct().Count().ShouldBeGreaterThan(2);
         prefixes.Count(prefix => prefix == "XQ").ShouldBeLessThan(late.Length / 4, "ratings of leaders");
         late.ShouldContain(item => item.Items("urgings").Any(line => $"{line}".Contains(DemoEvents.FollowUpAnswer)));
-        (await AskAsync("quantri", "/api/outbox?kind=reminder")).Items().ShouldNotBeEmpty();
+        (await GetAsync("quantri", "/api/outbox?kind=reminder")).Items().ShouldNotBeEmpty();
     }
 
     [Theory]
@@ -194,11 +194,11 @@ public abstract class LivedInTests(AHost host)
     [InlineData("thuongtruc.xa01", "late")]
     [InlineData("vanthu.xa01", "late")]
     [InlineData("bithu.trungtam", "late")]
-    public async Task Each_post_has_work_and_some_of_it_is(string user, string what)
+    public async Task Each_demo_user_has_a_task_of_the_expected_kind(string user, string what)
     {
-        var items = (await AskAsync(user, "/api/work-items?box=mine"))
+        var items = (await GetAsync(user, "/api/work-items?box=mine"))
             .Items()
-            .Concat((await AskAsync(user, "/api/work-items?box=queue")).Items())
+            .Concat((await GetAsync(user, "/api/work-items?box=queue")).Items())
             .ToArray();
         items.Length.ShouldBeGreaterThan(0);
         items.ShouldContain(
@@ -215,22 +215,22 @@ public abstract class LivedInTests(AHost host)
     [Fact]
     public async Task Mails_went_out_on_their_own_days_and_a_finished_admission_has_its_papers()
     {
-        var mails = (await AskAsync("quantri", "/api/outbox")).Items();
+        var mails = (await GetAsync("quantri", "/api/outbox")).Items();
         mails.Length.ShouldBeGreaterThan(20);
-        var admitted = (await CasesAsync("&procedure=admission&state=finished")).First(one =>
-            one.Text("outcome") == "Đã kết nạp"
+        var admitted = (await CasesAsync("&procedure=admission&state=finished")).First(row =>
+            row.Text("outcome") == "Đã kết nạp"
         );
-        (await AskAsync("bithu.thon1", $"/api/members?q={Uri.EscapeDataString("Người xin vào Đảng 021")}"))
+        (await GetAsync("bithu.thon1", $"/api/members?q={Uri.EscapeDataString("Người xin vào Đảng 021")}"))
             .Items()
             .ShouldHaveSingleItem();
-        (await AskAsync("quantri", $"/api/cases/{admitted.Text("id")}/content")).GetRawText().ShouldContain("-QĐ/ĐU");
+        (await GetAsync("quantri", $"/api/cases/{admitted.Text("id")}/content")).GetRawText().ShouldContain("-QĐ/ĐU");
     }
 
     [Fact]
-    public async Task In_these_months_nobody_has_two_mails_a_day_unless_work_is_due_that_day_and_nobody_any_on_a_day_off_or_for_nothing()
+    public async Task Morning_emails_are_never_empty_and_come_once_a_working_day_unless_a_task_is_due()
     {
         var services = host.Factory.Services;
-        var mails = new List<(int Person, DateOnly On, JsonElement Says)>();
+        var mails = new List<(int Person, DateOnly On, JsonElement Content)>();
         await services
             .GetRequiredService<IStore>()
             .ReadAsync(
@@ -244,11 +244,11 @@ public abstract class LivedInTests(AHost host)
         var calendar = services.GetRequiredService<ReferenceDataCache>().Current.Calendars.Province;
         mails.ShouldAllBe(mail => calendar.IsWorkingDay(mail.On));
         mails.ShouldAllBe(mail =>
-            new[] { "tasks", "units", "notices", "parked" }.Any(part => mail.Says.Items(part).Length > 0)
+            new[] { "tasks", "units", "notices", "parked" }.Any(part => mail.Content.Items(part).Length > 0)
         );
         foreach (var day in mails.GroupBy(mail => (mail.Person, mail.On)).Where(day => day.Count() > 1))
             day.Skip(1)
-                .Count(mail => !mail.Says.Items("tasks").Any(task => CannotWait(task, mail.On)))
+                .Count(mail => !mail.Content.Items("tasks").Any(task => CannotWait(task, mail.On)))
                 .ShouldBe(0, $"{day.Key}");
 
         static bool CannotWait(JsonElement task, DateOnly on) =>
@@ -268,14 +268,14 @@ public abstract class LivedInTests(AHost host)
         (await host.Factory.Services.GetRequiredService<OpenCaseStore>().EveryAsync(default)).Count;
 
     /// <summary>All pages of the list of cases.</summary>
-    private async Task<List<JsonElement>> CasesAsync(string narrowed)
+    private async Task<List<JsonElement>> CasesAsync(string filter)
     {
         var cases = new List<JsonElement>();
         for (var cursor = ""; cursor is not null; )
         {
-            var page = await AskAsync(
+            var page = await GetAsync(
                 "quantri",
-                $"/api/cases?size=50{narrowed}{(cursor.Length > 0 ? $"&cursor={Uri.EscapeDataString(cursor)}" : "")}"
+                $"/api/cases?size=50{filter}{(cursor.Length > 0 ? $"&cursor={Uri.EscapeDataString(cursor)}" : "")}"
             );
             cases.AddRange(page.Items());
             cursor = page.GetProperty("next").GetString();
@@ -283,6 +283,6 @@ public abstract class LivedInTests(AHost host)
         return cases;
     }
 
-    private async Task<JsonElement> AskAsync(string user, string path) =>
+    private async Task<JsonElement> GetAsync(string user, string path) =>
         await (await host.AsAsync(user)).GetAsync(path).JsonAsync();
 }

@@ -80,12 +80,12 @@ public sealed class ListApprovalTests
 
         var firstDraft = await HandOutAsync();
         await rating.Forms.BringAsync(rating.Of(members[2].Id), "decision");
-        (await TakeBackAsync(firstDraft, "7")).ShouldBeNull();
+        (await UploadSignedAsync(firstDraft, "7")).ShouldBeNull();
         (await NumbersAsync()).ShouldBe(["07-QĐ/ĐU", "07-QĐ/ĐU", null]);
 
         var secondDraft = await HandOutAsync();
-        (await TakeBackAsync(secondDraft, "7")).ShouldNotBeNull().Errors.Keys.ShouldBe(["number"]);
-        (await TakeBackAsync(secondDraft, "9")).ShouldBeNull();
+        (await UploadSignedAsync(secondDraft, "7")).ShouldNotBeNull().Errors.Keys.ShouldBe(["number"]);
+        (await UploadSignedAsync(secondDraft, "9")).ShouldBeNull();
         (await NumbersAsync()).ShouldBe(["07-QĐ/ĐU", "07-QĐ/ĐU", "09-QĐ/ĐU"]);
 
         async Task<NationalPaperView> HandOutAsync()
@@ -96,7 +96,7 @@ public sealed class ListApprovalTests
             return (await host.Get<NationalQueries>().ReadAsync(clerk, item, Language.Vietnamese))!;
         }
 
-        async Task<Refusal?> TakeBackAsync(NationalPaperView draft, string number)
+        async Task<Refusal?> UploadSignedAsync(NationalPaperView draft, string number)
         {
             using var file = new MemoryStream(new PdfUpdate(PdfUpdate.PdfOf(draft.Html!)).Sign(Cms.By(certificate)));
             return await returns.TakeBackAsync(clerk, draft.Id, new(number, host.Clock.Today), file);

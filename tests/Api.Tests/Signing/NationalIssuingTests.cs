@@ -33,13 +33,13 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var pdfs = await LibreOffice.PdfsOfAsync([word, WithText(word, "lúc 8 giờ", "lúc 9 giờ")]);
 
         var revoked = await host.Tool.SignAsync(pdfs[0], Somebody, revoked: true);
-        await TakeBackAsync(paper, revoked, "91").ProblemAsync(422, "certificate-revoked");
+        await UploadSignedAsync(paper, revoked, "91").ProblemAsync(422, "certificate-revoked");
 
-        var changed = await TakeBackAsync(paper, await host.Tool.SignAsync(pdfs[1], Somebody), "91").JsonAsync();
+        var changed = await UploadSignedAsync(paper, await host.Tool.SignAsync(pdfs[1], Somebody), "91").JsonAsync();
         DifferencesIn(changed.GetProperty("waiting")).ShouldBe([("8", "9")]);
 
         var withSeal = await host.Tool.SignAsync(await host.Tool.SignAsync(pdfs[0], Somebody), "Đảng ủy mẫu");
-        NumberIn(await TakeBackAsync(paper, withSeal, "91").JsonAsync()).ShouldBe("91-TB/ĐU");
+        NumberIn(await UploadSignedAsync(paper, withSeal, "91").JsonAsync()).ShouldBe("91-TB/ĐU");
         (await OriginalOfAsync(paper, "equal")).ShouldBe(withSeal);
     }
 
@@ -59,7 +59,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         (await BookAsync()).ShouldBe(before);
         var file = await SignedAsync(html);
 
-        NumberIn(await TakeBackAsync(paper, file, number).JsonAsync()).ShouldBe($"{number}-TB/ĐU");
+        NumberIn(await UploadSignedAsync(paper, file, number).JsonAsync()).ShouldBe($"{number}-TB/ĐU");
 
         (await OriginalOfAsync(paper, "equal")).ShouldBe(file);
         (await BookAsync()).Except(before).ShouldBe([$"{number}-TB/ĐU"]);
@@ -68,7 +68,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
             .ProblemAsync(422, "takes-no-signature");
 
         var other = await host.NoticeAsync(asksNumber: asksNumber);
-        var again = await TakeBackAsync(other, await SignedAsync(await HandOutAsync(other)), $"0{number}-tb/đu")
+        var again = await UploadSignedAsync(other, await SignedAsync(await HandOutAsync(other)), $"0{number}-tb/đu")
             .ProblemAsync(422, "invalid");
         again.GetProperty("errors").GetProperty("number")[0].GetString()!.ShouldContain("cho văn bản khác");
     }
@@ -83,11 +83,11 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var file = await SignedAsync(numbered);
         var ofOtherDay = await SignedAsync(numbered.Replace("ngày 05", "ngày 04", StringComparison.Ordinal));
 
-        var refused = await TakeBackAsync(paper, ofOtherDay, "15").ProblemAsync(422, "invalid");
+        var refused = await UploadSignedAsync(paper, ofOtherDay, "15").ProblemAsync(422, "invalid");
 
         refused.GetProperty("errors").Texts("number").ShouldHaveSingleItem().ShouldContain("ghi số 14");
         refused.GetProperty("errors").Texts("date").ShouldHaveSingleItem().ShouldContain("04/01/2026");
-        NumberIn(await TakeBackAsync(paper, file, "14").JsonAsync()).ShouldBe("14-TB/ĐU");
+        NumberIn(await UploadSignedAsync(paper, file, "14").JsonAsync()).ShouldBe("14-TB/ĐU");
     }
 
     [Theory]
@@ -103,7 +103,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var paper = await host.NoticeAsync(asksNumber: asksNumber);
         var file = await SignedAsync(await HandOutAsync(paper));
         var before = await BookAsync();
-        await TakeBackAsync(paper, file, mistyped, date: firstDay).JsonAsync();
+        await UploadSignedAsync(paper, file, mistyped, date: firstDay).JsonAsync();
 
         foreach (var number in new[] { mistyped, right })
         {
@@ -116,7 +116,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
             await host.TypeAsync(paper, "Họp lúc 8 giờ");
             await HandOutAsync(paper);
 
-            NumberIn(await TakeBackAsync(paper, file, number).JsonAsync()).ShouldBe($"{number}-TB/ĐU");
+            NumberIn(await UploadSignedAsync(paper, file, number).JsonAsync()).ShouldBe($"{number}-TB/ĐU");
 
             (await host.CaseAsync(paper.Case)).Items("papers")[^1].Text("date").ShouldBe(Today);
             (await BookAsync()).Except(before).ShouldBe([$"{number}-TB/ĐU"]);
@@ -125,8 +125,8 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
 
         var other = await host.NoticeAsync(asksNumber: asksNumber);
         var ofOther = await SignedAsync(await HandOutAsync(other));
-        await TakeBackAsync(other, ofOther, right).ProblemAsync(422, "invalid");
-        NumberIn(await TakeBackAsync(other, ofOther, mistyped).JsonAsync()).ShouldBe($"{mistyped}-TB/ĐU");
+        await UploadSignedAsync(other, ofOther, right).ProblemAsync(422, "invalid");
+        NumberIn(await UploadSignedAsync(other, ofOther, mistyped).JsonAsync()).ShouldBe($"{mistyped}-TB/ĐU");
     }
 
     [Fact]
@@ -146,9 +146,9 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         await host.TryIssueAsync([paper]).ProblemAsync(422, "papers-not-ready");
         await host.TryAsync(Clerk, "/api/signing/submit", new { items = new[] { paper.Item } })
             .ProblemAsync(422, "papers-not-ready");
-        await TakeBackAsync(paper, [], "5").ProblemAsync(422, "no-draft");
+        await UploadSignedAsync(paper, [], "5").ProblemAsync(422, "no-draft");
 
-        await TakeBackAsync(paper, await SignedAsync(await HandOutAsync(paper)), "21").JsonAsync();
+        await UploadSignedAsync(paper, await SignedAsync(await HandOutAsync(paper)), "21").JsonAsync();
         await host.TryAsync(Clerk, "/api/papers/hold", hold).ProblemAsync(409, "issued-nationally");
         await CorrectAsync(number: null).ProblemAsync(422, "invalid");
         await CorrectAsync(number: "21").ProblemAsync(422, "invalid");
@@ -175,13 +175,13 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var paper = await host.NoticeAsync();
         var html = await HandOutAsync(paper);
         var file = await SignedAsync(html.Replace("lúc 8 giờ", "lúc 9 giờ", StringComparison.Ordinal));
-        await TakeBackAsync(paper, file, "52").JsonAsync();
+        await UploadSignedAsync(paper, file, "52").JsonAsync();
 
         (await IssueKeptAsync(paper, "52").JsonAsync()).GetProperty("waiting").Text("state").ShouldBe("waiting");
         (await AnswerAsync("return", "Sai giờ")).EnsureSuccessStatusCode();
         await IssueKeptAsync(paper, "52").ProblemAsync(422, "invalid");
 
-        await TakeBackAsync(paper, file, "52").JsonAsync();
+        await UploadSignedAsync(paper, file, "52").JsonAsync();
         var line = await SignersLineAsync(paper);
         DifferencesIn(line).ShouldBe([("8", "9")]);
         (await DownloadAsync(Signer, $"/api/signing/drafts/{line.Text("id")}/signed")).ShouldBe(file);
@@ -208,7 +208,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var file = await SignedAsync(await HandOutAsync(paper));
         await host.TypeAsync(paper, "Họp lúc 7 giờ");
         (await host.GetAsync(Clerk, PathOf(paper))).GetProperty("isOutdated").GetBoolean().ShouldBeTrue();
-        await TakeBackAsync(paper, file, "58").JsonAsync();
+        await UploadSignedAsync(paper, file, "58").JsonAsync();
         var items = new[] { (await SignersLineAsync(paper)).Text("id") };
         await host.DoAsync(Signer, "/api/signing/approve", new { items, reason = "Giữ giờ cũ" });
 
@@ -218,13 +218,13 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     }
 
     [Fact]
-    public async Task A_file_without_text_is_marked_as_not_compared_and_a_signer_who_issues_accepts_it_himself()
+    public async Task A_file_without_text_is_marked_as_not_compared_and_a_signer_who_issues_can_accept_it()
     {
         var paper = await host.NoticeAsync(role: "committee-secretary");
         await HandOutAsync(paper, Signer);
         var scan = await SignedAsync("<hr>");
 
-        var waiting = (await TakeBackAsync(paper, scan, "63", Signer).JsonAsync()).GetProperty("waiting");
+        var waiting = (await UploadSignedAsync(paper, scan, "63", Signer).JsonAsync()).GetProperty("waiting");
 
         waiting.GetProperty("mayAccept").GetBoolean().ShouldBeTrue();
         await IssueKeptAsync(paper, "63", Signer, reason: null).ProblemAsync(422, "invalid");
@@ -257,7 +257,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     {
         var paper = await host.NoticeAsync();
         await HandOutAsync(paper);
-        await TakeBackAsync(paper, await SignedAsync("<p>Văn bản khác</p>"), "77").JsonAsync();
+        await UploadSignedAsync(paper, await SignedAsync("<p>Văn bản khác</p>"), "77").JsonAsync();
         var request = (await SignersLineAsync(paper)).Text("id");
 
         var stranger = await host.AsAsync("bithu.thon2");
@@ -336,7 +336,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
 
     private Task<byte[]> SignedAsync(string html) => host.Tool.SignAsync(PdfUpdate.PdfOf(html), Somebody);
 
-    private async Task<HttpResponseMessage> TakeBackAsync(
+    private async Task<HttpResponseMessage> UploadSignedAsync(
         APaper paper,
         byte[] file,
         string number,

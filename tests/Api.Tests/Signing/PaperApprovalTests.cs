@@ -38,7 +38,7 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_text_that_is_changed_after_approval_is_approved_again_by_itself()
+    public async Task A_text_that_is_changed_after_approval_needs_a_new_separate_approval()
     {
         var paper = await host.NoticeAsync();
         await host.ApproveAsync(await host.SubmitAsync(paper));
@@ -56,7 +56,7 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_signer_cannot_approve_a_text_that_was_replaced_while_he_read()
+    public async Task A_signer_cannot_approve_a_text_that_was_replaced_while_they_were_reading()
     {
         var paper = await host.NoticeAsync();
         var read = await host.SubmitAsync(paper);
@@ -90,7 +90,7 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_named_signer_alone_is_told_and_may_answer()
+    public async Task The_named_signer_alone_is_notified_and_may_answer()
     {
         var line = await host.SubmitAsync(await host.NoticeAsync());
 
@@ -108,7 +108,7 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_signer_who_issues_the_paper_himself_needs_no_approval() =>
+    public async Task A_signer_who_also_issues_the_paper_needs_no_approval() =>
         await CompleteAsync(await host.NoticeAsync(role: "committee-secretary"), user: Signer).JsonAsync();
 
     [Fact]

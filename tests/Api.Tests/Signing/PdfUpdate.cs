@@ -59,8 +59,8 @@ internal sealed class PdfUpdate
             var next = AddPacked(form, $"/Type/XObject/Subtype/Form/BBox[0 0 595 842]{resources}");
             resources = $"/Resources<<{Fonts}/XObject<</Next {next} 0 R>>>>";
         }
-        var drawn = AddPacked(content, entries: "");
-        var added = Add($"<</Type/Page/Parent {pages} 0 R/MediaBox[0 0 595 842]{resources}/Contents {drawn} 0 R>>");
+        var contents = AddPacked(content, entries: "");
+        var added = Add($"<</Type/Page/Parent {pages} 0 R/MediaBox[0 0 595 842]{resources}/Contents {contents} 0 R>>");
         objects[pages] = $"<</Type/Pages/Count 2/Kids[{page} 0 R {added} 0 R]>>";
         return Write();
     }

@@ -20,8 +20,8 @@ public sealed class SignatureCheckTests
     private static readonly SigningAuthority Authority = new();
     private static readonly SigningAuthority Namesake = new(Authority.Unit);
     private static readonly X509Certificate2 Signer = Authority.Issue("Trần Văn Mẫu");
-    private static readonly X509Certificate2 Clock = Authority.Issue("Time stamps", stampsTime: true);
-    private static readonly X509Certificate2 StrangeClock = Namesake.Issue("Time stamps", stampsTime: true);
+    private static readonly X509Certificate2 StampService = Authority.Issue("Time stamps", stampsTime: true);
+    private static readonly X509Certificate2 UntrustedStampService = Namesake.Issue("Time stamps", stampsTime: true);
     private static readonly byte[] Original = PdfUpdate.PdfOf("<h1>Thông báo</h1><p>Họp lúc 8 giờ</p>");
 
     [Theory]
@@ -90,7 +90,7 @@ public sealed class SignatureCheckTests
     {
         var signedAt = Now.AddDays(-3);
         var later = Now.AddDays(-2);
-        var file = Signed(Cms.By(Signer, Cms.StampOf(Clock, signedAt)));
+        var file = Signed(Cms.By(Signer, Cms.StampOf(StampService, signedAt)));
 
         var holder = Accepted(file, Authority.List(Signer, later));
 
@@ -102,13 +102,13 @@ public sealed class SignatureCheckTests
     public void Only_a_time_stamp_that_verifies_saves_a_certificate_that_has_expired_since()
     {
         using var expired = Authority.IssueForEcdsa("Trần Văn Mẫu", until: -2);
-        var stamp = Cms.StampOf(Clock, Now.AddDays(-3));
+        var stamp = Cms.StampOf(StampService, Now.AddDays(-3));
 
         FaultWith(stamp).ShouldBeNull();
         FaultWith(null).ShouldBe(SignatureFault.Expired);
-        FaultWith(Cms.StampOf(StrangeClock, Now.AddDays(-3))).ShouldBe(SignatureFault.Expired);
+        FaultWith(Cms.StampOf(UntrustedStampService, Now.AddDays(-3))).ShouldBe(SignatureFault.Expired);
         FaultWith(_ => stamp([1, 2, 3])).ShouldBe(SignatureFault.Expired);
-        FaultWith(stamp, Authority.List(Clock)).ShouldBe(SignatureFault.Expired);
+        FaultWith(stamp, Authority.List(StampService)).ShouldBe(SignatureFault.Expired);
 
         SignatureFault? FaultWith(Func<byte[], byte[]>? token, params byte[][] lists) =>
             Check(Signed(Cms.By(expired, token)), lists).Fault;
@@ -123,14 +123,14 @@ public sealed class SignatureCheckTests
         using var shortLived = Authority.IssueForEcdsa("Trần Văn Mẫu", from: -0.01, until: 0.01);
         var time = Now.AddMinutes(minutes);
 
-        Accepted(Signed(Cms.By(shortLived, Cms.StampOf(Clock, time)))).StampedAt.ShouldBe(time);
+        Accepted(Signed(Cms.By(shortLived, Cms.StampOf(StampService, time)))).StampedAt.ShouldBe(time);
     }
 
     [Fact]
     public void Validation_data_and_a_document_time_stamp_may_follow_the_signature()
     {
         var longTerm = new PdfUpdate(Signed(Cms.By(Signer))).WithValidationData(Authority.List()).Write();
-        var archived = new PdfUpdate(longTerm).Sign(Cms.StampOf(Clock, Now.AddDays(-3)), DocumentStamp);
+        var archived = new PdfUpdate(longTerm).Sign(Cms.StampOf(StampService, Now.AddDays(-3)), DocumentStamp);
 
         Accepted(longTerm).StampedAt.ShouldBeNull();
         Accepted(archived, Authority.List(Signer)).StampedAt.ShouldBe(Now.AddDays(-3));
@@ -161,9 +161,9 @@ public sealed class SignatureCheckTests
     public void A_document_time_stamp_must_verify_and_change_nothing_and_is_no_signature()
     {
         var signed = Signed(Cms.By(Signer));
-        var stamp = Cms.StampOf(Clock, Now);
+        var stamp = Cms.StampOf(StampService, Now);
 
-        FaultOf(signed, Cms.StampOf(StrangeClock, Now)).ShouldBe(SignatureFault.UnknownTimeStamp);
+        FaultOf(signed, Cms.StampOf(UntrustedStampService, Now)).ShouldBe(SignatureFault.UnknownTimeStamp);
         FaultOf(signed, _ => stamp([1, 2, 3])).ShouldBe(SignatureFault.Altered);
         FaultOf(new PdfUpdate(signed).ReplaceContent(), stamp).ShouldBe(SignatureFault.ContentChanged);
         FaultOf(signed, stamp, overWord: "Họp").ShouldBe(SignatureFault.ContentChanged);
@@ -189,10 +189,10 @@ public sealed class SignatureCheckTests
     [Fact]
     public void No_damage_to_a_file_throws_and_none_to_its_signed_bytes_is_accepted()
     {
-        var signed = Signed(Cms.By(Signer, Cms.StampOf(Clock, Now)));
+        var signed = Signed(Cms.By(Signer, Cms.StampOf(StampService, Now)));
         var file = new PdfUpdate(signed).WithValidationData(Authority.List()).Write();
         var gap = SignedRange.In(file).Single();
-        var dice = new Random(55);
+        var random = new Random(55);
 
         foreach (var place in Enumerable.Range(0, 120).Select(turn => PlaceFor(turn % 3)))
         {
@@ -206,9 +206,9 @@ public sealed class SignatureCheckTests
         int PlaceFor(int part) =>
             part switch
             {
-                0 => dice.Next(gap.GapStart),
-                1 => gap.GapStart + dice.Next(6_000),
-                _ => dice.Next(gap.End, file.Length),
+                0 => random.Next(gap.GapStart),
+                1 => gap.GapStart + random.Next(6_000),
+                _ => random.Next(gap.End, file.Length),
             };
     }
 

@@ -79,7 +79,7 @@ public sealed class SignedFileTests(SignedFileTests.AHostWithRoots host)
     }
 
     [Fact]
-    public async Task A_valid_signature_of_somebody_else_is_said_to_be_so()
+    public async Task A_valid_signature_of_somebody_else_is_marked_as_such()
     {
         var status = await UploadAsync(await Tool.SignAsync(original, Somebody)).JsonAsync();
 
@@ -157,7 +157,7 @@ public sealed class SignedFileTests(SignedFileTests.AHostWithRoots host)
         );
 
     [Fact]
-    public async Task A_list_that_arrives_while_the_host_runs_refuses_its_certificate_and_clears_the_others()
+    public async Task A_revocation_list_that_arrives_while_the_host_runs_refuses_its_certificate_and_clears_the_others()
     {
         await ShouldRefuseAsync(
             await Tool.SignAsync(original, Somebody, revoked: true),

@@ -20,7 +20,7 @@ internal static class TheOffice
 
     private const string NumberAndDate = """, "numberField": "number", "dateField": "signedOn" """;
 
-    private static string Drawing(string id, string role, string @class, bool asksNumber) =>
+    private static string WorkflowJson(string id, string role, string @class, bool asksNumber) =>
         $$"""
             { "id": "{{id}}-1", "definitionId": "{{id}}", "name": "Ra thông báo", "version": 1, "isLatest": true, "isPublished": true,
               "customProperties": { "procedure": { "en": { "name": "Notice" }, "prefix": "TB", "subject": "applicant", "class": "{{@class}}",
@@ -39,7 +39,7 @@ internal static class TheOffice
                   { "source": { "activity": "notice", "port": "issued" }, "target": { "activity": "end", "port": "In" } } ] } }
             """;
 
-    /// <summary>A case of an office's own drawing, whose one step issues a notice.</summary>
+    /// <summary>A case of an office's own workflow, whose one step issues a notice.</summary>
     /// <param name="text">saved as a draft; null: the required text is missing</param>
     public static async Task<APaper> NoticeAsync(
         this AHost host,
@@ -51,8 +51,8 @@ internal static class TheOffice
     {
         var procedure = $"notice-{role}-{@class.ToLowerInvariant()}{(asksNumber ? "" : "-plain")}";
         var definitions = host.Get<DefinitionStore>();
-        if (!definitions.Published.Any(drawing => drawing.Id == procedure))
-            await definitions.ImportAsync(Drawing(procedure, role, @class, asksNumber), publish: true);
+        if (!definitions.Published.Any(definition => definition.Id == procedure))
+            await definitions.ImportAsync(WorkflowJson(procedure, role, @class, asksNumber), publish: true);
         var user = host.UserWith(role, Committee);
         var subject = new
         {

@@ -14,7 +14,7 @@ public sealed class CheckTests(AHost host, ITestOutputHelper output)
 
     private async Task<HttpClient> AdministratorAsync() => await host.AsAsync(host.UserWith("administrator"));
 
-    private static JsonObject Drawing() =>
+    private static JsonObject AdmissionWorkflow() =>
         JsonNode
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "admission", "workflow.json")))!
             .AsObject();
@@ -22,11 +22,11 @@ public sealed class CheckTests(AHost host, ITestOutputHelper output)
     [Fact]
     public async Task A_problem_names_step_and_field_in_both_languages()
     {
-        var drawing = Drawing();
-        var steps = drawing["root"]!["activities"]!.AsArray();
+        var workflow = AdmissionWorkflow();
+        var steps = workflow["root"]!["activities"]!.AsArray();
         steps.Single(step => step!["id"]!.GetValue<string>() == "certify-cv")!["deadline"]!["rule"] = "sla.nowhere";
         var answer = await (await AdministratorAsync())
-            .PostAsJsonAsync(Address, new { definition = drawing })
+            .PostAsJsonAsync(Address, new { definition = workflow })
             .JsonAsync();
         var found = answer.Items("problems").Single(problem => problem.Text("check") == "unknown-rule");
         found.Text("severity").ShouldBe("error");
@@ -41,10 +41,10 @@ public sealed class CheckTests(AHost host, ITestOutputHelper output)
     public async Task The_shipped_procedure_has_no_errors_in_the_demo_province()
     {
         var administrator = await AdministratorAsync();
-        var drawing = new { definition = Drawing() };
-        await administrator.PostAsJsonAsync(Address, drawing).JsonAsync();
+        var workflow = new { definition = AdmissionWorkflow() };
+        await administrator.PostAsJsonAsync(Address, workflow).JsonAsync();
         var watch = Stopwatch.StartNew();
-        var answer = await administrator.PostAsJsonAsync(Address, drawing).JsonAsync();
+        var answer = await administrator.PostAsJsonAsync(Address, workflow).JsonAsync();
         output.WriteLine($"All checks of the admission over HTTP: {watch.ElapsedMilliseconds} ms.");
         answer.Items("problems").ShouldAllBe(problem => problem.Text("severity") == "warning");
     }
@@ -54,12 +54,12 @@ public sealed class CheckTests(AHost host, ITestOutputHelper output)
     {
         var administrator = await AdministratorAsync();
         var watch = Stopwatch.StartNew();
-        await administrator.PostAsync(Address, Of(Steps(5000))).JsonAsync();
+        await administrator.PostAsync(Address, RequestBody(Steps(5000))).JsonAsync();
         output.WriteLine($"All checks of 5,000 steps over HTTP: {watch.ElapsedMilliseconds} ms.");
-        await administrator.PostAsync(Address, Of(Steps(10_001))).ProblemAsync(422, "too-many-steps");
+        await administrator.PostAsync(Address, RequestBody(Steps(10_001))).ProblemAsync(422, "too-many-steps");
     }
 
-    private static StringContent Of(string definition) =>
+    private static StringContent RequestBody(string definition) =>
         new($$"""{"definition":{{definition}}}""", Encoding.UTF8, "application/json");
 
     private static string Steps(int count)
@@ -90,18 +90,18 @@ public sealed class CheckTests(AHost host, ITestOutputHelper output)
     [InlineData("{\"definition\": 3}", 422, "no-definition")]
     [InlineData("{}", 422, "no-definition")]
     [InlineData("{\"definition\": {\"id\": 1, \"id\": 2}}", 422, "unreadable")]
-    public async Task What_is_no_drawing_is_refused_with_a_sentence(string body, int status, string code) =>
+    public async Task A_body_without_a_readable_workflow_is_refused(string body, int status, string code) =>
         await (await AdministratorAsync())
             .PostAsync(Address, new StringContent(body, Encoding.UTF8, "application/json"))
             .ProblemAsync(status, code);
 
     [Fact]
-    public async Task A_drawing_of_anything_else_is_answered_with_its_problems()
+    public async Task A_malformed_workflow_gets_a_list_of_its_problems()
     {
         var answer = await (await AdministratorAsync())
             .PostAsync(
                 Address,
-                Of(
+                RequestBody(
                     """{"name": ["<b>x</b>"], "root": {"type": "Elsa.Sequence", "activities": [{"id": {}}, 7, {"id": "a", "type": "Procedures.Task", "outcomes": "x", "deadline": 5}]}}"""
                 )
             )

@@ -6,27 +6,27 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Simulator;
 
-/// <summary>An administrator tries a procedure out over HTTP: in the built-in scene and in a real cell of the demo province.</summary>
+/// <summary>An administrator simulates a procedure over HTTP, in the built-in scene and in a cell of the demo.</summary>
 [Collection<WithShippedProcedures>]
 public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
 {
     private const string Address = "/api/procedures/admission/simulate";
 
-    private static object Story(string steps, string given = """ "clock": "2026-01-05" """) =>
+    private static object ScenarioBody(string steps, string given = """ "clock": "2026-01-05" """) =>
         new { scenario = JsonNode.Parse($$"""{ "given": { {{given}} }, "steps": [ {{steps}} ] }""") };
 
-    private async Task<JsonElement> TellAsync(string steps, string given = """ "clock": "2026-01-05" """) =>
+    private async Task<JsonElement> SimulateAsync(string steps, string given = """ "clock": "2026-01-05" """) =>
         await (await host.AsAsync(host.UserWith("administrator")))
-            .PostAsJsonAsync(Address, Story(steps, given))
+            .PostAsJsonAsync(Address, ScenarioBody(steps, given))
             .JsonAsync();
 
     private string InTheCell =>
         $$""" "clock": "2026-01-05", "unit": {{host.Cell}}, "subject": { "name": "Người thử" } """;
 
-    private static string[] Waiting(JsonElement told) =>
-        [.. told.GetProperty("workItems").EnumerateArray().Select(item => item.Text("step"))];
+    private static string[] Waiting(JsonElement result) =>
+        [.. result.GetProperty("workItems").EnumerateArray().Select(item => item.Text("step"))];
 
-    private static JsonObject Drawing()
+    private static JsonObject AdmissionWorkflow()
     {
         var json = JsonNode
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "admission", "workflow.json")))!
@@ -34,100 +34,104 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
         return json;
     }
 
-    private static JsonObject Step(JsonObject drawing, string id) =>
-        drawing["root"]!["activities"]!.AsArray().Single(step => step!["id"]!.GetValue<string>() == id)!.AsObject();
+    private static JsonObject Step(JsonObject workflow, string id) =>
+        workflow["root"]!["activities"]!.AsArray().Single(step => step!["id"]!.GetValue<string>() == id)!.AsObject();
 
     [Fact]
     public async Task A_member_without_a_post_has_a_name()
     {
-        var story = Story(
+        var body = ScenarioBody(
             """{ "do": "open" }, { "do": "go", "to": "cell-vote" }""",
             """ "clock": "2026-09-07", "subject": { "official": 5 } """
         );
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        var told = await administrator.PostAsJsonAsync("/api/procedures/member-discipline/simulate", story).JsonAsync();
-        Waiting(told).ShouldBe(["cell-vote"]);
-        told.GetRawText().ShouldNotMatch(@"[ ""]#\d+");
+        var result = await administrator
+            .PostAsJsonAsync("/api/procedures/member-discipline/simulate", body)
+            .JsonAsync();
+        Waiting(result).ShouldBe(["cell-vote"]);
+        result.GetRawText().ShouldNotMatch(@"[ ""]#\d+");
     }
 
     [Fact]
-    public async Task A_story_shows_the_page_that_its_official_will_see()
+    public async Task A_simulation_shows_the_page_that_its_official_will_see()
     {
-        var told = await TellAsync(""" { "do": "open" }, { "do": "go", "to": "cell-vote" } """);
-        told.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null);
-        Waiting(told).ShouldBe(["cell-vote"]);
-        var vote = told.GetProperty("workItems")[0];
+        var result = await SimulateAsync(""" { "do": "open" }, { "do": "go", "to": "cell-vote" } """);
+        result.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null);
+        Waiting(result).ShouldBe(["cell-vote"]);
+        var vote = result.GetProperty("workItems")[0];
         vote.Text("name").ShouldBe("Chi bộ xét, biểu quyết từng người một");
         vote.GetProperty("form").Items("fields").Select(field => field.Text("id")).ShouldContain("meetingDate");
         vote.GetProperty("vote").GetProperty("base").GetInt32().ShouldBe(20);
         vote.GetProperty("assignees")[0].Text("post").ShouldBe("Bí thư chi bộ");
-        told.GetProperty("case").GetProperty("waiting")[0].Text("id").ShouldBe("cell-vote");
-        told.GetProperty("coverage").GetProperty("nodes").GetProperty("application").GetInt32().ShouldBe(1);
-        told.GetProperty("coverage").GetProperty("ports").GetProperty("prepare:verification").GetInt32().ShouldBe(1);
-        told.Items("history").Select(line => line.Text("text")).ShouldContain(text => text.StartsWith("Mở hồ sơ"));
-        told.Items("path")[0].Text("outcome").ShouldBe("accept");
+        result.GetProperty("case").GetProperty("waiting")[0].Text("id").ShouldBe("cell-vote");
+        result.GetProperty("coverage").GetProperty("nodes").GetProperty("application").GetInt32().ShouldBe(1);
+        result.GetProperty("coverage").GetProperty("ports").GetProperty("prepare:verification").GetInt32().ShouldBe(1);
+        result.Items("history").Select(line => line.Text("text")).ShouldContain(text => text.StartsWith("Mở hồ sơ"));
+        result.Items("path")[0].Text("outcome").ShouldBe("accept");
     }
 
     [Fact]
-    public async Task A_story_in_a_real_cell_has_its_people_and_writes_nothing()
+    public async Task A_simulation_in_a_real_cell_has_its_people_and_writes_nothing()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var before = (await administrator.GetAsync("/api/cases").JsonAsync()).Items().Length;
-        var told = await TellAsync(
+        var result = await SimulateAsync(
             """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "go", "to": "cell-vote" } """,
             InTheCell
         );
-        told.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, told.GetRawText());
-        Waiting(told).ShouldBe(["cell-vote"]);
-        told.GetProperty("workItems")[0]
+        result.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, result.GetRawText());
+        Waiting(result).ShouldBe(["cell-vote"]);
+        result
+            .GetProperty("workItems")[0]
             .Items("assignees")
-            .Select(one => one.Text("userName"))
+            .Select(assignee => assignee.Text("userName"))
             .ShouldContain(host.Secretary);
-        told.GetProperty("case").GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(host.Cell);
+        result.GetProperty("case").GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(host.Cell);
         (await administrator.GetAsync("/api/cases").JsonAsync()).Items().Length.ShouldBe(before);
     }
 
     [Fact]
     public async Task The_virtual_clock_goes_to_the_next_working_day_the_next_mail_and_the_deadline_over_tet()
     {
-        var told = await TellAsync(""" { "do": "open" }, { "at": "2026-02-13", "do": "wait" } """);
-        told.Text("now").ShouldStartWith("2026-02-23"); // Tết lies between
-        told = await TellAsync(
+        var result = await SimulateAsync(""" { "do": "open" }, { "at": "2026-02-13", "do": "wait" } """);
+        result.Text("now").ShouldStartWith("2026-02-23"); // Tết lies between
+        result = await SimulateAsync(
             """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "mail" } """
         );
-        var mail = told.Items("mails").ShouldHaveSingleItem();
+        var mail = result.Items("mails").ShouldHaveSingleItem();
         mail.Text("subject").ShouldBe("Xác định người, nơi cần thẩm tra, Người xin vào Đảng 001: Còn 2 ngày làm việc");
         mail.Text("text").ShouldContain("Người xin vào Đảng 001");
         mail.Text("to").ShouldContain("Cán bộ tổ chức");
-        told = await TellAsync(
+        result = await SimulateAsync(
             """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "deadline" } """
         );
-        told.Items("deadlines")
+        result
+            .Items("deadlines")
             .Select(deadline => DateOnly.Parse(deadline.Text("due")))
             .Min()
-            .ShouldBe(DateOnly.FromDateTime(DateTimeOffset.Parse(told.Text("now")).Date));
-        told.Items("deadlines")[0].Text("words").ShouldBe("Hạn hôm nay");
+            .ShouldBe(DateOnly.FromDateTime(DateTimeOffset.Parse(result.Text("now")).Date));
+        result.Items("deadlines")[0].Text("words").ShouldBe("Hạn hôm nay");
     }
 
     [Fact]
     public async Task A_refused_step_says_why_at_the_field_and_changes_nothing()
     {
-        var told = await TellAsync(
+        var result = await SimulateAsync(
             """ { "do": "open" }, { "do": "complete", "step": "open-dossier", "data": { "birthDate": "2030-01-01" } } """
         );
-        var refused = told.GetProperty("refused");
+        var refused = result.GetProperty("refused");
         refused.GetProperty("step").GetInt32().ShouldBe(1);
         refused.GetProperty("errors").GetProperty("birthDate")[0].GetString().ShouldNotBeNullOrEmpty();
-        Waiting(told).ShouldBe(["open-dossier"]);
+        Waiting(result).ShouldBe(["open-dossier"]);
     }
 
     [Fact]
-    public async Task Going_back_is_telling_fewer_steps()
+    public async Task Going_back_replays_fewer_steps()
     {
-        var story = Story(
+        var body = ScenarioBody(
             """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" } """
         );
-        var request = JsonSerializer.SerializeToNode(story)!.AsObject();
+        var request = JsonSerializer.SerializeToNode(body)!.AsObject();
         request["from"] = 2;
         Waiting(
                 await (await host.AsAsync(host.UserWith("administrator"))).PostAsJsonAsync(Address, request).JsonAsync()
@@ -136,16 +140,16 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_draft_is_tried_as_it_stands_in_the_designer()
+    public async Task An_unsaved_draft_can_be_simulated()
     {
-        var drawing = Drawing();
-        Step(drawing, "application")["metadata"]!["displayText"] = "Đọc đơn";
+        var workflow = AdmissionWorkflow();
+        Step(workflow, "application")["metadata"]!["displayText"] = "Đọc đơn";
         var answer = await (await host.AsAsync(host.UserWith("administrator")))
             .PostAsJsonAsync(
                 Address,
                 new
                 {
-                    definition = drawing,
+                    definition = workflow,
                     scenario = JsonNode.Parse(
                         """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "complete", "step": "open-dossier" } ] }"""
                     ),
@@ -156,17 +160,17 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task Two_versions_of_one_story_part_where_the_deadline_differs()
+    public async Task Comparing_two_versions_shows_where_a_deadline_differs()
     {
-        var drawing = Drawing();
-        Step(drawing, "plan-verification")["deadline"]!["rule"] = "sla.admission.verification-results";
+        var workflow = AdmissionWorkflow();
+        Step(workflow, "plan-verification")["deadline"]!["rule"] = "sla.admission.verification-results";
         var answer = await (await host.AsAsync(host.UserWith("administrator")))
             .PostAsJsonAsync(
                 "/api/procedures/admission/compare",
                 new
                 {
                     left = new { },
-                    right = new { definition = drawing },
+                    right = new { definition = workflow },
                     scenario = JsonNode.Parse(
                         """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "at": "2026-01-12" } ] }"""
                     ),
@@ -180,43 +184,47 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_story_is_saved_run_with_the_shipped_ones_and_deleted()
+    public async Task A_scenario_is_saved_run_with_the_shipped_ones_and_deleted()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        var story = new
+        var body = new
         {
             scenario = JsonNode.Parse(
                 """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "go", "to": "cell-vote", "expect": { "waitsAt": ["cell-vote"] } } ] }"""
             ),
         };
         (
-            await administrator.PutAsJsonAsync("/api/procedures/admission/scenarios/Đến biểu quyết", story)
+            await administrator.PutAsJsonAsync("/api/procedures/admission/scenarios/Đến biểu quyết", body)
         ).EnsureSuccessStatusCode();
         var listed = (await administrator.GetAsync("/api/procedures/admission/scenarios").JsonAsync()).Items();
-        listed.Count(one => one.GetProperty("shipped").GetBoolean()).ShouldBeGreaterThan(5);
-        listed.Single(one => !one.GetProperty("shipped").GetBoolean()).Text("name").ShouldBe("Đến biểu quyết");
+        listed.Count(row => row.GetProperty("shipped").GetBoolean()).ShouldBeGreaterThan(5);
+        listed.Single(row => !row.GetProperty("shipped").GetBoolean()).Text("name").ShouldBe("Đến biểu quyết");
 
-        var ran = await administrator.PostAsJsonAsync("/api/procedures/admission/scenarios/run", new { }).JsonAsync();
-        ran.Items()
+        var results = await administrator
+            .PostAsJsonAsync("/api/procedures/admission/scenarios/run", new { })
+            .JsonAsync();
+        results
+            .Items()
             .Where(item => !item.GetProperty("passed").GetBoolean())
             .Select(item => item.GetRawText())
             .ShouldBeEmpty();
-        ran.Items().Select(item => item.Text("file")).ShouldContain("Đến biểu quyết");
-        ran.GetProperty("coverage")
+        results.Items().Select(item => item.Text("file")).ShouldContain("Đến biểu quyết");
+        results
+            .GetProperty("coverage")
             .GetProperty("ports")
             .GetProperty("cell-vote:not-reached")
             .GetInt32()
             .ShouldBeGreaterThan(0);
 
         await administrator
-            .PutAsJsonAsync($"/api/procedures/admission/scenarios/{listed[0].Text("name")}", story)
+            .PutAsJsonAsync($"/api/procedures/admission/scenarios/{listed[0].Text("name")}", body)
             .ProblemAsync(422, "shipped-scenario");
         (
             await administrator.DeleteAsync("/api/procedures/admission/scenarios/Đến biểu quyết")
         ).EnsureSuccessStatusCode();
         (await administrator.GetAsync("/api/procedures/admission/scenarios").JsonAsync())
             .Items()
-            .ShouldAllBe(one => one.GetProperty("shipped").GetBoolean());
+            .ShouldAllBe(row => row.GetProperty("shipped").GetBoolean());
     }
 
     [Theory]
@@ -229,9 +237,9 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
         """ { "do": "open" }, { "do": "complete", "step": "<script>" } """,
         "already-done"
     )]
-    public async Task A_story_that_cannot_be_so_stops_with_a_sentence(string given, string steps, string code)
+    public async Task An_impossible_scenario_stops_with_a_message(string given, string steps, string code)
     {
-        var refused = (await TellAsync(steps, given)).GetProperty("refused");
+        var refused = (await SimulateAsync(steps, given)).GetProperty("refused");
         refused.Text("code").ShouldBe(code);
         refused.Text("sentence").ShouldNotBeEmpty();
     }
@@ -247,16 +255,16 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
         422,
         "unreadable-scenario"
     )]
-    public async Task What_is_no_story_is_refused_with_a_sentence(string scenario, int status, string code) =>
+    public async Task An_invalid_scenario_is_refused(string scenario, int status, string code) =>
         await (await host.AsAsync(host.UserWith("administrator")))
             .PostAsJsonAsync(Address, new { scenario = JsonNode.Parse(scenario) })
             .ProblemAsync(status, code);
 
     [Fact]
-    public async Task Officials_try_nothing_out()
+    public async Task Officials_cannot_use_the_simulator()
     {
         var official = await host.AsAsync(host.Secretary);
-        await official.PostAsJsonAsync(Address, Story("""{ "do": "open" }""")).ProblemAsync(403, "not-allowed");
+        await official.PostAsJsonAsync(Address, ScenarioBody("""{ "do": "open" }""")).ProblemAsync(403, "not-allowed");
         await official.GetAsync("/api/procedures/admission/scenarios").ProblemAsync(403, "not-allowed");
         await official
             .PostAsJsonAsync("/api/designer/checks", new { definition = new { } })
@@ -267,18 +275,18 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
     public async Task A_dry_run_of_the_whole_admission_says_how_long_it_takes()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        var story = Story(
+        var body = ScenarioBody(
             """ { "do": "open" }, { "do": "go", "to": "admitted", "expect": { "state": "finished", "result": "admitted" } } """
         );
         for (var n = 0; n < 3; n++)
-            await administrator.PostAsJsonAsync(Address, story).JsonAsync();
+            await administrator.PostAsJsonAsync(Address, body).JsonAsync();
         var times = new List<double>();
         for (var n = 0; n < 10; n++)
         {
             var watch = Stopwatch.StartNew();
-            var told = await administrator.PostAsJsonAsync(Address, story).JsonAsync();
+            var result = await administrator.PostAsJsonAsync(Address, body).JsonAsync();
             times.Add(watch.Elapsed.TotalMilliseconds);
-            told.GetProperty("case").Text("outcome").ShouldBe("admitted");
+            result.GetProperty("case").Text("outcome").ShouldBe("admitted");
         }
         times.Sort();
         output.WriteLine($"A dry run of the admission over HTTP: median {times[5]:0} ms, slowest {times[^1]:0} ms.");

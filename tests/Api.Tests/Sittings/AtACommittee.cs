@@ -37,32 +37,32 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
 
     protected async Task BeginAsync(int day = 20, ScenarioSubject? subject = null, ScenarioRecord[]? records = null)
     {
-        var known = office.Reference;
+        var reference = office.Reference;
         var tables = new SimulationTables(
-            known.Competence,
-            known.Rules,
-            known.Calendars.Province,
-            known.Directory.Known
+            reference.Competence,
+            reference.Rules,
+            reference.Calendars.Province,
+            reference.Directory.Known
         );
         await office.BeginAsync(
             Ground.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables),
-            known.Definitions.LatestEvenIfOff("member-discipline")!
+            reference.Definitions.LatestEvenIfOff("member-discipline")!
         );
         officials = new(office.Anonymous);
     }
 
-    /// <summary>Cases of an office's own drawing, which wait for their vote.</summary>
-    protected async Task<WorkItemKey[]> VotesAsync(int count, VoteProcedure? drawing = null, int about = 10)
+    /// <summary>Cases of an office's own workflow, which wait for their vote.</summary>
+    protected async Task<WorkItemKey[]> VotesAsync(int count, VoteProcedure? procedure = null, int about = 10)
     {
-        drawing ??= Praise;
-        if (office.Reference.Definitions.Latest(drawing.Id) is null)
-            await Prepare.PublishAsync(drawing);
+        procedure ??= Praise;
+        if (office.Reference.Definitions.Latest(procedure.Id) is null)
+            await Prepare.PublishAsync(procedure);
         var votes = new List<WorkItemKey>();
         while (votes.Count < count)
             votes.Add(
                 await Prepare.OpenAboutAsync(
-                    drawing.Id,
-                    Prepare.Holder(drawing.Holder, SceneTree.Commune),
+                    procedure.Id,
+                    Prepare.Holder(procedure.Holder, SceneTree.Commune),
                     about < A ? SceneTree.Cell : SceneTree.Offices,
                     about
                 )

@@ -11,11 +11,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Sittings;
 
-/// <summary>The eight scenarios of a sitting. Each is also run case by case, and the records must be equal.</summary>
+/// <summary>Scenarios of a sitting. Each is also run case by case, and the records must be equal.</summary>
 public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(office)
 {
     [Fact]
-    public async Task Scenario_1_Dates()
+    public async Task The_date_of_a_sitting_sets_its_deadlines_and_a_late_item_needs_a_reason()
     {
         await BeginAsync(day: 5);
         var votes = await VotesAsync(2);
@@ -39,7 +39,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         });
         await ShouldEqualAsync(
             votes,
-            alone: () => EachAsync(votes, Preparation.Merged(ByHands(9, 9), new { place = "Hội trường" })),
+            alone: () => RecordEachAsync(votes, Preparation.Merged(ByHands(9, 9), new { place = "Hội trường" })),
             together: async () =>
                 await RecordAsync(
                     await Prepare.FirstTaskAsync(sitting),
@@ -65,7 +65,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Fact]
-    public async Task Scenario_2_Block()
+    public async Task Items_pass_in_one_block_while_a_contested_item_has_its_own_ballot()
     {
         await BeginAsync();
         var votes = await Prepare.AdmissionsAsync(12, SceneTree.Cell);
@@ -84,7 +84,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
             votes,
             alone: async () =>
             {
-                await EachAsync(block, ByHands(8, 8));
+                await RecordEachAsync(block, ByHands(8, 8));
                 await RecordAsync(
                     contested,
                     ballot,
@@ -111,7 +111,10 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Theory, InlineData(5, "reached"), InlineData(4, "not-reached")]
-    public async Task Scenario_3_Chair_concerned(int inFavour, string outcome)
+    public async Task An_item_about_the_chair_needs_a_stand_in_and_does_not_count_the_chair(
+        int inFavour,
+        string outcome
+    )
     {
         await BeginAsync();
         WorkItemKey[] votes = [.. await VotesAsync(1, about: A), .. await VotesAsync(1)];
@@ -135,7 +138,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Fact]
-    public async Task Scenario_4_Coming_and_going()
+    public async Task Members_who_arrive_or_leave_change_the_quorum_item_by_item()
     {
         await BeginAsync();
         var votes = await VotesAsync(3);
@@ -191,7 +194,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Fact]
-    public async Task Scenario_5_Two_thresholds()
+    public async Task The_same_count_passes_one_item_and_fails_another_with_a_higher_threshold()
     {
         await BeginAsync();
         WorkItemKey[] votes =
@@ -207,7 +210,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
 
         await ShouldEqualAsync(
             votes,
-            alone: () => EachAsync(votes, ByHands(11, 9, 2)),
+            alone: () => RecordEachAsync(votes, ByHands(11, 9, 2)),
             together: () => RecordAsync(sitting, Roll(11, of: 15), Items(votes.Select(vote => Counted(vote, 9, 2))))
         );
 
@@ -216,7 +219,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Fact]
-    public async Task Scenario_6_Five_fates()
+    public async Task Postponed_decided_withdrawn_and_miscounted_items_do_not_block_a_valid_one()
     {
         await BeginAsync(day: 19);
         var votes = await VotesAsync(5);
@@ -302,7 +305,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Fact]
-    public async Task Scenario_7_Restricted()
+    public async Task A_restricted_item_is_voted_on_separately_and_stays_hidden_from_outsiders()
     {
         await BeginAsync(subject: new(Official: 5, Post: "organisation-head@commune"));
         var votes = await VotesAsync(6);
@@ -333,7 +336,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
             [.. votes, discipline],
             alone: async () =>
             {
-                await EachAsync(votes, ByHands(9, 9));
+                await RecordEachAsync(votes, ByHands(9, 9));
                 await BallotAsync(Preparation.Merged(Head, new { present = 9 }));
             },
             together: async () =>
@@ -379,7 +382,11 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
     }
 
     [Theory, InlineData(5, 0, "reached"), InlineData(4, 2, "not-reached"), InlineData(4, 0, "no-meeting")]
-    public async Task Scenario_8_In_writing(int agree, int disagree, string outcome)
+    public async Task A_written_vote_counts_the_answers_received_by_its_deadline(
+        int agree,
+        int disagree,
+        string outcome
+    )
     {
         await BeginAsync(day: 28);
         var vote = (await VotesAsync(1))[0];
@@ -430,7 +437,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
             );
     }
 
-    private async Task EachAsync(IEnumerable<WorkItemKey> votes, object counts)
+    private async Task RecordEachAsync(IEnumerable<WorkItemKey> votes, object counts)
     {
         foreach (var vote in votes)
             await RecordAsync(vote, counts);

@@ -35,7 +35,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
     }
 
     [Fact]
-    public async Task A_show_of_hands_stays_one_in_the_case()
+    public async Task A_show_of_hands_is_recorded_as_such_in_the_case()
     {
         await BeginAsync();
         var vote = (await VotesAsync(1))[0];
@@ -55,7 +55,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
     public async Task Putting_off_needs_a_reason_and_a_day_within_a_fixed_deadline(
         string reason,
         string newDate,
-        string said
+        string expected
     )
     {
         await BeginAsync();
@@ -78,7 +78,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
                     )
                 )
             )
-            .ShouldContain(said);
+            .ShouldContain(expected);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
     }
 
     [Fact]
-    public async Task A_roll_that_contradicts_itself_a_block_that_nobody_asked_and_the_wrong_person_are_refused()
+    public async Task An_inconsistent_roll_an_unconfirmed_block_and_the_wrong_user_are_refused()
     {
         await BeginAsync();
         var votes = await VotesAsync(2);
@@ -189,7 +189,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
     }
 
     [Fact]
-    public async Task A_member_who_is_graded_leaves_for_his_item_though_he_would_count_on_a_list()
+    public async Task A_member_is_excluded_from_the_vote_on_their_own_grade()
     {
         await BeginAsync();
         var votes = await VotesAsync(

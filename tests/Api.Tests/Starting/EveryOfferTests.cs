@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Starting;
 [Trait("speed", "slow")]
 public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
 {
-    private readonly HashSet<(string Procedure, string? Subject)> taken = [];
+    private readonly HashSet<(string Procedure, string? Subject)> usedSubjects = [];
     private readonly List<string> faults = [];
     private int visits;
 
@@ -30,10 +30,10 @@ public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
         string.Join('\n', faults).ShouldBeEmpty();
         var byHand = host
             .Factory.Services.GetRequiredService<DefinitionStore>()
-            .Published.Where(drawn => !drawn.Start.OpensByItself);
+            .Published.Where(definition => !definition.Start.OpensByItself);
         byHand
-            .Select(drawn => $"/cases/start/{drawn.Id}")
-            .Except(taken.Select(start => start.Procedure))
+            .Select(definition => $"/cases/start/{definition.Id}")
+            .Except(usedSubjects.Select(start => start.Procedure))
             .ShouldBeEmpty();
     }
 
@@ -44,9 +44,9 @@ public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
             return visitor.Page.QuerySelector(".chooser a[href^='/cases/']") is not null;
         // No page says who has a restricted case already, so each visit takes another row.
         var procedure = offer.Split('?')[0];
-        var choice = choices.LastOrDefault(row => !taken.Contains((procedure, row.GetAttribute("value"))))
+        var choice = choices.LastOrDefault(row => !usedSubjects.Contains((procedure, row.GetAttribute("value"))))
             ?? choices[0];
-        taken.Add((procedure, choice.GetAttribute("value")));
+        usedSubjects.Add((procedure, choice.GetAttribute("value")));
         await visitor.PostAsync(
             "start",
             (choice.GetAttribute("name")!, choice.GetAttribute("value")!),

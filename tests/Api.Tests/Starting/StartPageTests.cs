@@ -30,7 +30,7 @@ public sealed class StartPageTests(AHost host)
     }
 
     [Fact]
-    public async Task A_period_that_has_its_case_is_linked_and_looking_spends_no_number()
+    public async Task A_period_that_has_its_case_is_linked_and_viewing_it_uses_no_number()
     {
         var secretary = await AtAsync("bithu.thon1", "/cases/start");
         await secretary.FollowAsync("Rà soát, sàng lọc");
@@ -135,16 +135,16 @@ public sealed class StartPageTests(AHost host)
     }
 
     [Fact]
-    public async Task A_drawing_without_situations_shows_under_its_name()
+    public async Task A_workflow_without_situations_shows_under_its_name()
     {
-        var drawing = System.Text.Json.Nodes.JsonNode.Parse(
+        var workflow = System.Text.Json.Nodes.JsonNode.Parse(
             await Definitions.JsonAsync(Definitions.Latest("cell-profile")!.VersionId) ?? ""
         )!;
-        drawing["id"] = "own-1";
-        drawing["definitionId"] = "own";
-        drawing["name"] = "Quy trình riêng";
-        drawing["customProperties"]!["procedure"]!.AsObject().Remove("situations");
-        await Definitions.ImportAsync(drawing.ToJsonString(), publish: true);
+        workflow["id"] = "own-1";
+        workflow["definitionId"] = "own";
+        workflow["name"] = "Quy trình riêng";
+        workflow["customProperties"]!["procedure"]!.AsObject().Remove("situations");
+        await Definitions.ImportAsync(workflow.ToJsonString(), publish: true);
 
         var secretary = await AtAsync("bithu.thon1", "/cases/start");
 

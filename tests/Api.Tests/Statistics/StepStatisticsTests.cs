@@ -8,12 +8,12 @@ namespace Procedures.Api.Tests.Statistics;
 [Collection<WithOwnProcedures>]
 public sealed class StepStatisticsTests(AHost host)
 {
-    private async Task CasesAsync(string procedure, Action<JsonObject>? edit = null)
+    private async Task OpenThreeCasesAsync(string procedure, Action<JsonObject>? edit = null)
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing(procedure);
-        edit?.Invoke(drawing);
-        await administrator.SaveAsync(drawing, publish: true).SavedAsync();
+        var workflow = Editing.SmallDrawing(procedure);
+        edit?.Invoke(workflow);
+        await administrator.SaveAsync(workflow, publish: true).SavedAsync();
         var secretary = await host.AsAsync(host.Secretary);
         for (var i = 0; i < 3; i++)
         {
@@ -41,12 +41,12 @@ public sealed class StepStatisticsTests(AHost host)
     }
 
     private static JsonElement Step(JsonElement statistics, string step) =>
-        statistics.Items("steps").Single(each => each.Text("step") == step);
+        statistics.Items("steps").Single(row => row.Text("step") == step);
 
     [Fact]
     public async Task The_totals_count_the_work_of_every_step_that_is_not_restricted()
     {
-        await CasesAsync("totals", drawing => drawing.Step("decide")["class"] = "C");
+        await OpenThreeCasesAsync("totals", workflow => workflow.Step("decide")["class"] = "C");
         var administrator = await host.AdministratorAsync();
 
         var totals = await administrator.GetStringAsync("/api/statistics/step-totals?procedure=totals");
@@ -55,20 +55,22 @@ public sealed class StepStatisticsTests(AHost host)
     }
 
     [Fact]
-    public async Task They_tell_how_long_each_step_took_and_how_often_it_was_late()
+    public async Task Statistics_show_how_long_each_step_took_and_how_often_it_was_late()
     {
-        await CasesAsync("heat");
-        var told = await (await host.AdministratorAsync()).GetAsync("/api/statistics/steps?procedure=heat").JsonAsync();
-        told.GetProperty("cases").GetInt32().ShouldBe(3);
-        told.Items("versions").Single().GetProperty("inForce").GetBoolean().ShouldBeTrue();
-        var request = Step(told, "request");
+        await OpenThreeCasesAsync("heat");
+        var statistics = await (await host.AdministratorAsync())
+            .GetAsync("/api/statistics/steps?procedure=heat")
+            .JsonAsync();
+        statistics.GetProperty("cases").GetInt32().ShouldBe(3);
+        statistics.Items("versions").Single().GetProperty("inForce").GetBoolean().ShouldBeTrue();
+        var request = Step(statistics, "request");
         (
             request.GetProperty("done").GetInt32(),
             request.GetProperty("open").GetInt32(),
             request.GetProperty("medianWorkingDays").GetDecimal(),
             request.GetProperty("lateShare").GetDecimal()
         ).ShouldBe((2, 1, 0m, 0m));
-        Step(told, "decide").GetProperty("medianWorkingDays").ValueKind.ShouldBe(JsonValueKind.Null);
+        Step(statistics, "decide").GetProperty("medianWorkingDays").ValueKind.ShouldBe(JsonValueKind.Null);
         await (await host.AdministratorAsync())
             .GetAsync("/api/statistics/steps?procedure=heat&version=nowhere")
             .ProblemAsync(404, "not-found");
@@ -78,24 +80,24 @@ public sealed class StepStatisticsTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_may_not_see_a_case_is_not_told_by_the_counts()
+    public async Task Statistics_leave_out_cases_that_the_user_cannot_see()
     {
-        await CasesAsync("heat-elsewhere");
-        var told = await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell)))
+        await OpenThreeCasesAsync("heat-elsewhere");
+        var statistics = await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell)))
             .GetAsync("/api/statistics/steps?procedure=heat-elsewhere")
             .JsonAsync();
-        told.GetProperty("cases").GetInt32().ShouldBe(0);
-        told.Items("steps").ShouldBeEmpty();
+        statistics.GetProperty("cases").GetInt32().ShouldBe(0);
+        statistics.Items("steps").ShouldBeEmpty();
     }
 
     [Fact]
-    public async Task A_step_that_only_its_circle_knows_is_not_counted()
+    public async Task A_restricted_step_is_not_counted()
     {
-        await CasesAsync("heat-secret", drawing => drawing.Step("decide")["class"] = "C");
-        var told = await (await host.AsAsync(host.Secretary))
+        await OpenThreeCasesAsync("heat-secret", workflow => workflow.Step("decide")["class"] = "C");
+        var statistics = await (await host.AsAsync(host.Secretary))
             .GetAsync("/api/statistics/steps?procedure=heat-secret")
             .JsonAsync();
-        told.Items("steps").Select(step => step.Text("step")).ShouldBe(["request"]);
+        statistics.Items("steps").Select(step => step.Text("step")).ShouldBe(["request"]);
     }
 
     [Fact]

@@ -7,7 +7,7 @@ public sealed class BatcherTests
     private readonly TaskCompletionSource<string> first = new();
 
     [Fact]
-    public async Task What_arrives_during_a_batch_forms_the_next_one()
+    public async Task Items_that_arrive_during_a_batch_form_the_next_batch()
     {
         var batcher = Busy(Timeout.InfiniteTimeSpan);
         Task<string>[] waiting = [batcher.RunAsync("b", JoinAsync), batcher.RunAsync("c", JoinAsync)];
@@ -19,7 +19,7 @@ public sealed class BatcherTests
     }
 
     [Fact]
-    public async Task Everybody_in_a_batch_hears_of_its_failure()
+    public async Task A_failed_batch_fails_all_its_items()
     {
         var batcher = Busy(Timeout.InfiniteTimeSpan);
         Task<string>[] waiting =

@@ -9,11 +9,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Storage;
 
-/// <summary>Cases that one completion writes beside its own: both stand, or neither does.</summary>
+/// <summary>A completion that also changes other cases saves all of them or none.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class BesideTests(AHost host)
 {
-    private static string Drawn(string id, string prefix, string step) =>
+    private static string WorkflowJson(string id, string prefix, string step) =>
         $$"""
             { "id": "{{id}}-1", "definitionId": "{{id}}", "name": "{{id}}", "version": 1, "isLatest": true, "isPublished": true, "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},
               "customProperties": { "procedure": { "prefix": "{{prefix}}", "subject": "member", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ], "single": false },
@@ -25,9 +25,9 @@ public sealed class BesideTests(AHost host)
               "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "screen", "port": "In" } }, { "source": { "activity": "screen", "port": "done" }, "target": { "activity": "done", "port": "In" } } ] } }
             """;
 
-    private async Task<(HttpClient Secretary, int Person)> BeginAsync(params string[] drawn)
+    private async Task<(HttpClient Secretary, int Person)> BeginAsync(params string[] workflows)
     {
-        foreach (var procedure in drawn)
+        foreach (var procedure in workflows)
             await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(procedure, publish: true);
         var secretary = await host.AsAsync(host.Secretary);
         return (
@@ -64,12 +64,12 @@ public sealed class BesideTests(AHost host)
     public async Task An_outcome_opens_a_case_of_another_procedure_about_the_same_person()
     {
         var (secretary, person) = await BeginAsync(
-            Drawn(
+            WorkflowJson(
                 "looked",
                 "XL",
                 """ "fields": [ { "id": "ground", "type": "text", "vi": "Lý do" } ], "outcomes": [ { "id": "done", "vi": "Xong" } ] """
             ),
-            Drawn(
+            WorkflowJson(
                 "opens",
                 "MO",
                 """ "fields": [ { "id": "ground", "type": "text", "vi": "Lý do" } ], "outcomes": [ { "id": "done", "vi": "Xong", "opens": [ { "procedure": "looked", "data": { "ground": "screen.ground" } } ] } ] """
@@ -93,7 +93,7 @@ public sealed class BesideTests(AHost host)
     public async Task A_case_that_joins_another_leaves_its_papers_there()
     {
         var (secretary, person) = await BeginAsync(
-            Drawn(
+            WorkflowJson(
                 "joins",
                 "GO",
                 """ "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" } ], "outcomes": [ { "id": "done", "vi": "Gộp", "joins": "into" } ] """
@@ -114,7 +114,7 @@ public sealed class BesideTests(AHost host)
         ).ShouldContain($"Gộp hồ sơ {second.Text("number")}");
     }
 
-    private static readonly string Alike = Drawn(
+    private static readonly string Alike = WorkflowJson(
         "alike",
         "CG",
         """
@@ -149,7 +149,7 @@ public sealed class BesideTests(AHost host)
             .GetProperty("form")
             .Items("fields")[0]
             .Items("options")
-            .Single(one => one.Text("label").StartsWith($"{first.Text("number")} – ", StringComparison.Ordinal));
+            .Single(option => option.Text("label").StartsWith($"{first.Text("number")} – ", StringComparison.Ordinal));
         await secretary
             .CompleteAsync(
                 await ItemAsync(secretary, second.Text("id")),
@@ -197,10 +197,10 @@ public sealed class BesideTests(AHost host)
         var open = new List<int>();
         foreach (var (_, file) in images.End())
         {
-            await using var left = new SqliteStore(file);
+            await using var crashImage = new SqliteStore(file);
             open.Add(
                 await FaultHost.CountAsync(
-                    left,
+                    crashImage,
                     "select count(*) from cases where procedure = 'alike' and status = 'running'"
                 )
             );

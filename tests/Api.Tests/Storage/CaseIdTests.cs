@@ -5,7 +5,7 @@ namespace Procedures.Api.Tests.Storage;
 public sealed class CaseIdTests
 {
     [Fact]
-    public void Cases_that_open_together_stand_in_the_order_in_which_they_opened()
+    public void New_case_ids_are_unique_and_sort_in_the_order_of_creation()
     {
         var ids = Enumerable.Range(0, 10_000).Select(_ => $"{CaseIds.New()}").ToArray();
         ids.ShouldBeUnique();

@@ -54,7 +54,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Of_two_people_who_complete_at_once_one_is_told_that_it_is_done()
+    public async Task One_of_two_concurrent_completions_is_refused_as_already_done()
     {
         for (var round = 0; round < 5; round++)
         {
@@ -103,7 +103,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_request_that_comes_again_gets_its_answer_again()
+    public async Task A_repeated_request_gets_the_same_response()
     {
         var @case = await store.OpenAsync();
         var accept = Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
@@ -158,7 +158,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Names_that_differ_in_their_marks_are_other_people()
+    public async Task Names_with_different_accents_are_different_people()
     {
         var family = "Nguyễn " + Guid.NewGuid().ToString("N")[..8];
         foreach (var given in (string[])["Hùng", "Hưng", "Hung"])
@@ -192,7 +192,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_text_with_a_letter_that_the_database_does_not_have_is_looked_for_without_it()
+    public async Task A_null_character_in_a_query_parameter_is_ignored()
     {
         var name = Holder(Roles.CellSecretary, Cell).Name;
         var found = 0;
@@ -236,7 +236,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Two_open_cases_that_earlier_letters_told_apart_both_keep_their_person_at_an_upgrade()
+    public async Task An_upgrade_of_the_spelling_rebuilds_the_subject_keys_of_two_namesakes()
     {
         var name = "Đặng Văn Cũ " + Guid.NewGuid();
         var first = await store.OpenAsync(name);
@@ -283,8 +283,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
                 Organisation = DemoProvince.DelegatedCell,
                 By = As(Roles.CellSecretary, DemoProvince.DelegatedCell),
             };
-        var asked = (await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere())).ShouldBeOfType<RunResult.Refused>();
-        (asked.Refusal.Code, asked.Known).ShouldBe(("known-person", known.Id));
+        var refused = (
+            await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere())
+        ).ShouldBeOfType<RunResult.Refused>();
+        (refused.Refusal.Code, refused.Known).ShouldBe(("known-person", known.Id));
 
         (await store.OpenAsync(known.Name)).Subject.Person.ShouldBe(known.Id, "in his own cell it is he");
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere(), samePerson: false))
@@ -292,7 +294,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task An_identity_number_stands_in_one_open_case_of_a_procedure()
+    public async Task An_identity_number_can_be_in_only_one_open_case_of_a_procedure()
     {
         var number = Guid.NewGuid().ToString("N");
         var first = await store.CompleteAsync(
@@ -318,7 +320,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         again.Refusal.Errors.ShouldContainKey("idNumber");
         again.Other.ShouldBe(first.Id);
 
-        // returned and accepted again, it is still its own
+        // the case keeps its number when it is returned and accepted again
         first = await store.CompleteAsync(
             first,
             "decide",
@@ -337,7 +339,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task The_ways_of_cases_and_people_follow_a_reorganisation()
+    public async Task Unit_paths_are_rewritten_after_a_reorganisation()
     {
         var @case = await store.AcceptedAsync();
         await store.Store.WriteAsync([
@@ -421,10 +423,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_long_line_of_openings_forgets_the_blocks_that_are_written()
+    public async Task The_opening_pipeline_releases_blocks_that_it_has_written()
     {
         var plans = new List<WeakReference>();
-        await using var line = new OpeningPipeline<APlan>(
+        await using var pipeline = new OpeningPipeline<APlan>(
             store.Runner,
             store.Store,
             LeaveProcedure.Id,
@@ -442,7 +444,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         );
 
         for (var opened = 0; opened < 60; )
-            opened += (await line.OpenAsync()).ShouldNotBeNull().Count;
+            opened += (await pipeline.OpenAsync()).ShouldNotBeNull().Count;
 
         GC.Collect();
         lock (plans)
@@ -536,7 +538,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Who_changes_the_history_behind_our_back_is_found_out()
+    public async Task Verification_detects_an_altered_history()
     {
         var @case = await store.AcceptedAsync();
         (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
@@ -604,7 +606,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             report => report.Entries.ShouldBe(first.Entries)
         );
 
-        // a case that was taken away whole leaves no chain that could be broken: only the seal knows
+        // a deleted case leaves no broken chain, so only the anchor detects it
         foreach (
             var table in (string[])
                 ["work_item_assignees", "work_items", "deadlines", "outbox", "open_subjects", "case_events"]
@@ -618,7 +620,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             .Faults.ShouldHaveSingleItem()
             .ShouldStartWith($"the anchor of {first.Day:yyyy-MM-dd}");
 
-        // whoever seals anew what he changed breaks the next seal
+        // rewriting one anchor breaks the next
         var reseal = new Statement("update anchors set hash = $1 where until = $2", Column.Bytes, Column.Long);
         await store.Store.WriteAsync([reseal.With(EventChain.Start, first.Until)]);
         (await anchors.CheckAsync()).Broken.Select(anchor => anchor.Until).ShouldBe([first.Until, next.Until]);
@@ -631,7 +633,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     );
 
     [Fact]
-    public async Task A_row_written_past_the_product_is_found_by_the_replay()
+    public async Task Verification_detects_a_task_row_that_was_changed_directly()
     {
         var @case = await store.AcceptedAsync();
         await store.Store.WriteAsync([
@@ -652,7 +654,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task A_closed_case_keeps_no_state_and_is_what_its_entries_give()
+    public async Task A_closed_case_keeps_no_state_and_is_rebuilt_from_its_entries()
     {
         var @case = await store.GrantedAsync("02-closed");
         (
@@ -688,14 +690,14 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
-        var left = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State;
-        (left.Number, left.Status, left.Outcome, left.ClosedAt).ShouldBe(
+        var remainingState = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State;
+        (remainingState.Number, remainingState.Status, remainingState.Outcome, remainingState.ClosedAt).ShouldBe(
             (@case.Number, CaseStatus.Finished, "granted", @case.ClosedAt)
         );
     }
 
     [Fact]
-    public async Task A_database_of_the_first_release_is_read_on()
+    public async Task A_database_of_the_first_release_is_upgraded_and_stays_usable()
     {
         var @case = await store.AcceptedAsync();
         var entries = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.Entries;
@@ -807,7 +809,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task An_answer_is_kept_for_a_week()
+    public async Task An_idempotent_response_is_kept_for_a_week()
     {
         var opening = store.Opening();
         var key = new Idempotency(Secretary.Person!.Value, "/api/cases", Guid.NewGuid().ToString(), "body");
@@ -829,7 +831,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [InlineData("nguyen duc")]
     [InlineData("NGUYỄN ĐỨC")]
     [InlineData("đưc nguyê\u0303n")]
-    public async Task A_case_is_found_whatever_marks_are_typed(string typed)
+    public async Task A_case_is_found_whatever_accents_are_typed(string typed)
     {
         var unique = Guid.NewGuid().ToString("N")[..8];
         var @case = await store.OpenAsync($"Nguyễn Đức Tài {unique}");
@@ -851,8 +853,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         for (var i = 0; i < 5; i++)
             await store.OpenAsync();
-        var eyes = store.Eyes(Secretary);
-        var all = (await store.Get<CaseStore>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Size: 200)))
+        var scope = store.Eyes(Secretary);
+        var all = (await store.Get<CaseStore>().ListAsync(scope, new CaseFilter(LeaveProcedure.Id, Size: 200)))
             .Items.Select(row => row.Id)
             .ToArray();
 
@@ -861,7 +863,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         {
             var page = await store
                 .Get<CaseStore>()
-                .ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Cursor: cursor, Size: 3));
+                .ListAsync(scope, new CaseFilter(LeaveProcedure.Id, Cursor: cursor, Size: 3));
             paged.AddRange(page.Items.Select(row => row.Id));
             if ((cursor = page.Next) is null)
                 break;
@@ -891,9 +893,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var administrator = store.Eyes(As(Roles.Administrator, DemoProvince.Province));
         administrator.Administrator.ShouldBeTrue();
 
-        foreach (var eyes in new[] { store.Eyes(Secretary), administrator })
+        foreach (var scope in new[] { store.Eyes(Secretary), administrator })
         {
-            var found = (await store.Get<CaseStore>().FindAsync(eyes, @case.Id))!;
+            var found = (await store.Get<CaseStore>().FindAsync(scope, @case.Id))!;
             found.State.WorkItems.Values.ShouldNotContain(item => item.Step == "background");
             found.State.Deadlines.Values.ShouldNotContain(deadline => deadline.Of == "background");
             found.State.Tokens.Values.ShouldNotContain(token => token.Node == "background");
@@ -901,10 +903,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             foreach (var entry in found.Entries)
                 CaseJson.Write(entry.Events).ShouldNotContain("background");
             found.Definition.Nodes.ShouldNotContainKey("background");
-            (await store.Get<DeadlineStore>().ListAsync(eyes, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(
+            (await store.Get<DeadlineStore>().ListAsync(scope, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(
                 row => row.Case == @case.Id && row.Of == "background"
             );
-            (await store.Get<InboxStore>().ReadAsync(eyes, InboxBox.Waiting)).Items.ShouldNotContain(row =>
+            (await store.Get<InboxStore>().ReadAsync(scope, InboxBox.Waiting)).Items.ShouldNotContain(row =>
                 row.Case == @case.Id && row.Step == "background"
             );
         }
@@ -954,7 +956,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         var chief = store.Eyes(CommitteeSecretary);
         (await inbox.ReadAsync(chief, InboxBox.Queue)).Items.ShouldContain(row => row.Case == @case.Id);
-        var item = @case.WorkItems.Values.Single(one => one.Step == "decide");
+        var item = @case.WorkItems.Values.Single(task => task.Step == "decide");
         @case = Done(await store.Runner.RunAsync(@case.Id, new Claim(item.Id) { By = CommitteeSecretary })).Case;
         (await inbox.ReadAsync(chief, InboxBox.Mine)).Items.ShouldContain(row =>
             row.Case == @case.Id && row.ClaimedBy == CommitteeSecretary.Person
@@ -999,7 +1001,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var outbox = store.Get<Outbox>();
         var waiting = (await store.Get<MorningStore>().WaitingAsync())
             .SelectMany(person => person)
-            .Single(one => one.Mail.Case == @case.Id);
+            .Single(queued => queued.Mail.Case == @case.Id);
         (waiting.Mail.State, waiting.Mail.Model).ShouldBe(("gathering", null), "the entry says what the mail says");
         Projection
             .Mails(waiting.Source.Case!, waiting.Source.Entry!, null)
@@ -1039,7 +1041,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task A_name_that_is_corrected_later_changes_no_paper_of_before()
     {
-        var reads = store.Get<MemberStore>();
+        var members = store.Get<MemberStore>();
         var row = DemoProvince.Small().Members().Last();
         var corrected = row with
         {
@@ -1048,9 +1050,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             Cause = "correction",
         };
         await store.Store.WriteAsync([RegisterRows.MemberCall(corrected)]);
-        (await reads.NamesAsync([row.Person], row.RecordedAt + TimeSpan.FromDays(1)))[row.Person]
+        (await members.NamesAsync([row.Person], row.RecordedAt + TimeSpan.FromDays(1)))[row.Person]
             .ShouldBe(row.Record.Name);
-        (await reads.NamesAsync([row.Person], corrected.RecordedAt))[row.Person].ShouldBe("Tên đã sửa");
+        (await members.NamesAsync([row.Person], corrected.RecordedAt))[row.Person].ShouldBe("Tên đã sửa");
     }
 
     [Fact]
@@ -1149,7 +1151,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task After_a_register_came_in_the_database_knows_how_many_people_it_has()
+    public async Task A_register_import_updates_the_table_statistics()
     {
         var known = 0L;
         var sizes =
@@ -1161,7 +1163,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Any_table_that_has_grown_is_measured_and_nobody_has_to_name_it()
+    public async Task Statistics_are_updated_for_every_table_that_has_grown()
     {
         const int Many = 3_000;
         await store.Store.ImportAsync(

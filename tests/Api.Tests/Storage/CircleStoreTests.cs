@@ -11,7 +11,7 @@ using static Procedures.Api.Tests.Storage.StoreUnderTest;
 
 namespace Procedures.Api.Tests.Storage;
 
-/// <summary>A case around which a circle is drawn, as every list, count and look finds it. One suite for both databases.</summary>
+/// <summary>Access to a restricted case in lists, counts and reads, on both databases.</summary>
 public abstract class CircleStoreTests(StoreUnderTest store)
 {
     private const string Procedure = """
@@ -37,7 +37,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
 
     private static Actor Inspector => As(Roles.InspectionOfficer, DemoProvince.MainCommittee);
 
-    private async Task<CaseState> LookedIntoAsync()
+    private async Task<CaseState> CaseUnderReviewAsync()
     {
         if (store.Get<DefinitionStore>().Latest("restricted") is null)
             await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
@@ -45,32 +45,32 @@ public abstract class CircleStoreTests(StoreUnderTest store)
         return await store.CompleteAsync(@case, "open", "accept", Secretary, new { summary = "Việc kín" });
     }
 
-    /// <summary>As somebody sees the cases so long after now.</summary>
-    private ReadScope Eyes(Actor actor, TimeSpan after = default) =>
+    /// <summary>A person's read scope at some time from now.</summary>
+    private ReadScope ScopeOf(Actor actor, TimeSpan after = default) =>
         store.Eyes(actor) with
         {
             Now = store.Get<CaseClock>().Now + after,
         };
 
-    private async Task<bool> ExistsAsync(CaseState @case, ReadScope scope)
+    private async Task<bool> IsVisibleAsync(CaseState @case, ReadScope scope)
     {
-        var reads = store.Get<CaseStore>();
-        var found = await reads.FindAsync(scope, @case.Id);
-        var listed = (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items;
+        var cases = store.Get<CaseStore>();
+        var found = await cases.FindAsync(scope, @case.Id);
+        var listed = (await cases.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items;
         (found is not null).ShouldBe(listed.Any(row => row.Id == @case.Id), "the list and the case itself agree");
-        (await reads.VisibilityAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
-        (await reads.StatesAsync(scope, [@case.Id])).Count.ShouldBe(listed.Length);
+        (await cases.VisibilityAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
+        (await cases.StatesAsync(scope, [@case.Id])).Count.ShouldBe(listed.Length);
         return found is not null;
     }
 
     [Fact]
-    public async Task It_exists_for_who_has_the_work_and_for_an_hour_for_who_handed_it_on()
+    public async Task A_restricted_case_is_visible_to_its_assignee_and_for_an_hour_to_the_previous_one()
     {
-        var @case = await LookedIntoAsync();
+        var @case = await CaseUnderReviewAsync();
 
-        (await ExistsAsync(@case, Eyes(Inspector))).ShouldBeTrue();
-        (await ExistsAsync(@case, Eyes(Secretary))).ShouldBeTrue();
-        (await ExistsAsync(@case, Eyes(Secretary, TimeSpan.FromHours(1.1)))).ShouldBeFalse();
+        (await IsVisibleAsync(@case, ScopeOf(Inspector))).ShouldBeTrue();
+        (await IsVisibleAsync(@case, ScopeOf(Secretary))).ShouldBeTrue();
+        (await IsVisibleAsync(@case, ScopeOf(Secretary, TimeSpan.FromHours(1.1)))).ShouldBeFalse();
         foreach (
             var outsider in new[]
             {
@@ -81,23 +81,23 @@ public abstract class CircleStoreTests(StoreUnderTest store)
                 As(Roles.InspectionOfficer, DemoProvince.Province),
             }
         )
-            (await ExistsAsync(@case, Eyes(outsider))).ShouldBeFalse(outsider.Role);
+            (await IsVisibleAsync(@case, ScopeOf(outsider))).ShouldBeFalse(outsider.Role);
     }
 
     [Fact]
-    public async Task What_was_done_in_it_stands_in_no_inbox_of_who_is_out()
+    public async Task A_restricted_case_leaves_every_inbox_of_a_person_whose_access_has_ended()
     {
-        var @case = await LookedIntoAsync();
+        var @case = await CaseUnderReviewAsync();
         foreach (var box in Enum.GetValues<InboxBox>())
             (
-                await store.Get<InboxStore>().ReadAsync(Eyes(Secretary, TimeSpan.FromHours(1.1)), box)
+                await store.Get<InboxStore>().ReadAsync(ScopeOf(Secretary, TimeSpan.FromHours(1.1)), box)
             ).Items.ShouldNotContain(row => row.Case == @case.Id, box.ToString());
     }
 
     [Fact]
-    public async Task A_command_of_who_is_outside_is_answered_as_of_a_case_that_is_none()
+    public async Task A_command_from_an_outsider_is_refused_as_if_the_case_did_not_exist()
     {
-        var @case = await LookedIntoAsync();
+        var @case = await CaseUnderReviewAsync();
         Refused(
                 await store.Runner.RunAsync(
                     @case.Id,
@@ -111,38 +111,40 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     }
 
     [Fact]
-    public async Task Who_keeps_the_register_reads_what_he_needs_and_nothing_else()
+    public async Task The_register_officer_sees_only_the_steps_that_the_task_needs()
     {
-        var @case = await store.CompleteAsync(await LookedIntoAsync(), "look", "done", Inspector);
+        var @case = await store.CompleteAsync(await CaseUnderReviewAsync(), "look", "done", Inspector);
 
-        var seen = (await store.Get<CaseStore>().FindAsync(Eyes(Officer), @case.Id))!;
+        var seen = (await store.Get<CaseStore>().FindAsync(ScopeOf(Officer), @case.Id))!;
         seen.State.Visits.Keys.ShouldBe(["look"]);
         seen.Definition.Nodes.Keys.ShouldNotContain("open");
         CaseJson.Write([.. seen.Entries.SelectMany(entry => entry.Events)]).ShouldNotContain("Việc kín");
     }
 
     [Fact]
-    public async Task Every_look_is_written_down_before_anything_is_shown()
+    public async Task Every_successful_read_is_in_the_access_log()
     {
-        var @case = await LookedIntoAsync();
+        var @case = await CaseUnderReviewAsync();
         for (var look = 0; look < 3; look++)
-            await store.Get<CaseStore>().FindAsync(Eyes(Inspector), @case.Id);
-        await store.Get<CaseStore>().FindAsync(Eyes(Clerk), @case.Id);
+            await store.Get<CaseStore>().FindAsync(ScopeOf(Inspector), @case.Id);
+        await store.Get<CaseStore>().FindAsync(ScopeOf(Clerk), @case.Id);
 
         var page = await store.Get<CircleStore>().AccessLogAsync(@case.Id);
         page.Items.Select(look => (look.Person, look.Times)).ShouldBe([(Inspector.Person!.Value, 3)]);
     }
 
     [Fact]
-    public async Task After_its_end_it_is_the_inspection_commission_s_and_the_tables_are_what_the_entries_say()
+    public async Task A_closed_restricted_case_stays_visible_only_to_the_inspection_commission()
     {
-        var @case = await store.CompleteAsync(await LookedIntoAsync(), "look", "done", Inspector);
+        var @case = await store.CompleteAsync(await CaseUnderReviewAsync(), "look", "done", Inspector);
         @case = await store.CompleteAsync(@case, "note", "done", Officer);
 
         var later = TimeSpan.FromDays(40);
-        (await ExistsAsync(@case, Eyes(As(Roles.InspectionHead, DemoProvince.MainCommittee), later))).ShouldBeTrue();
+        (
+            await IsVisibleAsync(@case, ScopeOf(As(Roles.InspectionHead, DemoProvince.MainCommittee), later))
+        ).ShouldBeTrue();
         foreach (var outsider in new[] { Officer, Secretary, As(Roles.InspectionHead, DemoProvince.Province) })
-            (await ExistsAsync(@case, Eyes(outsider, later))).ShouldBeFalse(outsider.Role);
+            (await IsVisibleAsync(@case, ScopeOf(outsider, later))).ShouldBeFalse(outsider.Role);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 }

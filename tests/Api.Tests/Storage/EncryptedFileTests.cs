@@ -13,7 +13,7 @@ public sealed class EncryptedFileTests : IDisposable
     public void Dispose() => folder.Dispose();
 
     [Theory, InlineData(0), InlineData(1), InlineData(65_536), InlineData(3_000_001)]
-    public void What_was_written_with_a_key_is_read_with_it(int size)
+    public void An_encrypted_file_is_decrypted_with_its_key(int size)
     {
         var clear = RandomNumberGenerator.GetBytes(size);
         var file = Write(clear);
@@ -31,7 +31,7 @@ public sealed class EncryptedFileTests : IDisposable
     }
 
     [Fact]
-    public void A_file_that_was_cut_or_changed_on_its_way_is_not_taken_for_whole()
+    public void A_truncated_or_altered_file_is_rejected()
     {
         var whole = File.ReadAllBytes(Write(RandomNumberGenerator.GetBytes(300_000)));
         File.WriteAllBytes(folder.File("cut"), whole[..^1000]);
@@ -42,7 +42,7 @@ public sealed class EncryptedFileTests : IDisposable
     }
 
     [Fact]
-    public void A_database_is_no_such_file()
+    public void A_plain_or_empty_file_is_not_recognised_as_encrypted()
     {
         File.WriteAllBytes(folder.File("plain"), "SQLite format 3\0"u8.ToArray());
         EncryptedFile.IsEncrypted(folder.File("plain")).ShouldBeFalse();

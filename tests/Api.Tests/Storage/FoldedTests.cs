@@ -18,6 +18,5 @@ public sealed class FoldedTests
     public void A_text_is_folded_as_people_type_it(string? text, string folded) => Folded.Of(text).ShouldBe(folded);
 
     [Fact]
-    public void What_LIKE_would_take_for_its_own_is_looked_for_as_it_is() =>
-        SearchPatterns.Of("50%_\\").ShouldBe(["%50\\%\\_\\\\%"]);
+    public void LIKE_wildcards_are_escaped() => SearchPatterns.Of("50%_\\").ShouldBe(["%50\\%\\_\\\\%"]);
 }

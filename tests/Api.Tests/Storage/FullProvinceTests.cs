@@ -6,7 +6,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Storage;
 
-/// <summary>Long ones, run by name: 139 committees, 1,950 grassroots organisations, 147,994 members.</summary>
+/// <summary>Slow tests, run only by name: 139 committees, 1,950 grassroots organisations, 147,994 members.</summary>
 public abstract class FullProvinceTests(StoreUnderTest store, ITestOutputHelper log)
 {
     [Fact(Explicit = true)]
@@ -14,9 +14,9 @@ public abstract class FullProvinceTests(StoreUnderTest store, ITestOutputHelper 
     {
         var watch = Stopwatch.StartNew();
         var province = DemoProvince.Full();
-        var made = watch.Elapsed;
+        var generationTime = watch.Elapsed;
         await store.Get<BulkRegister>().WriteAsync(StoreUnderTest.SeedOf(province));
-        log.WriteLine($"made {made.TotalSeconds:0.0} s, written after {watch.Elapsed.TotalSeconds:0.0} s");
+        log.WriteLine($"made {generationTime.TotalSeconds:0.0} s, written after {watch.Elapsed.TotalSeconds:0.0} s");
         watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(60));
         (await store.Get<MemberStore>().CountAsync(DemoProvince.Province)).ShouldBe(147_994);
         watch.Restart();

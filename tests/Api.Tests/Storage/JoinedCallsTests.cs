@@ -12,15 +12,15 @@ public sealed class JoinedCallsTests
     {
         PutsRow = true,
     };
-    private static readonly Statement Other = new("delete from t where a = $1", Column.Int);
+    private static readonly Statement Delete = new("delete from t where a = $1", Column.Int);
 
     [Fact]
-    public void Neighbours_that_put_rows_into_one_table_go_in_one_statement()
+    public void Consecutive_inserts_into_one_table_are_joined()
     {
         Call[] calls =
         [
             Put.With(1, "a"),
-            Other.With(9),
+            Delete.With(9),
             .. Enumerable.Range(2, 11).Select(number => Put.With(number, "b")),
         ];
 
@@ -32,14 +32,14 @@ public sealed class JoinedCallsTests
                 "insert into t (a, b) values ($1, $2), ($3, $4) on conflict (a) do update set b = excluded.b"
             );
         joined
-            .Where(call => call.Statement != Other)
+            .Where(call => call.Statement != Delete)
             .SelectMany(call => call.Values.OfType<int>())
             .ShouldBe([1, .. Enumerable.Range(2, 11)]);
         JoinedCalls.Of(calls)[3].Statement.ShouldBeSameAs(joined[3].Statement);
     }
 
     [Fact]
-    public void A_great_many_go_as_lists_one_for_each_column()
+    public void Many_inserts_are_sent_as_one_array_per_column()
     {
         var joined = JoinedCalls
             .Of([.. Enumerable.Range(1, 100).Select(number => Put.With(number, "a"))])
@@ -52,13 +52,13 @@ public sealed class JoinedCallsTests
     }
 
     [Fact]
-    public void Rows_of_several_tables_that_come_in_turn_are_put_table_by_table()
+    public void Interleaved_inserts_are_grouped_by_table()
     {
         var second = new Statement("insert into u (a) values ($1)", Column.Int) { PutsRow = true };
         Call[] calls =
         [
             .. Enumerable.Range(1, 4).SelectMany(number => new[] { Put.With(number, "a"), second.With(number) }),
-            Other.With(9),
+            Delete.With(9),
             second.With(5),
         ];
 
@@ -66,6 +66,6 @@ public sealed class JoinedCallsTests
 
         joined.Select(call => call.Statement.Sql.Split(' ')[2]).ShouldBe(["t", "u", "t", "u"]);
         joined.Select(call => call.Values.Length).ShouldBe([8, 4, 1, 1]);
-        joined[2].Statement.ShouldBeSameAs(Other);
+        joined[2].Statement.ShouldBeSameAs(Delete);
     }
 }

@@ -13,7 +13,7 @@ using static Procedures.Api.Tests.Storage.StoreUnderTest;
 
 namespace Procedures.Api.Tests.Storage;
 
-/// <summary>A restricted case with a fault is got going by two people, of whom one never learns which case it is.</summary>
+/// <summary>Two people repair a restricted case. The administrator never learns which case it is.</summary>
 public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<SqliteUnderTest>
 {
     private const string Procedure = """
@@ -35,7 +35,7 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         """;
 
     [Fact]
-    public async Task Who_heads_the_work_says_what_to_do_and_an_administrator_who_sees_a_mark_lets_it_be_done()
+    public async Task An_administrator_approves_a_proposed_repair_without_seeing_the_case()
     {
         await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
         var @case = Done(await store.Runner.OpenAsync("faulty", store.Opening())).Case;

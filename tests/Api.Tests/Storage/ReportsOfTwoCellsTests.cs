@@ -28,7 +28,7 @@ public sealed class ReportsOfTwoCellsTests(SqliteUnderTest store) : IClassFixtur
         """;
 
     [Fact]
-    public async Task They_are_written_in_as_many_commits_as_papers_need_and_none_waits_for_the_other()
+    public async Task Eight_reports_of_two_cells_take_two_numbers_in_three_commits()
     {
         await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
         var commands = new List<(CaseId, Command)>();

@@ -12,7 +12,7 @@ using static Procedures.Api.Tests.Storage.StoreUnderTest;
 
 namespace Procedures.Api.Tests.Storage;
 
-/// <summary>A meeting decides several cases: what its first case typed of place and chair, the next one need not type again.</summary>
+/// <summary>A meeting decides several cases. The place and chair of one case prefill the next.</summary>
 public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
 {
     // each test has a meeting day of its own: the store is shared
@@ -69,7 +69,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
             }
         );
 
-    /// <summary>The meeting of that day, as somebody who looks at this case's sheet is told of it.</summary>
+    /// <summary>The meeting that prefills this case's form for a user.</summary>
     private async Task<SharedMeeting?> MeetingAsync(CaseState of, Actor by)
     {
         var loader = new FactLoader(queries => store.Store.ReadAsync(default, queries), store.Get<CaseClock>().Now)
@@ -82,7 +82,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_next_case_of_a_meeting_starts_with_what_the_last_one_said_of_the_meeting_and_with_nothing_else()
+    public async Task The_next_case_is_prefilled_only_with_the_details_of_the_meeting()
     {
         var first = await VoteAsync(await OpenAsync(MeetingProcedure.Open), "Hội trường A");
         await VoteAsync(await OpenAsync(MeetingProcedure.Open), "Hội trường B");
@@ -142,7 +142,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_case_of_which_the_reader_may_not_know_tells_him_nothing_of_its_meeting()
+    public async Task A_meeting_is_not_prefilled_from_a_case_that_the_user_cannot_see()
     {
         await VoteAsync(await OpenAsync(MeetingProcedure.Secret), "Phòng kín");
         var next = await OpenAsync(MeetingProcedure.Open);
@@ -161,7 +161,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_vote_that_is_taken_back_was_no_meeting()
+    public async Task An_undone_vote_prefills_nothing()
     {
         var voted = await VoteAsync(await OpenAsync(MeetingProcedure.Open), "Hội trường nhầm", @for: 2);
         var next = await OpenAsync(MeetingProcedure.Open);
@@ -174,7 +174,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_meeting_written_past_the_product_is_found_by_the_replay()
+    public async Task Verification_detects_a_changed_or_missing_meeting_row()
     {
         var voted = await VoteAsync(await OpenAsync(MeetingProcedure.Open), "Hội trường A");
         var sheet = "";

@@ -61,7 +61,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
     }
 
     [Fact]
-    public async Task Now_and_then_it_looks_again_at_tables_that_have_grown()
+    public async Task Maintenance_updates_the_statistics_of_grown_tables()
     {
         await Sqlite.WriteAsync(
             [
@@ -86,7 +86,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
     }
 
     [Fact]
-    public async Task A_piece_that_fails_leaves_the_others_of_its_commit_alone()
+    public async Task A_write_that_fails_leaves_the_others_of_its_commit_alone()
     {
         var plain = new Statement("insert into settings (name, value) values ($1, 'x')", Column.Str);
         var twice = Guid.NewGuid().ToString();
@@ -107,12 +107,12 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
     }
 
     [Fact]
-    public async Task What_would_be_run_again_does_not_wait_for_the_disk_and_everybody_else_does()
+    public async Task Only_repeatable_transactions_skip_the_full_disk_sync()
     {
         using var folder = new TemporaryFolder();
-        var watch = new Said();
-        await using var own = new SqliteStore(folder.File("own.db"), watch);
-        await own.MigrateAsync(default);
+        var watch = new SqlRecorder();
+        await using var database = new SqliteStore(folder.File("own.db"), watch);
+        await database.MigrateAsync(default);
         var put = new Statement("insert into settings (name, value) values ($1, 'x')", Column.Str);
         async Task<bool> PutAsync(ITransaction session, string name)
         {
@@ -120,12 +120,12 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
             return true;
         }
 
-        await own.RunRepeatableAsync(session => PutAsync(session, "again"), default);
-        await own.RunAsync(session => PutAsync(session, "once"), alone: true, default);
-        await own.RunRepeatableAsync(session => PutAsync(session, "and again"), default);
+        await database.RunRepeatableAsync(session => PutAsync(session, "again"), default);
+        await database.RunAsync(session => PutAsync(session, "once"), alone: true, default);
+        await database.RunRepeatableAsync(session => PutAsync(session, "and again"), default);
 
         watch
-            .Heard.Where(sql => sql.StartsWith("pragma synchronous", StringComparison.Ordinal) || sql == put.Sql)
+            .Statements.Where(sql => sql.StartsWith("pragma synchronous", StringComparison.Ordinal) || sql == put.Sql)
             .ShouldBe([
                 "pragma synchronous = normal",
                 put.Sql,
@@ -136,19 +136,19 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
             ]);
     }
 
-    private sealed class Said : ICommandWatch
+    private sealed class SqlRecorder : ICommandWatch
     {
-        public List<string> Heard { get; } = [];
+        public List<string> Statements { get; } = [];
 
-        public void Before(string sql) => Heard.Add(sql);
+        public void Before(string sql) => Statements.Add(sql);
     }
 
     [Fact]
-    public async Task A_log_that_has_grown_is_begun_anew_while_others_write_and_read()
+    public async Task The_write_ahead_log_is_restarted_during_writes_and_reads()
     {
         using var folder = new TemporaryFolder();
-        await using var own = new SqliteStore(folder.File("own.db"));
-        await own.MigrateAsync(default);
+        await using var database = new SqliteStore(folder.File("own.db"));
+        await database.MigrateAsync(default);
         // 400 MB, a page each time
         var put = new Statement(
             "insert into settings (name, value) values ($1, $2) on conflict (name) do update set value = excluded.value",
@@ -158,29 +158,29 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         var count = new Statement("select count(*) from settings");
         for (var i = 0; i < 200; i++)
         {
-            var reading = Task.Run(() => own.ReadAsync(default, new Query(count.With(), _ => { })));
+            var reading = Task.Run(() => database.ReadAsync(default, new Query(count.With(), _ => { })));
             var text = new string((char)('a' + i % 26), 2_000_000);
-            await own.WriteAsync([put.With("long", text)], default);
+            await database.WriteAsync([put.With("long", text)], default);
             await reading;
         }
         new FileInfo(folder.File("own.db-wal")).Length.ShouldBeLessThan(150_000_000);
     }
 
     [Fact]
-    public async Task A_log_in_which_somebody_read_when_it_was_to_be_begun_anew_does_not_grow_as_much_again()
+    public async Task The_write_ahead_log_is_restarted_soon_after_a_blocking_reader_ends()
     {
         using var folder = new TemporaryFolder();
-        await using var own = new SqliteStore(folder.File("own.db"));
-        await own.MigrateAsync(default);
+        await using var database = new SqliteStore(folder.File("own.db"));
+        await database.MigrateAsync(default);
         var put = new Statement(
             "insert into settings (name, value) values ('long', $1) on conflict (name) do update set value = excluded.value",
             Column.Str
         );
-        using var reader = new SqliteSession($"Data Source={own.File};Pooling=false");
+        using var reader = new SqliteSession($"Data Source={database.File};Pooling=false");
         async Task WriteAsync(int megabytes)
         {
             for (var i = 0; i < megabytes / 2; i++)
-                await own.WriteAsync([put.With(new string((char)('a' + i % 2), 2_000_000))], default);
+                await database.WriteAsync([put.With(new string((char)('a' + i % 2), 2_000_000))], default);
         }
 
         reader.Execute("begin; select count(*) from settings");
@@ -218,12 +218,12 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
                 """create table "__EFMigrationsLock" ("Id" integer not null primary key, "Timestamp" text not null); insert into "__EFMigrationsLock" values (1, '2026-01-01')""";
             await command.ExecuteNonQueryAsync();
         }
-        await using var left = new SqliteStore(folder.File("left.db"));
+        await using var restarted = new SqliteStore(folder.File("left.db"));
 
-        await left.MigrateAsync(default).WaitAsync(TimeSpan.FromSeconds(30));
+        await restarted.MigrateAsync(default).WaitAsync(TimeSpan.FromSeconds(30));
 
         var applied = 0;
-        await left.ReadAsync(
+        await restarted.ReadAsync(
             default,
             new Query(new Statement("select version from register_version").With(), row => applied = row.Int(0))
         );

@@ -23,7 +23,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
 
     protected abstract Task<Dictionary<string, string?>> SettingsAsync();
 
-    /// <summary>Of a database in which nothing is, not even a table.</summary>
+    /// <summary>The settings of a database without tables.</summary>
     protected abstract Task<Dictionary<string, string?>> EmptyAsync();
 
     public T Get<T>()
@@ -185,7 +185,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
             ? done
             : throw new ShouldAssertException(
                 result is RunResult.Refused refused
-                    ? $"{refused.Refusal.Code}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(e => e.Value.Select(t => e.Key + " " + t.Vi)))}"
+                    ? $"{refused.Refusal.Code}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value.Select(text => error.Key + " " + text.Vi)))}"
                     : result.ToString()
             );
 

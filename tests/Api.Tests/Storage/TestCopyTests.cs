@@ -15,7 +15,7 @@ using static Procedures.Api.Tests.Storage.StoreUnderTest;
 
 namespace Procedures.Api.Tests.Storage;
 
-/// <summary>What leaves the office of cases that only a circle may know of: nothing in a copy for tests, and nothing readable in a backup.</summary>
+/// <summary>Restricted cases are left out of a test copy, and encrypted in a backup.</summary>
 public sealed class TestCopyTests : IAsyncLifetime
 {
     private const string Restricted = "restricted",
@@ -45,7 +45,7 @@ public sealed class TestCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Restored_after_its_last_day_a_sanction_has_lapsed_though_nobody_has_written_so()
+    public async Task A_sanction_restored_after_its_end_date_is_no_longer_in_force()
     {
         var member = new PersonId(4);
         var until = new DateOnly(2026, 3, 1);
@@ -96,7 +96,7 @@ public sealed class TestCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_copy_for_tests_has_every_case_but_the_restricted_ones_and_no_page_that_remembers_them()
+    public async Task A_test_copy_has_no_trace_of_restricted_cases()
     {
         var open = await store.AcceptedAsync();
         var secret = Done(await store.Runner.OpenAsync(Restricted, store.Opening())).Case;
@@ -112,16 +112,16 @@ public sealed class TestCopyTests : IAsyncLifetime
         var whole = folder.File("whole.db");
         await store.Get<Backups>().WriteAsync(copy, forTests: true);
         await ((SqliteStore)store.Store).SaveAsync(whole, default);
-        Holds(whole, secret.Number).ShouldBeTrue();
-        Holds(copy, secret.Number).ShouldBeFalse();
-        Holds(copy, open.Number).ShouldBeTrue();
-        (Holds(whole, Expelled), Holds(copy, Expelled)).ShouldBe((true, false));
+        FileContains(whole, secret.Number).ShouldBeTrue();
+        FileContains(copy, secret.Number).ShouldBeFalse();
+        FileContains(copy, open.Number).ShouldBeTrue();
+        (FileContains(whole, Expelled), FileContains(copy, Expelled)).ShouldBe((true, false));
         Directory
             .GetFiles(Path.GetDirectoryName(store.File)!)
             .Except(new[] { "", "-wal", "-shm", ".lock" }.Select(end => store.File + end))
             .ShouldBeEmpty("nothing is left beside the database");
 
-        await using var tried = new ServiceCollection()
+        await using var onCopy = new ServiceCollection()
             .AddStorage(
                 new ConfigurationBuilder()
                     .AddInMemoryCollection(
@@ -135,16 +135,16 @@ public sealed class TestCopyTests : IAsyncLifetime
                     .Build()
             )
             .BuildServiceProvider();
-        await tried.PrepareStorageAsync();
-        (await tried.GetRequiredService<Verification>().RunAsync()).ShouldSatisfyAllConditions(
+        await onCopy.PrepareStorageAsync();
+        (await onCopy.GetRequiredService<Verification>().RunAsync()).ShouldSatisfyAllConditions(
             report => report.Faults.ShouldBeEmpty(),
             report => report.Cases.ShouldBe(1)
         );
-        (await tried.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, secret.Id)).ShouldBeNull();
+        (await onCopy.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, secret.Id)).ShouldBeNull();
     }
 
     [Fact]
-    public async Task With_a_restricted_case_there_is_no_backup_that_everybody_can_read()
+    public async Task A_backup_with_a_restricted_case_needs_a_key()
     {
         await store.Get<Backups>().WriteAsync(folder.File("before.db"));
         Done(await store.Runner.OpenAsync(Restricted, store.Opening()));
@@ -156,6 +156,6 @@ public sealed class TestCopyTests : IAsyncLifetime
         Directory.GetFiles(folder.Path).ShouldBe([folder.File("before.db")]);
     }
 
-    private static bool Holds(string file, string words) =>
+    private static bool FileContains(string file, string words) =>
         File.ReadAllBytes(file).AsSpan().IndexOf(Encoding.UTF8.GetBytes(words)) >= 0;
 }

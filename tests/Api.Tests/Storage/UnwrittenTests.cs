@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Storage;
 public sealed class UnwrittenTests
 {
     [Fact]
-    public void Who_asks_about_cases_of_any_block_before_him_waits_and_who_asks_about_others_does_not()
+    public void Unwritten_openings_affect_only_facts_about_their_own_cases()
     {
         OpenCase[] openings =
         [
@@ -25,13 +25,13 @@ public sealed class UnwrittenTests
                 }),
         ];
 
-        var unread = UnwrittenChanges.Of([.. openings.Select(opening => UnwrittenChanges.Of("rating", [opening]))]);
+        var unwritten = UnwrittenChanges.Of([.. openings.Select(opening => UnwrittenChanges.Of("rating", [opening]))]);
 
         openings.ShouldAllBe(opening =>
-            unread.Changes(new OtherCaseFact(opening.Id))
-            && unread.Changes(Earlier("rating", opening.Subject.Person!.Value))
+            unwritten.Changes(new OtherCaseFact(opening.Id))
+            && unwritten.Changes(Earlier("rating", opening.Subject.Person!.Value))
         );
-        unread.Changes(new WaitingFact("rating", "review", new PersonId(3), CaseIds.New())).ShouldBeTrue();
+        unwritten.Changes(new WaitingFact("rating", "review", new PersonId(3), CaseIds.New())).ShouldBeTrue();
         FactKey[] others =
         [
             new OtherCaseFact(CaseIds.New()),
@@ -39,7 +39,7 @@ public sealed class UnwrittenTests
             Earlier("leave", new PersonId(1)),
             new MemberFact(new PersonId(1), new(2026, 1, 5)),
         ];
-        others.ShouldAllBe(key => !unread.Changes(key));
+        others.ShouldAllBe(key => !unwritten.Changes(key));
     }
 
     private static EarlierCasesFact Earlier(string procedure, PersonId person) =>

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>Something that people do. It always sends its request: where nothing fits, that is a mistake of theirs.</summary>
+/// <summary>A user action. It always sends its request. If no case fits, the request stands for a user's mistake.</summary>
 /// <param name="Weight">how often it happens, against the others</param>
 /// <param name="Fits">the cases in which it makes sense; null: it is about no case</param>
 internal sealed record Act(string Name, int Weight, Func<Turn, Task> RunAsync, Func<CaseState, bool>? Fits = null)
@@ -34,7 +34,7 @@ internal sealed record Act(string Name, int Weight, Func<Turn, Task> RunAsync, F
 }
 
 /// <summary>One line of a script: "work 8812 admission/4/Người Mẫu 17/#1".</summary>
-/// <param name="Seed">of the act's own dice, so that a script can lose other moves</param>
+/// <param name="Seed">seeds this move alone, so that other moves can be removed from a script</param>
 /// <param name="Case">the label of the case that it is about</param>
 internal sealed record Move(string Act, int Seed = 0, string? Case = null)
 {

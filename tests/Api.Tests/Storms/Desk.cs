@@ -44,8 +44,8 @@ internal sealed class Desk(Office office)
         var desk = new Desk(office);
         await desk.Cases.RefreshAsync();
         var off = office
-            .Reference.Definitions.PublishedOrSwitchedOff.Where(drawn => drawn.Start.ByOrder)
-            .Select(drawn => drawn.Id);
+            .Reference.Definitions.PublishedOrSwitchedOff.Where(definition => definition.Start.ByOrder)
+            .Select(definition => definition.Id);
         var order = new
         {
             procedures = off,
@@ -132,7 +132,7 @@ internal sealed class Desk(Office office)
             select $"{change.After.Id} {JsonSerializer.Serialize(entry.Events, CaseJson.Options)}",
         ];
 
-    /// <summary>Whoever reads that the database was away sends his request again.</summary>
+    /// <summary>Sends the request, and repeats it if the response reports a database outage.</summary>
     private async Task<Reply> DeliverAsync(Request request)
     {
         if (Delivery != Delivery.LostCommit)

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>All chance of a storm comes from here.</summary>
+/// <summary>The storm's only source of randomness.</summary>
 internal sealed class Dice(int seed)
 {
     private readonly Random random = new(seed);

@@ -28,7 +28,7 @@ internal sealed class Staff(Office office)
 
     public PersonId HolderOf(WorkItem? item) => Or(item is null ? [] : HoldersOf(item));
 
-    /// <summary>Who has work in the case, or else who did its last step.</summary>
+    /// <summary>An assignee of the case, or else the person who did its last step.</summary>
     public PersonId HandlerOf(CaseState @case) =>
         Or(
             @case

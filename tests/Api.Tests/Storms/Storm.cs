@@ -22,7 +22,7 @@ internal sealed partial class Storm(Desk desk)
     /// <summary>The case of the last act. Most acts stay with it, so that features meet in one case.</summary>
     private CaseId? focus;
 
-    /// <summary>Cases in which work has just come to nothing, each with the day from which people try again.</summary>
+    /// <summary>Cases whose task has just failed, each with the date of the next attempt.</summary>
     private readonly Dictionary<CaseId, DateOnly> stuck = [];
 
     public List<Move> Script { get; } = [];
@@ -38,9 +38,9 @@ internal sealed partial class Storm(Desk desk)
     {
         var dice = new Dice(seed);
         Act[] byWeight = [.. Act.All.SelectMany(act => Enumerable.Repeat(act, WeightOf(act)))];
-        var drawn = Enumerable.Range(0, Math.Max(0, acts - Act.All.Length)).Select(_ => dice.OneOf(byWeight));
+        var randomActs = Enumerable.Range(0, Math.Max(0, acts - Act.All.Length)).Select(_ => dice.OneOf(byWeight));
         var actsADay = Math.Max(FewestActsADay, acts / WorkingDaysOfYear);
-        foreach (var (index, act) in dice.Shuffle(drawn.Concat(Act.All)).Index())
+        foreach (var (index, act) in dice.Shuffle(randomActs.Concat(Act.All)).Index())
         {
             var about = CaseFor(act, dice);
             await PlayAsync(
@@ -69,15 +69,15 @@ internal sealed partial class Storm(Desk desk)
         {
             var entries = (await desk.Cases.ReadAsync(@case.Id)).Entries.Where(entry => entry.At >= beginning);
             var written = entries.Select(entry => JsonSerializer.Serialize(entry, CaseJson.Options));
-            lines.AddRange(written.Select(json => $"{desk.Cases.LabelOf(@case.Id)} {WithoutChance(json)}"));
+            lines.AddRange(written.Select(json => $"{desk.Cases.LabelOf(@case.Id)} {Normalise(json)}"));
         }
         return lines;
     }
 
     /// <summary>The versions on which a case has run are sorted by their random ids, so they are sorted again without them.</summary>
-    private string WithoutChance(string json) =>
+    private string Normalise(string json) =>
         Versions()
-            .Replace(Changing().Replace(json, Steady), list =>
+            .Replace(VolatileValue().Replace(json, StableValue), list =>
                 string.Join(',', list.Value.Split(',').Order(StringComparer.Ordinal))
             );
 
@@ -86,9 +86,9 @@ internal sealed partial class Storm(Desk desk)
 
     /// <summary>The id of a case or of a version or file, or an instant.</summary>
     [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{15,64}\b|\b1\d{12}\b")]
-    private static partial Regex Changing();
+    private static partial Regex VolatileValue();
 
-    private string Steady(Match found) =>
+    private string StableValue(Match found) =>
         long.TryParse(found.Value, out var instant) ? $"{Math.Max(instant, beginning.Milliseconds)}"
         : Guid.TryParse(found.Value, out var id) ? desk.Cases.LabelOf(new(id))
         : "?";
@@ -192,7 +192,7 @@ internal sealed partial class Storm(Desk desk)
         await desk.Papers.CompareAsync(new Dice(0), count: int.MaxValue);
         var report = await desk.Office.Get<Verification>().RunAsync();
         desk.Office.Findings.AddUnless(report.IsWhole, "verify disagrees", () =>
-            Changing().Replace(string.Join('\n', report.Faults), Steady)
+            VolatileValue().Replace(string.Join('\n', report.Faults), StableValue)
         );
     }
 }

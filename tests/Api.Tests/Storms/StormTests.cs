@@ -11,10 +11,10 @@ public sealed class StormTests(PostgresServer postgres)
 {
     private const int ShortStorm = 800;
 
-    private static readonly string Kept = Path.Combine(Repository.Root, "tests", "Api.Tests", "Storms", "Kept");
+    private static readonly string KeptFolder = Path.Combine(Repository.Root, "tests", "Api.Tests", "Storms", "Kept");
 
     public static TheoryData<string> KeptScripts =>
-        [.. new DirectoryInfo(Kept).GetFiles("*.moves").Select(file => file.Name)];
+        [.. new DirectoryInfo(KeptFolder).GetFiles("*.moves").Select(file => file.Name)];
 
     [Fact]
     public async Task A_short_storm_sends_every_writing_route_and_finds_nothing()
@@ -22,7 +22,7 @@ public sealed class StormTests(PostgresServer postgres)
         await using var office = await OpenAsync(seed: 1, onPostgres: false);
         var desk = await Desk.OfAsync(office);
 
-        var failure = await BlowAsync(desk, seed: 1, ShortStorm);
+        var failure = await RunStormAsync(desk, seed: 1, ShortStorm);
 
         failure.ShouldBeNull();
         desk.Mails.Sought.ShouldBeGreaterThan(100);
@@ -54,8 +54,8 @@ public sealed class StormTests(PostgresServer postgres)
 
         var events = await storm.EventsAsync();
         events.Count.ShouldBeGreaterThan(100);
-        foreach (var (again, once) in (await replay.EventsAsync()).Zip(events))
-            again.ShouldBe(once);
+        foreach (var (replayed, original) in (await replay.EventsAsync()).Zip(events))
+            replayed.ShouldBe(original);
         (await replay.EventsAsync()).Count.ShouldBe(events.Count);
     }
 
@@ -75,7 +75,7 @@ public sealed class StormTests(PostgresServer postgres)
     public async Task A_kept_script_finds_nothing(string name)
     {
         await using var office = await Office.OpenAsync();
-        var script = await File.ReadAllLinesAsync(Path.Combine(Kept, name));
+        var script = await File.ReadAllLinesAsync(Path.Combine(KeptFolder, name));
 
         await new Storm(await Desk.OfAsync(office)).ReplayAsync(script.Select(Move.Parse));
 
@@ -95,7 +95,7 @@ public sealed class StormTests(PostgresServer postgres)
         await Parallel.ForEachAsync(Enumerable.Range(first, count), async (seed, _) =>
         {
             await using var office = await OpenAsync(seed, onPostgres: seed < first + onPostgres);
-            if (await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250)) is { } failure)
+            if (await RunStormAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250)) is { } failure)
                 failures.Add(failure);
         });
 
@@ -108,7 +108,7 @@ public sealed class StormTests(PostgresServer postgres)
     {
         await using var office = await Office.OpenRealAsync();
 
-        var failure = await BlowAsync(await Desk.OfAsync(office), Setting("FIRST", 201), Setting("ACTS", 1_500));
+        var failure = await RunStormAsync(await Desk.OfAsync(office), Setting("FIRST", 201), Setting("ACTS", 1_500));
 
         failure.ShouldBeNull();
     }
@@ -123,7 +123,7 @@ public sealed class StormTests(PostgresServer postgres)
         );
 
     /// <returns>what it has found, in words; null when nothing was wrong</returns>
-    private async Task<string?> BlowAsync(Desk desk, int seed, int acts)
+    private async Task<string?> RunStormAsync(Desk desk, int seed, int acts)
     {
         var report = new StormReport(seed, desk);
         var often = Environment.GetEnvironmentVariable("OFTEN")?.Split(' ') ?? [];

@@ -63,7 +63,7 @@ internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
     public Task<Reply> SendAsync(PersonId by, HttpMethod method, string path, object? body = null) =>
         desk.WriteAsync(new(by, method, path, body), about);
 
-    /// <summary>An administrator's act. Where it needs a second person, he approves it.</summary>
+    /// <summary>Posts as the administrator. A second person approves the request if needed.</summary>
     public async Task<Reply> AdministerAsync(string path, object? body = null)
     {
         var reply = await PostAsync(Staff.Administrator, path, body);

@@ -11,7 +11,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Systems;
 
-/// <summary>A demo that is connected to a receiver on this machine. Messages leave only when a test says so.</summary>
+/// <summary>A demo that is connected to a receiver on this machine. Messages are sent only when a test says so.</summary>
 public class ConnectedHost : AHost, IAsyncLifetime
 {
     public const string SystemsPage = "/administration/systems";

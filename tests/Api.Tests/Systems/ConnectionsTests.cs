@@ -12,7 +12,7 @@ public sealed class ConnectionsTests
     {
         using var folder = new TemporaryFolder();
 
-        var (code, said) = await InProcess.RunAsync(
+        var (code, output) = await InProcess.RunAsync(
             "--data",
             folder.Path,
             "--urls",
@@ -21,6 +21,6 @@ public sealed class ConnectionsTests
         );
 
         code.ShouldBe(1);
-        said.ShouldContain(sentence);
+        output.ShouldContain(sentence);
     }
 }

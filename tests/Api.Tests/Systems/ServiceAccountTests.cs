@@ -32,16 +32,16 @@ public abstract class ServiceAccountTests(ConnectedHost host)
     [Fact]
     public async Task An_answer_that_comes_twice_counts_once()
     {
-        var (_, asked) = await host.FileAsync();
+        var (_, question) = await host.FileAsync();
         var service = await host.ServiceAsync("answer", name: "Kho tỉnh");
-        HttpContent[] twins = [await host.SignedAsync(AnswerTo(asked)), await host.SignedAsync(AnswerTo(asked))];
+        HttpContent[] twins = [await host.SignedAsync(AnswerTo(question)), await host.SignedAsync(AnswerTo(question))];
 
         var replies = await Task.WhenAll(twins.Select(twin => service.PostAsync(Answers, twin).JsonAsync()));
 
         replies.Select(reply => reply.GetProperty("repeated").GetBoolean()).Order().ShouldBe([false, true]);
-        await AnswerAsync(service, AnswerTo(asked, "Kệ 8")).ProblemAsync(409, "answer-not-awaited");
-        (await OutcomeAsync(asked)).ShouldBe("filed");
-        var page = await Visitor.AtAsync(host, host.Secretary, $"/cases/{asked.Case}?tab=content");
+        await AnswerAsync(service, AnswerTo(question, "Kệ 8")).ProblemAsync(409, "answer-not-awaited");
+        (await OutcomeAsync(question)).ShouldBe("filed");
+        var page = await Visitor.AtAsync(host, host.Secretary, $"/cases/{question.Case}?tab=content");
         page.Text.ShouldContain("Kệ 7");
         await page.FollowAsync("Lịch sử");
         page.Text.ShouldContain("Kho tỉnh (hệ thống khác)");
@@ -50,23 +50,24 @@ public abstract class ServiceAccountTests(ConnectedHost host)
     [Fact]
     public async Task A_late_answer_changes_nothing()
     {
-        var (_, asked) = await host.FileAsync();
+        var (_, question) = await host.FileAsync();
         await host.PassDaysAsync(21);
 
-        await AnswerAsync(await host.ServiceAsync("answer"), AnswerTo(asked)).ProblemAsync(409, "answer-not-awaited");
+        await AnswerAsync(await host.ServiceAsync("answer"), AnswerTo(question))
+            .ProblemAsync(409, "answer-not-awaited");
 
-        (await OutcomeAsync(asked)).ShouldBe("silent");
+        (await OutcomeAsync(question)).ShouldBe("silent");
     }
 
     [Fact]
     public async Task An_answer_with_a_wrong_or_old_signature_is_refused()
     {
-        var (_, asked) = await host.FileAsync();
+        var (_, question) = await host.FileAsync();
         var service = await host.ServiceAsync("answer");
-        var body = AnswerTo(asked);
-        List<HttpContent> wrong =
+        var body = AnswerTo(question);
+        List<HttpContent> badlySigned =
         [
-            await host.SignedAsync(body, signedBody: AnswerTo(asked, "Kệ 8")),
+            await host.SignedAsync(body, signedBody: AnswerTo(question, "Kệ 8")),
             await host.SignedAsync(body, minutesAgo: 10),
             new StringContent(body, Encoding.UTF8, "application/json"),
         ];
@@ -76,49 +77,50 @@ public abstract class ServiceAccountTests(ConnectedHost host)
             var content = await host.SignedAsync(body);
             content.Headers.Remove(header);
             content.Headers.Add(header, garbage);
-            wrong.Add(content);
+            badlySigned.Add(content);
         }
 
-        foreach (var content in wrong)
+        foreach (var content in badlySigned)
             await service.PostAsync(Answers, content).ProblemAsync(401, "wrong-signature");
 
-        (await OutcomeAsync(asked)).ShouldBeNull();
+        (await OutcomeAsync(question)).ShouldBeNull();
     }
 
     [Fact]
     public async Task A_faulty_answer_is_refused_and_may_be_put_right()
     {
-        var (sent, asked) = await host.FileAsync();
+        var (sent, question) = await host.FileAsync();
         var service = await host.ServiceAsync("answer");
 
-        foreach (var body in new[] { "", "{", "null", "[]", "{}", $$"""{ "message": "{{asked}}", "fields": 1 }""" })
+        foreach (var body in new[] { "", "{", "null", "[]", "{}", $$"""{ "message": "{{question}}", "fields": 1 }""" })
             await AnswerAsync(service, body).ProblemAsync(400, "bad-request");
-        await AnswerAsync(service, AnswerTo(asked, @"\ud800")).ProblemAsync(400, "bad-request");
-        await AnswerAsync(service, AnswerTo(asked, "")).ProblemAsync(422, "invalid");
-        await AnswerAsync(service, AnswerTo(asked, new string('a', 1_900_000))).ProblemAsync(422, "invalid");
+        await AnswerAsync(service, AnswerTo(question, @"\ud800")).ProblemAsync(400, "bad-request");
+        await AnswerAsync(service, AnswerTo(question, "")).ProblemAsync(422, "invalid");
+        await AnswerAsync(service, AnswerTo(question, new string('a', 1_900_000))).ProblemAsync(422, "invalid");
         await AnswerAsync(service, AnswerTo(sent)).ProblemAsync(409, "answer-not-awaited");
-        await AnswerAsync(service, AnswerTo(asked with { Number = 999 })).ProblemAsync(404, "not-found");
+        await AnswerAsync(service, AnswerTo(question with { Number = 999 })).ProblemAsync(404, "not-found");
 
-        await AnswerAsync(service, AnswerTo(asked)).JsonAsync();
+        await AnswerAsync(service, AnswerTo(question)).JsonAsync();
     }
 
     [Fact]
     public async Task A_token_works_only_within_its_unit_and_its_rights()
     {
-        var (_, asked) = await host.FileAsync();
+        var (_, question) = await host.FileAsync();
         var tree = host.Get<ReferenceDataCache>().Current.Directory;
         var elsewhere = tree.WithinAt(tree.Root, host.Today)
             .First(unit => !tree.IsWithin(new(host.Cell), unit, host.Today))
             .Value;
         var reader = await host.ServiceAsync("read-cases", tree.Root.Value);
 
-        (await ReadAsync(reader, asked).JsonAsync()).Text("state").ShouldBe("running");
-        await AnswerAsync(reader, AnswerTo(asked)).ProblemAsync(403, "not-allowed");
-        await ReadAsync(await host.ServiceAsync("answer"), asked).ProblemAsync(403, "not-allowed");
-        await ReadAsync(await host.ServiceAsync("read-cases", elsewhere), asked).ProblemAsync(404, "not-found");
-        await AnswerAsync(await host.ServiceAsync("answer", elsewhere), AnswerTo(asked)).ProblemAsync(404, "not-found");
+        (await ReadAsync(reader, question).JsonAsync()).Text("state").ShouldBe("running");
+        await AnswerAsync(reader, AnswerTo(question)).ProblemAsync(403, "not-allowed");
+        await ReadAsync(await host.ServiceAsync("answer"), question).ProblemAsync(403, "not-allowed");
+        await ReadAsync(await host.ServiceAsync("read-cases", elsewhere), question).ProblemAsync(404, "not-found");
+        await AnswerAsync(await host.ServiceAsync("answer", elsewhere), AnswerTo(question))
+            .ProblemAsync(404, "not-found");
         await reader.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
-        await ReadAsync(await host.AsAsync(host.UserWith("administrator")), asked).ProblemAsync(401, "signed-out");
+        await ReadAsync(await host.AsAsync(host.UserWith("administrator")), question).ProblemAsync(401, "signed-out");
     }
 
     [Fact]
@@ -143,17 +145,17 @@ public abstract class ServiceAccountTests(ConnectedHost host)
     }
 
     [Fact]
-    public async Task A_revoked_token_ends_at_once_and_the_audit_log_tells_of_it()
+    public async Task A_revoked_token_ends_at_once_and_the_audit_log_records_it()
     {
-        var (_, asked) = await host.FileAsync();
+        var (_, question) = await host.FileAsync();
         var service = await host.ServiceAsync("read-cases", name: "Kho cũ");
-        await ReadAsync(service, asked).JsonAsync();
+        await ReadAsync(service, question).JsonAsync();
         var account = (await host.Get<ServiceAccountStore>().AllAsync()).Single(found => found.Name == "Kho cũ");
         var page = await host.AdministratorAtAsync(SystemsPage);
 
         await page.PostAsync("accounts", ("revoke", account.Id));
 
-        await ReadAsync(service, asked).ProblemAsync(401, "signed-out");
+        await ReadAsync(service, question).ProblemAsync(401, "signed-out");
         await page.OpenAsync("/administration/protocol");
         page.Text.ShouldContain("Cấp tài khoản dịch vụ “Kho cũ”");
         page.Text.ShouldContain("Thu hồi tài khoản dịch vụ “Kho cũ”");
@@ -162,13 +164,13 @@ public abstract class ServiceAccountTests(ConnectedHost host)
     [Fact]
     public async Task A_token_expires_after_its_last_day()
     {
-        var (_, asked) = await host.FileAsync();
+        var (_, question) = await host.FileAsync();
         var service = await host.ServiceAsync("read-cases", days: 0);
-        await ReadAsync(service, asked).JsonAsync();
+        await ReadAsync(service, question).JsonAsync();
 
         await host.PassDaysAsync(1);
 
-        await ReadAsync(service, asked).ProblemAsync(401, "signed-out");
+        await ReadAsync(service, question).ProblemAsync(401, "signed-out");
     }
 
     [Theory]
@@ -198,9 +200,9 @@ public abstract class ServiceAccountTests(ConnectedHost host)
     [Fact]
     public async Task A_backup_verifies_and_keeps_messages_and_accounts_but_no_token()
     {
-        var (sent, asked) = await host.FileAsync();
+        var (sent, question) = await host.FileAsync();
         var service = await host.ServiceAsync("answer");
-        await AnswerAsync(service, AnswerTo(asked)).JsonAsync();
+        await AnswerAsync(service, AnswerTo(question)).JsonAsync();
         var token = service.DefaultRequestHeaders.Authorization!.Parameter!;
         using var folder = new TemporaryFolder();
         var backup = folder.File("backup.db");

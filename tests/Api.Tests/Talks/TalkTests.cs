@@ -29,7 +29,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     private Preparation Prepare => new(host.Factory.Services);
 
     [Fact]
-    public async Task A_secretary_asks_the_officer_above_and_the_answer_leads_back_to_his_step()
+    public async Task A_secretary_asks_the_officer_above_and_the_answer_leads_back_to_the_step()
     {
         var opened = await host.OpenAdmissionAsync();
         var id = opened.Text("id");
@@ -68,7 +68,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task Both_get_a_mail_at_once_that_holds_none_of_the_words()
+    public async Task Both_people_get_an_email_at_once_without_the_question_or_the_answer()
     {
         var id = await OpenAsync();
 
@@ -123,8 +123,8 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
         offered.ShouldContain(NameOf(Leader));
         offered.ShouldNotContain(NameOf(Secretary));
         offered.ShouldNotContain(NameOf(OtherSecretary));
-        foreach (var nobody in (string[])[Secretary, OtherSecretary, "khong.co"])
-            await TryAskAsync(Secretary, id, nobody).ProblemAsync(422, "cannot-be-asked");
+        foreach (var ineligible in (string[])[Secretary, OtherSecretary, "khong.co"])
+            await TryAskAsync(Secretary, id, ineligible).ProblemAsync(422, "cannot-be-asked");
         await TryAskAsync(OtherSecretary, id, Officer).ProblemAsync(404, "not-found");
         (await Visitor.AtAsync(host, OtherSecretary, $"/cases/{id}/talk")).Status.ShouldBe(HttpStatusCode.NotFound);
     }
@@ -171,7 +171,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task The_asker_learns_that_his_colleague_has_left_and_nobody_answers_a_leaver()
+    public async Task The_asker_learns_that_the_colleague_has_left_and_nobody_answers_a_leaver()
     {
         var id = await OpenAsync();
         var leaver = host.UserWith(Roles.Clerk, DemoProvince.MainCommittee.Value);
@@ -266,13 +266,13 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     public async Task In_a_restricted_case_a_question_stays_in_the_circle_and_ends_with_the_access()
     {
         // the cell's secretary examines and sees only that step; the inspector knows the case for an hour after sending it
-        var drawing = RestrictedProcedure
+        var workflow = RestrictedProcedure
             .Json.Replace("\"never\": [],", "\"never\": [], \"sees\": { \"examine\": [] },")
             .Replace(
                 """Thẩm tra" }, "who": [ { "role": "inspection-officer", "of": "grassroots" }""",
                 """Thẩm tra" }, "who": [ { "role": "cell-secretary", "of": "cell" }"""
             );
-        await host.Get<DefinitionStore>().ImportAsync(drawing, publish: true);
+        await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
         var inspector = new PersonId(await PersonAsync(WaysIn.Insider));
         var member = (await host.PlainMembersAsync(host.Cell))[0];
         var @case = (

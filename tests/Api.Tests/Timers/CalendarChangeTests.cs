@@ -15,15 +15,15 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Timers;
 
 /// <summary>
-/// A change of the calendar: seen before it is made, carried into every case that it moves and into no other, taken back. A decision received on 5-1-2026
-/// is due on 13-2-2026 because Saturday 10-1 is worked; without that row the thirtieth working day lies after Tết (scenario 3).
+/// Previewing, applying and undoing a calendar change. A decision received on 5-1-2026 is due on 13-2-2026, because
+/// Saturday 10-1 is a working day. Otherwise the thirtieth working day is after Tết.
 /// </summary>
 public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private protected const string FirstMorning = "2026-01-05T08:00";
 
     private protected static readonly DateOnly ReceivedOn = new(2026, 1, 5),
-        MadeUp = new(2026, 1, 10),
+        MakeUpSaturday = new(2026, 1, 10),
         Due = new(2026, 2, 13),
         Moved = new(2026, 2, 23);
 
@@ -43,7 +43,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
     }
 
     private protected static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
-        (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
+        (await host.StateAsync(@case.Id)).Deadlines.Values.Single(deadline => deadline.Of == "ceremony").Due;
 
     private protected static async Task<int> RecountedAsync(TimersHost host, CaseState @case) =>
         (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!
@@ -67,15 +67,20 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
         );
 
     [Fact]
-    public async Task A_change_is_seen_before_it_is_made_carried_out_once_and_taken_back()
+    public async Task A_change_is_previewed_applied_once_and_undone()
     {
         await using var host = await StartAsync();
-        var acts = host.Get<CalendarCommands>();
+        var commands = host.Get<CalendarCommands>();
         var recounts = host.Get<Recounts>();
         var @case = await host.ReceivedAsync(ReceivedOn);
-        var later = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
+        var restricted = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
 
-        var (preview, _) = await acts.PreviewRemovalAsync(Administrator(host), null, MadeUp, Language.Vietnamese);
+        var (preview, _) = await commands.PreviewRemovalAsync(
+            Administrator(host),
+            null,
+            MakeUpSaturday,
+            Language.Vietnamese
+        );
         (preview!.Count, preview.Cases, preview.Overdue).ShouldBe(
             (1, 1, 0),
             "the need-to-know one moves too, but is shown to nobody"
@@ -84,71 +89,71 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
         (move.Case, move.Deadline, move.From, move.To).ShouldBe((@case.Id.ToString(), "Lễ kết nạp", Due, Moved));
         (await DueAsync(host, @case)).ShouldBe(Due, "a preview writes nothing");
 
-        var (change, _) = await acts.RemoveAsync(
+        var (change, _) = await commands.RemoveAsync(
             Administrator(host),
             null,
-            MadeUp,
+            MakeUpSaturday,
             "Phương án nghỉ không được duyệt",
             Language.Vietnamese
         );
         await recounts.RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Moved);
-        (await DueAsync(host, later)).ShouldBe(Moved);
+        (await DueAsync(host, restricted)).ShouldBe(Moved);
         (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!
             .Entries.SelectMany(entry => entry.Events)
             .OfType<DeadlineChanged>()
             .Last()
             .Reason.ShouldBe("Lịch làm việc: bỏ dòng ngày 10/01/2026");
-        var done = (await acts.ChangeAsync(change!.Id, Language.Vietnamese))!;
+        var done = (await commands.ChangeAsync(change!.Id, Language.Vietnamese))!;
         (done.Done, done.Total, done.Recounted).ShouldBe((true, 1, 1));
         (await recounts.RunAsync()).ShouldBe(0);
         (await RecountedAsync(host, @case)).ShouldBe(1);
-        (await acts.YearAsync(Administrator(host), 2026, null, Language.Vietnamese))!
-            .Rows.Single(row => row.Day == MadeUp)
+        (await commands.YearAsync(Administrator(host), 2026, null, Language.Vietnamese))!
+            .Rows.Single(row => row.Day == MakeUpSaturday)
             .Kind.ShouldBe("removed");
 
-        await acts.RemoveAsync(Administrator(host), null, MadeUp, "Khôi phục", Language.Vietnamese);
+        await commands.RemoveAsync(Administrator(host), null, MakeUpSaturday, "Khôi phục", Language.Vietnamese);
         await recounts.RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Due);
         (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 
     [Fact]
-    public async Task A_day_of_an_organisation_moves_its_cases_and_those_below_and_no_others()
+    public async Task A_day_off_of_an_organisation_moves_its_cases_and_those_below_and_no_others()
     {
         var host = await scenes.OnceAsync(() => StartAsync());
-        var acts = host.Get<CalendarCommands>();
+        var commands = host.Get<CalendarCommands>();
         var @case = await host.ReceivedAsync(ReceivedOn);
 
         (
-            await acts.PreviewAsync(
+            await commands.PreviewAsync(
                 Administrator(host),
                 Off(DemoProvince.GrassrootsCell.Value, "2026-02-09"),
                 Language.Vietnamese
             )
         ).Preview!.Count.ShouldBe(0);
         (
-            await acts.PreviewAsync(
+            await commands.PreviewAsync(
                 Administrator(host),
                 Off(DemoProvince.MainCommittee.Value, "2026-03-09"),
                 Language.Vietnamese
             )
         ).Preview!.Count.ShouldBe(0, "after the due day");
         (
-            await acts.PreviewAsync(
+            await commands.PreviewAsync(
                 Administrator(host),
                 Off(DemoProvince.MainCommittee.Value, "2026-02-07"),
                 Language.Vietnamese
             )
         ).Preview!.Count.ShouldBe(0, "a Saturday is off already");
-        await acts.EnterAsync(
+        await commands.EnterAsync(
             Administrator(host),
             Off(DemoProvince.MainCommittee.Value, "2026-02-09"),
             Language.Vietnamese
         );
         await host.Get<Recounts>().RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Moved);
-        // what opens from now on counts so from the start
+        // new cases use the changed calendar from the start
         (await DueAsync(host, await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 016"))).ShouldBe(Moved);
         (await RecountedAsync(host, @case)).ShouldBe(1);
     }
@@ -205,11 +210,11 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
     }
 
     [Fact]
-    public async Task A_row_needs_a_reason_and_a_document_unless_it_is_assumed_and_a_right()
+    public async Task A_calendar_entry_needs_permission_a_reason_and_a_document_unless_it_is_assumed()
     {
         var host = await scenes.OnceAsync(() => StartAsync());
-        var acts = host.Get<CalendarCommands>();
-        var (_, refused) = await acts.PreviewAsync(
+        var commands = host.Get<CalendarCommands>();
+        var (_, refused) = await commands.PreviewAsync(
             Administrator(host),
             new CalendarRequest(null, "31/02", null, " ", null, null, null, null, "2027-01-01", "reported", null),
             Language.Vietnamese
@@ -219,7 +224,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
             ignoreOrder: true
         );
         (
-            await acts.PreviewAsync(
+            await commands.PreviewAsync(
                 Administrator(host),
                 Off(null, "2026-02-09") with
                 {
@@ -240,15 +245,15 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
             host.Get<ReferenceDataCache>().Current.Directory,
             host.Clock.Today
         );
-        (await acts.EnterAsync(officer, Off(null, "2026-02-09"), Language.Vietnamese)).Refusal!.Code.ShouldBe(
+        (await commands.EnterAsync(officer, Off(null, "2026-02-09"), Language.Vietnamese)).Refusal!.Code.ShouldBe(
             "not-allowed"
         );
         (
-            await acts.RemoveAsync(Administrator(host), null, new DateOnly(2026, 3, 3), "x", Language.Vietnamese)
+            await commands.RemoveAsync(Administrator(host), null, new DateOnly(2026, 3, 3), "x", Language.Vietnamese)
         ).Refusal!.Code.ShouldBe("not-found");
-        (await acts.RemoveAsync(Administrator(host), null, MadeUp, " ", Language.Vietnamese)).Refusal!.Code.ShouldBe(
-            "reason-missing"
-        );
+        (
+            await commands.RemoveAsync(Administrator(host), null, MakeUpSaturday, " ", Language.Vietnamese)
+        ).Refusal!.Code.ShouldBe("reason-missing");
     }
 }
 
@@ -265,7 +270,13 @@ public sealed class SqliteCalendarChangeTests(SharedScenes scenes) : CalendarCha
         var calendar = host.Get<CalendarCommands>();
         var @case = await host.ReceivedAsync(ReceivedOn);
         steps.IsOn = true;
-        var (change, _) = await calendar.RemoveAsync(Administrator(host), null, MadeUp, "Thử", Language.Vietnamese);
+        var (change, _) = await calendar.RemoveAsync(
+            Administrator(host),
+            null,
+            MakeUpSaturday,
+            "Thử",
+            Language.Vietnamese
+        );
 
         var fault = await Record.ExceptionAsync(() => host.Get<Recounts>().RunAsync());
         (await calendar.ChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeFalse();
@@ -345,7 +356,7 @@ public sealed class PostgresCalendarChangeTests(SharedScenes scenes, PostgresSer
             {
                 change = (
                     await host.Get<CalendarCommands>()
-                        .RemoveAsync(Administrator(host), null, MadeUp, "Thử", Language.Vietnamese)
+                        .RemoveAsync(Administrator(host), null, MakeUpSaturday, "Thử", Language.Vietnamese)
                 ).Change;
             }
             catch (Exception) when (watch.Died)

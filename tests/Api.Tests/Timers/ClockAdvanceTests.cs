@@ -15,7 +15,7 @@ public class ClockAdvanceTests
     private static readonly DateOnly LastDayBeforeTet = new(2026, 2, 13);
 
     [Fact]
-    public async Task Scenario_4_a_ceremony_over_Tet_reminds_on_its_five_days_and_tells_those_above_when_it_is_late()
+    public async Task A_deadline_across_Tet_sends_five_reminders_and_notifies_the_superior_when_overdue()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00", server.Settings());
@@ -33,12 +33,12 @@ public class ClockAdvanceTests
             )
             .ToArray();
         var secretary = TimersHost.Secretary.Name;
-        var above = TimersHost.Officer.Name;
+        var superior = TimersHost.Officer.Name;
         mails
             .Select(mail => (Day(mail), mail.To.Single().Name, mail.Subject))
             .ShouldBe(
                 [
-                    ("23/02 07:45", above, "Thông báo: Người xin vào Đảng 014 (TL 2026/0001). 1 thông báo"),
+                    ("23/02 07:45", superior, "Thông báo: Người xin vào Đảng 014 (TL 2026/0001). 1 thông báo"),
                     ("20/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 10 ngày làm việc"),
                     ("27/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 5 ngày làm việc"),
                     ("01/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 2 ngày làm việc"),
@@ -46,7 +46,7 @@ public class ClockAdvanceTests
                     ("06/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Quá hạn 1 ngày làm việc"),
                     (
                         "06/04 07:45",
-                        above,
+                        superior,
                         "Tuần 06/04: Quá hạn 1 ngày làm việc: Lễ kết nạp – Người xin vào Đảng 014 (TL 2026/0001)"
                     ),
                 ],
@@ -77,13 +77,13 @@ public class ClockAdvanceTests
             await host.MoveToAsync(day);
 
         (await host.EnvelopesAsync())
-            .Where(one => one.Kind is MailKinds.Reminder or MailKinds.Notice)
-            .Select(one => one.QueuedAt.InVietnam.ToString("dd/MM"))
+            .Where(envelope => envelope.Kind is MailKinds.Reminder or MailKinds.Notice)
+            .Select(envelope => envelope.QueuedAt.InVietnam.ToString("dd/MM"))
             .ShouldBe(["13/02", "20/03", "27/03", "01/04", "03/04", "06/04", "06/04"]);
     }
 
     [Fact]
-    public async Task A_step_that_is_done_or_suspended_is_reminded_of_no_more()
+    public async Task A_step_that_is_done_or_suspended_gets_no_more_reminders()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         var @case = await host.ReceivedAsync(LastDayBeforeTet);
@@ -112,11 +112,11 @@ public class ClockAdvanceTests
         await host.ReceivedAsync(LastDayBeforeTet);
         (await host.MoveToAsync("2026-03-20T08:00")).Mails.ShouldBe(2);
 
-        var envelopes = (await host.EnvelopesAsync()).Where(one => one.Kind != MailKinds.Morning).ToArray();
-        envelopes.ShouldAllBe(one => one.State == "gathered");
+        var envelopes = (await host.EnvelopesAsync()).Where(envelope => envelope.Kind != MailKinds.Morning).ToArray();
+        envelopes.ShouldAllBe(envelope => envelope.State == "gathered");
         (await host.EnvelopesAsync())
-            .Where(one => one.Kind == MailKinds.Morning)
-            .ShouldAllBe(one => one.State == "not-configured" && one.Attempts == 0);
+            .Where(envelope => envelope.Kind == MailKinds.Morning)
+            .ShouldAllBe(envelope => envelope.State == "not-configured" && envelope.Attempts == 0);
         var administrator = new ReadScope(new PersonId(1), ["/"], Administrator: true);
         var preview = host.Get<OutboxPreview>();
         var mail = (await preview.FindAsync(administrator, envelopes[1].Id, Language.Vietnamese))!;
@@ -152,7 +152,7 @@ public class ClockAdvanceTests
         );
 
         runs.Sum(run => run.Reminders).ShouldBe(40);
-        (await host.EnvelopesAsync()).Count(one => one.Kind == MailKinds.Reminder).ShouldBe(40);
+        (await host.EnvelopesAsync()).Count(envelope => envelope.Kind == MailKinds.Reminder).ShouldBe(40);
     }
 
     private static string Day(ReceivedMail mail) => mail.Date.ToOffset(TimeSpan.FromHours(7)).ToString("dd/MM HH:mm");

@@ -21,7 +21,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Timers;
 
 /// <summary>
-/// One mail a person and a working morning. A ceremony whose decision was received on 5-1-2026 is due on Friday 13-2, the last day before Tết; the next
+/// One email per person per working day. A ceremony whose decision was received on 5-1-2026 is due on Friday 13-2, the last day before Tết; the next
 /// working day is Monday 23-2.
 /// </summary>
 public abstract class MorningMailTests
@@ -39,7 +39,7 @@ public abstract class MorningMailTests
     private protected static async Task<OutboxEnvelope[]> MorningsAsync(TimersHost host) =>
         [.. (await host.EnvelopesAsync()).Where(mail => mail.Kind is MailKinds.Morning or MailKinds.Brief)];
 
-    private static string[] Of(IEnumerable<OutboxEnvelope> mails, Actor reader) =>
+    private static string[] TimesSentTo(IEnumerable<OutboxEnvelope> mails, Actor reader) =>
         [
             .. mails
                 .Where(mail => mail.Name == reader.Name)
@@ -68,7 +68,8 @@ public abstract class MorningMailTests
         (await DeliveriesAsync(host, @case)).ShouldHaveSingleItem().Words.ShouldBe(firstReminder);
         await host.MoveToAsync("2026-03-03T08:00");
 
-        Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(days.Split(' ').Select(day => $"{day} 07:45"));
+        TimesSentTo(await MorningsAsync(host), TimersHost.Secretary)
+            .ShouldBe(days.Split(' ').Select(day => $"{day} 07:45"));
     }
 
     [Fact]
@@ -89,15 +90,15 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task Who_has_work_hears_of_it_when_a_rung_says_so_those_above_when_it_is_late_and_nobody_on_a_day_off()
+    public async Task Assignees_are_reminded_on_schedule_superiors_when_overdue_and_nobody_on_a_day_off()
     {
         await using var host = await StartAsync();
         await host.ReceivedAsync(ReceivedOn);
         await host.MoveToAsync("2026-03-10T08:00");
 
         var mornings = await MorningsAsync(host);
-        // he opened it himself, so the first he hears is the ladder's first rung
-        Of(mornings, TimersHost.Secretary)
+        // the secretary opened the case, so the first email is the first reminder
+        TimesSentTo(mornings, TimersHost.Secretary)
             .ShouldBe([
                 "30/01 07:45",
                 "06/02 07:45",
@@ -107,18 +108,19 @@ public abstract class MorningMailTests
                 "02/03 07:45",
                 "09/03 07:45",
             ]);
-        Of(mornings, TimersHost.Officer)
+        TimesSentTo(mornings, TimersHost.Officer)
             .ShouldBe(
                 ["06/01 07:45", "23/02 07:45", "02/03 07:45", "09/03 07:45"],
                 "the notice of the first day, then what is late below"
             );
-        Of(mornings, CommitteeSecretary).ShouldBe(["23/02 07:45", "02/03 07:45", "09/03 07:45"]);
-        Of(mornings, TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))
+        TimesSentTo(mornings, CommitteeSecretary).ShouldBe(["23/02 07:45", "02/03 07:45", "09/03 07:45"]);
+        TimesSentTo(mornings, TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))
             .ShouldBe(
                 ["23/02 07:45", "02/03 07:45", "09/03 07:45"],
                 "two levels above, only the weekly brief tells of it"
             );
-        Of(mornings, TimersHost.As(Roles.CellSecretary, DemoProvince.GrassrootsCell)).ShouldBeEmpty("another cell");
+        TimesSentTo(mornings, TimersHost.As(Roles.CellSecretary, DemoProvince.GrassrootsCell))
+            .ShouldBeEmpty("another cell");
         mornings.ShouldAllBe(mail =>
             mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Saturday && mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Sunday
         );
@@ -126,7 +128,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task Written_twice_or_by_several_at_once_it_is_one_mail_for_a_person_and_a_morning()
+    public async Task Repeated_or_concurrent_runs_write_one_email_per_person()
     {
         await using var host = await StartAsync();
         await host.ReceivedAsync(ReceivedOn);
@@ -149,7 +151,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task Who_wants_to_hear_nothing_of_others_work_still_hears_of_his_own()
+    public async Task Switching_off_the_digest_keeps_the_emails_about_ones_own_tasks()
     {
         await using var host = await StartAsync();
         await host.ReceivedAsync(ReceivedOn);
@@ -158,8 +160,8 @@ public abstract class MorningMailTests
             await queries.SwitchAsync(host.ViewerOf(reader), on: false);
         await host.MoveToAsync("2026-02-24T08:00");
 
-        Of(await MorningsAsync(host), CommitteeSecretary).ShouldBeEmpty();
-        Of(await MorningsAsync(host), TimersHost.Secretary)[^1].ShouldBe("23/02 07:45");
+        TimesSentTo(await MorningsAsync(host), CommitteeSecretary).ShouldBeEmpty();
+        TimesSentTo(await MorningsAsync(host), TimersHost.Secretary)[^1].ShouldBe("23/02 07:45");
         var view = await queries.ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese);
         (view.Leader, view.On, view.SentAt).ShouldBe((true, false, null));
         view.Sections.ShouldHaveSingleItem()
@@ -168,7 +170,7 @@ public abstract class MorningMailTests
 
         await queries.SwitchAsync(host.ViewerOf(CommitteeSecretary), on: true);
         await host.MoveToAsync("2026-03-02T08:00");
-        Of(await MorningsAsync(host), CommitteeSecretary).ShouldBe(["02/03 07:45"]);
+        TimesSentTo(await MorningsAsync(host), CommitteeSecretary).ShouldBe(["02/03 07:45"]);
         (
             await queries.ViewAsync(
                 host.ViewerOf(TimersHost.As(Roles.Clerk, DemoProvince.MainCommittee)),
@@ -178,7 +180,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task Need_to_know_work_has_a_mail_of_its_own_that_says_how_much_there_is_and_nothing_else()
+    public async Task Restricted_tasks_get_a_separate_email_with_only_their_number()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
@@ -186,13 +188,13 @@ public abstract class MorningMailTests
         var run = await host.MoveToAsync("2026-02-23T08:00");
 
         var all = await server.MailsAsync(run.Mails);
-        var told = all.Where(mail => mail.To[0].Name == TimersHost.Secretary.Name).ToArray();
-        told.ShouldNotBeEmpty();
-        told.ShouldAllBe(mail => mail.Subject == "Đồng chí có 1 việc cần xử lý");
+        var toSecretary = all.Where(mail => mail.To[0].Name == TimersHost.Secretary.Name).ToArray();
+        toSecretary.ShouldNotBeEmpty();
+        toSecretary.ShouldAllBe(mail => mail.Subject == "Đồng chí có 1 việc cần xử lý");
         foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng", "2026/" })
-            (told[^1].Subject + told[^1].Text + told[^1].Html).ShouldNotContain(secret);
-        // whatever a server on the way writes down or sends back of it, it is no more than that
-        told.ShouldAllBe(mail => mail.References.Length == 0 && !mail.MessageId.Contains("restricted"));
+            (toSecretary[^1].Subject + toSecretary[^1].Text + toSecretary[^1].Html).ShouldNotContain(secret);
+        // the headers reveal nothing either
+        toSecretary.ShouldAllBe(mail => mail.References.Length == 0 && !mail.MessageId.Contains("restricted"));
         all.ShouldNotContain(mail => mail.To[0].Name == CommitteeSecretary.Name, "above the circle nobody hears of it");
         (
             await host.Get<Outbox>()
@@ -206,7 +208,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task It_says_own_work_first_then_who_holds_up_what_in_both_forms_and_keeps_its_identity()
+    public async Task Assignee_and_leader_emails_show_the_overdue_task_in_both_HTML_and_plain_text()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
@@ -214,14 +216,14 @@ public abstract class MorningMailTests
         var run = await host.MoveToAsync("2026-02-23T08:00");
 
         var mails = await server.MailsAsync(run.Mails);
-        var own = mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name);
-        var above = mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name);
-        own.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày làm việc");
-        own.MessageId.ShouldBe($"<morning.{TimersHost.Secretary.Person}.20260223@tinhuy.example>");
-        own.Text.ShouldMatch("Mở việc: https://quytrinh\\.example/work-items/");
-        above.Subject.ShouldBe("Tuần 23/02: 1 việc cần đồng chí. Việc quá hạn: 0 → 1");
+        var toAssignee = mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name);
+        var toLeader = mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name);
+        toAssignee.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày làm việc");
+        toAssignee.MessageId.ShouldBe($"<morning.{TimersHost.Secretary.Person}.20260223@tinhuy.example>");
+        toAssignee.Text.ShouldMatch("Mở việc: https://quytrinh\\.example/work-items/");
+        toLeader.Subject.ShouldBe("Tuần 23/02: 1 việc cần đồng chí. Việc quá hạn: 0 → 1");
         foreach (
-            var said in new[]
+            var expected in new[]
             {
                 "Số liệu lúc 07:45 23/02/2026",
                 "Chi bộ thôn 1",
@@ -230,8 +232,8 @@ public abstract class MorningMailTests
                 $"Đôn đốc: https://quytrinh.example/late?organisation={DemoProvince.MainCell}",
             }
         )
-            above.Text.ShouldContain(said);
-        foreach (var mail in new[] { own, above })
+            toLeader.Text.ShouldContain(expected);
+        foreach (var mail in new[] { toAssignee, toLeader })
         {
             mail.AutoSubmitted.ShouldBe("auto-generated");
             mail.Html!.ShouldNotContain("<b>Người");
@@ -240,7 +242,7 @@ public abstract class MorningMailTests
                 link.TextContent = $"{link.TextContent}: {link.GetAttribute("href")}";
             foreach (var line in page.QuerySelectorAll("br"))
                 line.Replace(page.CreateTextNode(" "));
-            Words(string.Join(' ', page.QuerySelectorAll("p, h2, td td").Select(one => one.TextContent)))
+            Words(string.Join(' ', page.QuerySelectorAll("p, h2, td td").Select(element => element.TextContent)))
                 .ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
             page.QuerySelectorAll("img, link, script, style").ShouldBeEmpty();
         }
@@ -293,17 +295,17 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task New_work_is_told_the_same_day_and_once()
+    public async Task A_new_task_is_emailed_once_on_the_same_day()
     {
         await using var host = await StartAsync();
         await OpenAsync(host, "Người xin vào Đảng 017");
         await host.MoveToAsync("2026-01-12T08:00");
-        Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(["05/01 13:30"]);
+        TimesSentTo(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(["05/01 13:30"]);
         (await MorningsAsync(host)).ShouldHaveSingleItem();
     }
 
     [Fact]
-    public async Task What_opens_by_itself_every_month_calls_for_no_mail_and_stands_in_one_that_goes_out_anyway()
+    public async Task A_monthly_task_triggers_no_email_but_is_listed_in_the_next_one()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
@@ -321,7 +323,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task What_comes_after_the_second_round_is_told_before_the_office_closes_and_says_when_it_came()
+    public async Task An_afternoon_task_is_emailed_before_closing_time_with_its_time_of_arrival()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
@@ -331,17 +333,17 @@ public abstract class MorningMailTests
         (await server.MailsAsync(run.Mails))
             .Single(mail => mail.To[0].Name == TimersHost.Secretary.Name)
             .Text.ShouldContain("Mới lúc 14:10");
-        // who had his mail today hears of what comes later in the morning
+        // after today's email, new tasks wait for the next morning
         await OpenAsync(host, "Người xin vào Đảng 019");
         var morning = await host.MoveToAsync("2026-01-06T08:00");
         (await server.MailsAsync(run.Mails + morning.Mails))
             .Last(mail => mail.To[0].Name == TimersHost.Secretary.Name)
             .Text.ShouldContain("Mới từ 05/01");
-        Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(["05/01 16:30", "06/01 07:45"]);
+        TimesSentTo(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(["05/01 16:30", "06/01 07:45"]);
     }
 
     [Fact]
-    public async Task Many_notices_of_a_day_are_told_by_kind_with_their_number()
+    public async Task Many_notices_of_a_day_are_grouped_by_kind_with_their_number()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
@@ -379,7 +381,7 @@ public abstract class MorningMailTests
     }
 
     [Fact]
-    public async Task A_mail_server_away_for_a_week_delivers_one_mail_each_when_it_is_back_and_what_it_says_is_true()
+    public async Task After_a_long_outage_each_person_gets_one_up_to_date_email()
     {
         var server = await SmtpPeer.StartAsync();
         var settings = server.Settings();
@@ -396,12 +398,12 @@ public abstract class MorningMailTests
             .Select(delivery => delivery.State)
             .ShouldBe(["waiting", "waiting", "waiting"]);
 
-        await using var back = await SmtpPeer.StartAsync(port: port);
-        File.Copy(back.Authority, folder.File("authority.pem"), overwrite: true);
+        await using var restarted = await SmtpPeer.StartAsync(port: port);
+        File.Copy(restarted.Authority, folder.File("authority.pem"), overwrite: true);
         host.Time.Advance(TimeSpan.FromMinutes(2));
         var run = await host.Sender.SendDueAsync();
         run.Waiting.ShouldBe(0);
-        var all = await back.MailsAsync(run.Sent);
+        var all = await restarted.MailsAsync(run.Sent);
         var mails = all.Where(mail => mail.To[0].Name == TimersHost.Secretary.Name).ToArray();
         mails.ShouldHaveSingleItem().Subject.ShouldStartWith("Lễ kết nạp, Người xin vào Đảng 014: Còn 1 ngày làm việc");
         all.Where(mail => mail.To[0].Name == TimersHost.Officer.Name)
@@ -434,7 +436,7 @@ public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMai
         ICommandWatch? watch = null
     ) => await TimersHost.StartAsync("2026-01-05T08:00", smtp, postgres: await server.NewDatabaseAsync(), watch: watch);
 
-    // SQLite has one file and one writer: there a death is a transaction that is not there, as with every step
+    // SQLite needs no such test: it has one writer, and a crash only loses the open transaction
     [Fact]
     public async Task A_host_that_dies_at_any_command_leaves_nobody_with_two_mails_or_with_none()
     {

@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Timers;
 public sealed class NightlyCountTests
 {
     [Fact]
-    public async Task In_the_demo_everybody_is_counted_and_who_belongs_to_a_committee_instead_of_a_cell_is_found()
+    public async Task The_nightly_count_reports_only_a_member_who_belongs_to_no_cell()
     {
         await using (var whole = await TimersHost.StartAsync())
             (await whole.Get<NightlyCount>().RunAsync(whole.Clock.Now)).ShouldBeEmpty();

@@ -6,10 +6,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Timers;
 
-/// <summary>What the register notes of somebody: a rating, an award, a sanction.</summary>
+/// <summary>Writes ratings, awards and sanctions directly into the register.</summary>
 internal static class Noted
 {
-    /// <param name="at">where it was decided; null: in his cell</param>
+    /// <param name="at">where it was decided; null: in the member's cell</param>
     /// <param name="state">null: it counts</param>
     public static async Task AddAsync(
         TimersHost host,
@@ -43,7 +43,7 @@ internal static class Noted
             ]);
     }
 
-    /// <summary>How he was rated in these years; always decided on 20 December.</summary>
+    /// <summary>Adds a rating for each year, dated 20 December.</summary>
     public static async Task RateAsync(
         TimersHost host,
         MemberRecord member,

@@ -33,32 +33,32 @@ public abstract class PeriodOpeningTests
     private protected abstract int Middle { get; }
 
     /// <summary>A watch that lets the host die before a command, and whether it has.</summary>
-    private protected abstract (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) Deadly();
+    private protected abstract (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) PrepareCrash();
 
     /// <summary>The next host finds what the dead one left.</summary>
-    private protected virtual void Buried() { }
+    private protected virtual void UseCrashedDatabase() { }
 
     [Fact, Trait("part", "faults")]
-    public async Task Killed_in_the_middle_of_a_province_it_goes_on_and_every_cell_has_its_case_once()
+    public async Task After_a_crash_the_run_resumes_and_every_cell_gets_exactly_one_case()
     {
-        var death = Deadly();
+        var crash = PrepareCrash();
         int cells;
-        await using (var first = await StartAsync(death.Watch))
+        await using (var first = await StartAsync(crash.Watch))
         {
             await AddCellsAsync(first, Cells);
             await PublishAsync(first, SmallProcedures.Monthly, SmallProcedures.MonthlyJson);
             cells = await CellsAsync(first);
-            death.Arm(Middle);
+            crash.Arm(Middle);
             try
             {
                 await first.Get<DailyOpenings>().RunDueAsync(first.Clock.Now);
             }
-            catch (Exception) when (death.HasDied())
+            catch (Exception) when (crash.HasDied())
             {
-                // dead
+                // the simulated crash
             }
         }
-        Buried();
+        UseCrashedDatabase();
         await using var second = await StartAsync(join: true);
         var before = (await second.CasesAsync(SmallProcedures.Monthly)).Length;
         before.ShouldBeInRange(1, cells - 1);
@@ -72,7 +72,7 @@ public abstract class PeriodOpeningTests
     }
 
     [Fact]
-    public async Task Opened_several_times_at_once_every_cell_has_its_case_once_and_the_next_month_another()
+    public async Task Concurrent_runs_open_one_case_per_cell_and_month()
     {
         await using var host = await StartAsync();
         await PublishAsync(host, SmallProcedures.Monthly, SmallProcedures.MonthlyJson);
@@ -88,20 +88,20 @@ public abstract class PeriodOpeningTests
     }
 
     [Fact]
-    public async Task What_somebody_opens_by_hand_is_the_case_of_the_month_and_a_second_one_is_refused_even_when_the_first_is_closed()
+    public async Task A_manually_opened_case_counts_for_its_month_even_after_it_is_closed()
     {
         await using var host = await StartAsync();
         await PublishAsync(host, SmallProcedures.Monthly, SmallProcedures.MonthlyJson);
-        var mine = (await OpenAsync(host, SmallProcedures.Monthly)).ShouldBeOfType<RunResult.Done>().Case;
-        mine = await host.CompleteAsync(
-            await host.CompleteAsync(mine, "meeting", "done", new { }),
+        var manual = (await OpenAsync(host, SmallProcedures.Monthly)).ShouldBeOfType<RunResult.Done>().Case;
+        manual = await host.CompleteAsync(
+            await host.CompleteAsync(manual, "meeting", "done", new { }),
             "look",
             "done",
             new { }
         );
-        mine.IsClosed.ShouldBeTrue();
+        manual.IsClosed.ShouldBeTrue();
         var refused = (await OpenAsync(host, SmallProcedures.Monthly)).ShouldBeOfType<RunResult.Refused>();
-        refused.Refusal.Sentence.Vi.ShouldBe($"Kỳ tháng 1/2026 của {mine.Subject.Name} đã có hồ sơ {mine.Number}.");
+        refused.Refusal.Sentence.Vi.ShouldBe($"Kỳ tháng 1/2026 của {manual.Subject.Name} đã có hồ sơ {manual.Number}.");
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
         (await host.CasesAsync(SmallProcedures.Monthly))
             .Count(row => row.Organisation == DemoProvince.MainCell)
@@ -109,7 +109,7 @@ public abstract class PeriodOpeningTests
     }
 
     [Fact]
-    public async Task What_recurs_for_official_members_and_for_probationers_opens_for_both()
+    public async Task A_procedure_that_recurs_for_full_and_probationary_members_opens_for_both()
     {
         await using var host = await StartAsync(probationers: true);
         await PublishAsync(host, SmallProcedures.Reviews, SmallProcedures.ReviewsJson);
@@ -202,8 +202,8 @@ public abstract class PeriodOpeningTests
     {
         var directory = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory;
         var today = host.Clock.Today;
-        return directory.All.Count(one =>
-            one.Exists(today) && OrganisationTypes.IsCell(directory.TypeAt(one.Id, today))
+        return directory.All.Count(organisation =>
+            organisation.Exists(today) && OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, today))
         );
     }
 }
@@ -218,13 +218,13 @@ public sealed class SqlitePeriodOpeningTests : PeriodOpeningTests, IDisposable
     private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join, bool probationers) =>
         TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join, probationers: probationers);
 
-    private protected override (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) Deadly()
+    private protected override (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) PrepareCrash()
     {
         var image = new ImageAtCommand(folder.File($"{file}.db"), folder.File($"{file + 1}.db"));
         return (image, image.Arm, () => false); // the image is what the dead host leaves, this one lives on
     }
 
-    private protected override void Buried() => file++;
+    private protected override void UseCrashedDatabase() => file++;
 
     public void Dispose() => folder.Dispose();
 }
@@ -245,7 +245,7 @@ public sealed class PostgresPeriodOpeningTests(PostgresServer server) : PeriodOp
             probationers: probationers
         );
 
-    private protected override (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) Deadly()
+    private protected override (ICommandWatch Watch, Action<int> Arm, Func<bool> HasDied) PrepareCrash()
     {
         var dead = new DeadFromCommand();
         return (dead, dead.Arm, () => dead.Died);

@@ -13,15 +13,15 @@ public class QuartzTests
         .Count(row => row.Record.State == MemberStates.Probationary);
 
     [Fact]
-    public async Task Beside_SQLite_it_opens_what_the_register_calls_for_and_sends_the_mails()
+    public async Task On_SQLite_the_scheduler_opens_due_cases_and_sends_emails()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(clock: null, server.Settings(), probationers: true);
-        await OpenedAndToldOnceAsync(host, server);
+        await ShouldOpenAndSendOnceAsync(host, server);
     }
 
     [Fact]
-    public async Task A_host_that_stops_ends_after_the_mail_in_hand_and_the_next_one_sends_the_others()
+    public async Task A_host_that_stops_finishes_the_current_email_and_the_next_one_sends_the_others()
     {
         const int mails = 60;
         await using var server = await SmtpPeer.StartAsync();
@@ -47,7 +47,7 @@ public class QuartzTests
         server.Mails.Count.ShouldBe(mails);
     }
 
-    internal static async Task OpenedAndToldOnceAsync(TimersHost host, SmtpPeer server)
+    internal static async Task ShouldOpenAndSendOnceAsync(TimersHost host, SmtpPeer server)
     {
         var opened = await host.CasesAsync(SmallProcedures.Daily);
         for (var tries = 0; opened.Length < Probationers && tries < 300; tries++)
@@ -57,10 +57,10 @@ public class QuartzTests
         }
         // their notices wait for the morning; these go out by themselves
         await host.QueueAsync(await host.StateAsync(opened[0].Id), 20);
-        var told = await server.MailsAsync(20);
+        var received = await server.MailsAsync(20);
         opened.Length.ShouldBe(Probationers);
         opened.Select(row => row.SubjectPerson).Distinct().Count().ShouldBe(Probationers);
-        told.Select(mail => mail.MessageId).Distinct().Count().ShouldBe(told.Count);
+        received.Select(mail => mail.MessageId).Distinct().Count().ShouldBe(received.Count);
     }
 }
 
@@ -73,8 +73,13 @@ public class QuartzClusterTests(PostgresServer postgres)
     {
         await using var server = await SmtpPeer.StartAsync();
         var database = await postgres.NewDatabaseAsync();
-        await using var one = await TimersHost.StartAsync(clock: null, server.Settings(), database, probationers: true);
-        await using var other = await TimersHost.StartAsync(clock: null, server.Settings(), database, join: true);
-        await QuartzTests.OpenedAndToldOnceAsync(other, server);
+        await using var first = await TimersHost.StartAsync(
+            clock: null,
+            server.Settings(),
+            database,
+            probationers: true
+        );
+        await using var second = await TimersHost.StartAsync(clock: null, server.Settings(), database, join: true);
+        await QuartzTests.ShouldOpenAndSendOnceAsync(second, server);
     }
 }

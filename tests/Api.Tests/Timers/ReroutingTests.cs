@@ -18,7 +18,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Timers;
 
-/// <summary>Open work follows the people of the day: every morning by the schedule, and when a change has been noted.</summary>
+/// <summary>Open tasks are reassigned every morning, and after each change of posts or absences.</summary>
 public abstract class ReroutingTests
 {
     private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null, bool join = false);
@@ -45,13 +45,13 @@ public abstract class ReroutingTests
         await using var host = await StartAsync();
         var cases = await OpenAsync(host, 3);
         await host.MoveToAsync("2026-01-05T09:00");
-        await AwayAsync(host, new(2026, 1, 12), new(2026, 1, 16));
+        await AddAbsenceAsync(host, new(2026, 1, 12), new(2026, 1, 16));
 
         await host.MoveToAsync("2026-01-12T04:59");
-        (await WhoAsync(host, cases[0])).ShouldBe($"{Secretary} holder");
+        (await AssigneesAsync(host, cases[0])).ShouldBe($"{Secretary} holder");
         (await host.MoveToAsync("2026-01-12T05:00")).Rerouted.ShouldBe(3);
         foreach (var id in cases)
-            (await WhoAsync(host, id)).ShouldBe($"{Substitute} substitute");
+            (await AssigneesAsync(host, id)).ShouldBe($"{Substitute} substitute");
         (await InboxAsync(host, Substitute)).ShouldBe(3);
         (await InboxAsync(host, Secretary)).ShouldBe(0);
         (await ReroutedAsync(host, cases[0]))
@@ -62,8 +62,8 @@ public abstract class ReroutingTests
 
         (await host.MoveToAsync("2026-01-16T17:00")).Rerouted.ShouldBe(0);
         (await host.MoveToAsync("2026-01-17T08:00")).Rerouted.ShouldBe(3);
-        (await WhoAsync(host, cases[0])).ShouldBe($"{Secretary} holder");
-        await WholeAsync(host);
+        (await AssigneesAsync(host, cases[0])).ShouldBe($"{Secretary} holder");
+        await ShouldVerifyAsync(host);
     }
 
     [Fact]
@@ -73,11 +73,11 @@ public abstract class ReroutingTests
         var own = (await OpenAsync(host, 1))[0];
         var other = (await OpenAsync(host, 1, DemoProvince.TinyCell))[0];
         await host.MoveToAsync("2026-01-05T09:00");
-        await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 6), substitute: null);
+        await AddAbsenceAsync(host, new(2026, 1, 6), new(2026, 1, 6), substitute: null);
         (await host.MoveToAsync("2026-01-06T08:00")).Rerouted.ShouldBe(1);
         (await ReroutedAsync(host, own)).Length.ShouldBe(1);
         (await ReroutedAsync(host, other)).ShouldBeEmpty();
-        (await WhoAsync(host, own)).ShouldEndWith(" deputy");
+        (await AssigneesAsync(host, own)).ShouldEndWith(" deputy");
     }
 
     [Fact]
@@ -86,10 +86,10 @@ public abstract class ReroutingTests
         await using var host = await StartAsync();
         var id = (await OpenAsync(host, 1))[0];
         await host.MoveToAsync("2026-01-05T09:00");
-        await AwayAsync(host, new(2026, 1, 7), new(2026, 1, 30));
+        await AddAbsenceAsync(host, new(2026, 1, 7), new(2026, 1, 30));
         await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-20T10:00")!.Value, host.Get<SettingStore>());
         (await host.Get<Rerouting>().RunDueAsync(host.Clock.Now)).ShouldBe(1);
-        (await WhoAsync(host, id)).ShouldBe($"{Substitute} substitute");
+        (await AssigneesAsync(host, id)).ShouldBe($"{Substitute} substitute");
         (await host.Get<Rerouting>().RunDueAsync(host.Clock.Now)).ShouldBe(0);
     }
 
@@ -107,78 +107,78 @@ public abstract class ReroutingTests
         );
         await host.MoveToAsync("2026-07-25T08:00");
         var before = (await host.StateAsync(@case.Id)).WorkItems.Values.Single(item => item.Step == "decide").Assignees;
-        before.ShouldAllBe(one => one.Organisation == DemoProvince.MainCommittee);
+        before.ShouldAllBe(assignee => assignee.Organisation == DemoProvince.MainCommittee);
 
         await host.MoveToAsync("2026-07-26T05:00");
 
         var after = (await host.StateAsync(@case.Id)).WorkItems.Values.Single(item => item.Step == "decide").Assignees;
-        after.ShouldAllBe(one => one.Organisation == DemoProvince.Commune);
-        (await ReroutedAsync(host, @case.Id)).ShouldContain(one =>
-            one.Reason!.Contains("nay là đảng bộ cơ sở, từ 26/07/2026", StringComparison.Ordinal)
+        after.ShouldAllBe(assignee => assignee.Organisation == DemoProvince.Commune);
+        (await ReroutedAsync(host, @case.Id)).ShouldContain(assignment =>
+            assignment.Reason!.Contains("nay là đảng bộ cơ sở, từ 26/07/2026", StringComparison.Ordinal)
         );
-        await WholeAsync(host);
+        await ShouldVerifyAsync(host);
     }
 
     [Fact, Trait("part", "faults")]
-    public async Task Killed_in_the_middle_it_goes_on_and_each_case_gets_its_entry_once()
+    public async Task After_a_crash_rerouting_resumes_and_each_case_gets_one_entry()
     {
         const int count = Rerouting.BatchSize + 100;
         foreach (var n in new[] { 3, 40, 700, 2_500 })
         {
-            var death = Deadly();
+            var crash = PrepareCrash();
             CaseId[] cases;
-            await using (var first = await StartAsync(death.Watch))
+            await using (var first = await StartAsync(crash.Watch))
             {
                 cases = await OpenAsync(first, count);
                 await first.MoveToAsync("2026-01-05T09:00");
-                await AwayAsync(first, new(2026, 1, 6), new(2026, 1, 9));
+                await AddAbsenceAsync(first, new(2026, 1, 6), new(2026, 1, 9));
                 await first.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, first.Get<SettingStore>());
-                death.Arm(n);
+                crash.Arm(n);
                 try
                 {
                     await first.Get<Rerouting>().RunDueAsync(first.Clock.Now);
                 }
                 catch (Exception e) when (e is not Shouldly.ShouldAssertException)
                 {
-                    // dead
+                    // the simulated crash
                 }
             }
-            Buried();
+            UseCrashedDatabase();
             await using var second = await StartAsync(join: true);
             await second.Get<Rerouting>().RunDueAsync(second.Clock.Now);
             foreach (var id in cases)
             {
                 (await ReroutedAsync(second, id)).Length.ShouldBe(1, $"dead before command {n}");
-                (await WhoAsync(second, id)).ShouldBe($"{Substitute} substitute");
+                (await AssigneesAsync(second, id)).ShouldBe($"{Substitute} substitute");
             }
             (await second.Get<Rerouting>().RunDueAsync(second.Clock.Now)).ShouldBe(0);
-            await WholeAsync(second);
-            Forget();
+            await ShouldVerifyAsync(second);
+            UseNewDatabase();
         }
     }
 
     [Fact]
-    public async Task Run_several_times_at_once_each_case_gets_its_entry_once()
+    public async Task Concurrent_runs_give_each_case_one_entry()
     {
         await using var host = await StartAsync();
         var cases = await OpenAsync(host, 40);
         await host.MoveToAsync("2026-01-05T09:00");
-        await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 9));
+        await AddAbsenceAsync(host, new(2026, 1, 6), new(2026, 1, 9));
         await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, host.Get<SettingStore>());
-        await using var other = await AlsoAsync();
+        await using var other = await StartSecondHostAsync();
         var counts = await Task.WhenAll(
-            new[] { host, other ?? host, host, other ?? host }.Select(one =>
-                Task.Run(() => one.Get<Rerouting>().RunDueAsync(one.Clock.Now))
+            new[] { host, other ?? host, host, other ?? host }.Select(runner =>
+                Task.Run(() => runner.Get<Rerouting>().RunDueAsync(runner.Clock.Now))
             )
         );
         counts.Sum().ShouldBe(40);
         foreach (var id in cases)
             (await ReroutedAsync(host, id)).Length.ShouldBe(1);
-        await WholeAsync(host);
+        await ShouldVerifyAsync(host);
     }
 
     [Fact]
-    public async Task Taken_work_goes_back_when_the_post_of_who_took_it_has_ended_and_stays_with_somebody_who_is_away()
+    public async Task A_claim_survives_an_absence_but_ends_with_the_claimants_post()
     {
         await using var host = await StartAsync();
         var cases = await OpenAsync(host, 2);
@@ -187,7 +187,7 @@ public abstract class ReroutingTests
         (
             await host.Runner.RunAsync(cases[0], new Claim(item) { By = TimersHost.Secretary })
         ).ShouldBeOfType<RunResult.Done>();
-        await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 9));
+        await AddAbsenceAsync(host, new(2026, 1, 6), new(2026, 1, 9));
         (await host.MoveToAsync("2026-01-06T08:00")).Rerouted.ShouldBe(1);
         (await host.StateAsync(cases[0])).WorkItems.Values.Single().ClaimedBy.ShouldBe(Secretary);
 
@@ -198,22 +198,22 @@ public abstract class ReroutingTests
             ]);
         await host.MoveToAsync("2026-01-08T08:00");
         (await host.StateAsync(cases[0])).WorkItems.Values.Single().ClaimedBy.ShouldBeNull();
-        (await WhoAsync(host, cases[0])).ShouldBe(await WhoAsync(host, cases[1]));
+        (await AssigneesAsync(host, cases[0])).ShouldBe(await AssigneesAsync(host, cases[1]));
         (await ReroutedAsync(host, cases[0]))[^1]
             .Reason.ShouldBe($"Đồng chí {Name(Secretary)} thôi giữ chức danh bí thư chi bộ.");
     }
 
     /// <summary>Another host on the same database, where there can be one.</summary>
-    private protected virtual Task<TimersHost?> AlsoAsync() => Task.FromResult<TimersHost?>(null);
+    private protected virtual Task<TimersHost?> StartSecondHostAsync() => Task.FromResult<TimersHost?>(null);
 
     /// <summary>A watch that lets the host die before a command.</summary>
-    private protected abstract (ICommandWatch Watch, Action<int> Arm) Deadly();
+    private protected abstract (ICommandWatch Watch, Action<int> Arm) PrepareCrash();
 
     /// <summary>The next host finds what the dead one left.</summary>
-    private protected virtual void Buried() { }
+    private protected virtual void UseCrashedDatabase() { }
 
     /// <summary>The next start finds an empty database.</summary>
-    private protected abstract void Forget();
+    private protected abstract void UseNewDatabase();
 
     private static string Name(PersonId person) => TimersHost.Demo.Positions.First(post => post.Person == person).Name;
 
@@ -253,16 +253,19 @@ public abstract class ReroutingTests
         return [.. opened];
     }
 
-    private static Task AwayAsync(TimersHost host, DateOnly from, DateOnly to) => AwayAsync(host, from, to, Substitute);
+    private static Task AddAbsenceAsync(TimersHost host, DateOnly from, DateOnly to) =>
+        AddAbsenceAsync(host, from, to, Substitute);
 
-    private static Task AwayAsync(TimersHost host, DateOnly from, DateOnly to, PersonId? substitute) =>
+    private static Task AddAbsenceAsync(TimersHost host, DateOnly from, DateOnly to, PersonId? substitute) =>
         host.Get<IStore>()
             .WriteAsync([AddAbsence.With(Secretary, from, to, substitute), ReferenceDataCache.IncrementVersion.With()]);
 
-    private static async Task<string> WhoAsync(TimersHost host, CaseId id) =>
+    private static async Task<string> AssigneesAsync(TimersHost host, CaseId id) =>
         string.Join(
             ", ",
-            (await host.StateAsync(id)).WorkItems.Values.Single().Assignees.Select(one => $"{one.Person} {one.How}")
+            (await host.StateAsync(id))
+                .WorkItems.Values.Single()
+                .Assignees.Select(assignee => $"{assignee.Person} {assignee.How}")
         );
 
     private static async Task<int> InboxAsync(TimersHost host, PersonId person) =>
@@ -281,10 +284,10 @@ public abstract class ReroutingTests
             .. (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!
                 .Entries.SelectMany(entry => entry.Events)
                 .OfType<WorkItemAssigned>()
-                .Where(one => one.Act == "rerouted"),
+                .Where(assignment => assignment.Act == "rerouted"),
         ];
 
-    private static async Task WholeAsync(TimersHost host)
+    private static async Task ShouldVerifyAsync(TimersHost host)
     {
         var report = await host.Get<Verification>().RunAsync();
         report.IsWhole.ShouldBeTrue(string.Join('\n', report.Faults));
@@ -299,15 +302,15 @@ public sealed class SqliteReroutingTests : ReroutingTests, IDisposable
     private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) =>
         TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join);
 
-    private protected override void Forget() => file++;
+    private protected override void UseNewDatabase() => file++;
 
-    private protected override (ICommandWatch Watch, Action<int> Arm) Deadly()
+    private protected override (ICommandWatch Watch, Action<int> Arm) PrepareCrash()
     {
         var image = new ImageAtCommand(folder.File($"{file}.db"), folder.File($"{file + 1}.db"));
         return (image, image.Arm);
     }
 
-    private protected override void Buried() => file++;
+    private protected override void UseCrashedDatabase() => file++;
 
     public void Dispose() => folder.Dispose();
 }
@@ -321,13 +324,13 @@ public sealed class PostgresReroutingTests(PostgresServer server) : ReroutingTes
     private protected override async Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) =>
         await TimersHost.StartAsync(postgres: database ??= await server.NewDatabaseAsync(), watch: watch, join: join);
 
-    private protected override async Task<TimersHost?> AlsoAsync() => await StartAsync(null, join: true);
+    private protected override async Task<TimersHost?> StartSecondHostAsync() => await StartAsync(null, join: true);
 
-    private protected override (ICommandWatch Watch, Action<int> Arm) Deadly()
+    private protected override (ICommandWatch Watch, Action<int> Arm) PrepareCrash()
     {
         var dead = new DeadFromCommand();
         return (dead, dead.Arm);
     }
 
-    private protected override void Forget() => database = null;
+    private protected override void UseNewDatabase() => database = null;
 }

@@ -15,7 +15,8 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
 
     [Fact]
     [Trait("needs", "postgres")]
-    public async Task The_same_with_triggers_in_PostgreSQL() => await SetBackAsync(await postgres.NewDatabaseAsync());
+    public async Task Jobs_on_PostgreSQL_go_on_when_the_clock_is_set_back() =>
+        await SetBackAsync(await postgres.NewDatabaseAsync());
 
     [Fact]
     public async Task A_host_reports_that_no_job_fires_and_stays_in_the_proxy()

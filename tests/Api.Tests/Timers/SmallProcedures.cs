@@ -12,7 +12,7 @@ internal static class SmallProcedures
         Elections = "test-elections",
         Reviews = "test-reviews";
 
-    /// <summary>The decision is received, an officer is told, and the ceremony is held within the statutory days.</summary>
+    /// <summary>The decision is received, an officer is notified, and the ceremony is held within the statutory days.</summary>
     public static string CeremonyJson(bool secret = false) =>
         $$"""
             {
@@ -54,7 +54,7 @@ internal static class SmallProcedures
             }
             """;
 
-    /// <summary>Opened every day for every probationer from the day of his ceremony on, once; tells the cell secretary.</summary>
+    /// <summary>Opens once for each probationary member after the ceremony, and notifies the cell secretary.</summary>
     public static string DailyJson =>
         $$"""
             {

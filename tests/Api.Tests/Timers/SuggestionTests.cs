@@ -11,7 +11,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Timers;
 
-/// <summary>What the shipped procedures suggest to who decides about it, once: a commendation for five excellent years, another rating for who was disciplined after his.</summary>
+/// <summary>Suggested cases: a commendation after five excellent years, and a new rating after a later sanction.</summary>
 public abstract class SuggestionTests
 {
     private const string Commendation = "commendation";
@@ -19,18 +19,18 @@ public abstract class SuggestionTests
     private protected abstract Task<TimersHost> StartAsync();
 
     [Fact]
-    public async Task One_tap_opens_the_case_and_it_is_not_said_again()
+    public async Task Accepting_a_suggestion_opens_its_case_and_removes_the_suggestion()
     {
         await using var host = await StartAsync();
-        var (due, _) = await PublishAsync(host);
+        var (eligible, _) = await PublishAsync(host);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
         var officer = As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee);
-        var suggested = SuggestedBy(host);
+        var suggestions = SuggestedBy(host);
 
-        (await WaitingAsync(suggested, As(host, Roles.CellSecretary, DemoProvince.MainCell))).ShouldBeEmpty(
+        (await WaitingAsync(suggestions, As(host, Roles.CellSecretary, DemoProvince.MainCell))).ShouldBeEmpty(
             "it is not his to decide"
         );
-        var waiting = await WaitingAsync(suggested, officer);
+        var waiting = await WaitingAsync(suggestions, officer);
         waiting.Length.ShouldBe(3);
         waiting
             .Count(item =>
@@ -40,82 +40,88 @@ public abstract class SuggestionTests
                 )
             )
             .ShouldBe(1, "who lacks a year is due for the last one");
-        var all = await suggested.CountAsync(officer);
-        var one = waiting.Single(item => item.Words.StartsWith(due.Name, StringComparison.Ordinal));
-        one.Words.ShouldBe($"{due.Name}: 5 năm liền hoàn thành xuất sắc nhiệm vụ, chưa được khen 5 năm liền.");
+        var all = await suggestions.CountAsync(officer);
+        var suggestion = waiting.Single(item => item.Words.StartsWith(eligible.Name, StringComparison.Ordinal));
+        suggestion.Words.ShouldBe(
+            $"{eligible.Name}: 5 năm liền hoàn thành xuất sắc nhiệm vụ, chưa được khen 5 năm liền."
+        );
 
-        var opened = await suggested.OpenAsync(officer, one.Id);
+        var opened = await suggestions.OpenAsync(officer, suggestion.Id);
         opened.Refusal.ShouldBeNull(opened.Refusal?.Sentence.Vi);
         var @case = await host.StateAsync(opened.Case!.Value);
-        (@case.Subject.Person, @case.Organisation).ShouldBe((due.Id, DemoProvince.MainCell));
+        (@case.Subject.Person, @case.Organisation).ShouldBe((eligible.Id, DemoProvince.MainCell));
         @case.WorkItems.Values.Single().Prefill!.Value.GetProperty("kind").GetString().ShouldBe("five-years");
 
-        (await suggested.CountAsync(officer)).ShouldBe(all - 1);
-        (await suggested.OpenAsync(officer, one.Id)).Refusal!.Code.ShouldBe("already-done");
+        (await suggestions.CountAsync(officer)).ShouldBe(all - 1);
+        (await suggestions.OpenAsync(officer, suggestion.Id)).Refusal!.Code.ShouldBe("already-done");
         await host.MoveToAsync("2026-01-06T08:00");
-        (await suggested.CountAsync(officer)).ShouldBe(all - 1);
+        (await suggestions.CountAsync(officer)).ShouldBe(all - 1);
         (await host.CasesAsync(Commendation)).Length.ShouldBe(1);
         var report = await host.Get<Verification>().RunAsync();
         report.IsWhole.ShouldBeTrue(string.Join('\n', report.Faults));
     }
 
     [Fact]
-    public async Task Nobody_sees_or_dismisses_a_suggestion_about_himself()
+    public async Task Nobody_sees_or_dismisses_a_suggestion_about_themselves()
     {
         await using var host = await StartAsync();
-        var (due, _) = await PublishAsync(host);
+        var (eligible, _) = await PublishAsync(host);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
         var officer = As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee);
-        var suggested = SuggestedBy(host);
-        var waiting = await WaitingAsync(suggested, officer);
-        var own = waiting.Single(item => item.Words.StartsWith(due.Name, StringComparison.Ordinal));
+        var suggestions = SuggestedBy(host);
+        var waiting = await WaitingAsync(suggestions, officer);
+        var own = waiting.Single(item => item.Words.StartsWith(eligible.Name, StringComparison.Ordinal));
 
-        var concerned = officer with { Person = due.Id };
+        var concerned = officer with { Person = eligible.Id };
 
-        (await WaitingAsync(suggested, concerned)).ShouldBe(waiting.Except([own]));
-        (await suggested.CountAsync(concerned)).ShouldBe(await suggested.CountAsync(officer) - 1);
-        (await suggested.DismissAsync(concerned, own.Id, "Không cần.")).ShouldNotBeNull().Code.ShouldBe("already-done");
+        (await WaitingAsync(suggestions, concerned)).ShouldBe(waiting.Except([own]));
+        (await suggestions.CountAsync(concerned)).ShouldBe(await suggestions.CountAsync(officer) - 1);
+        (await suggestions.DismissAsync(concerned, own.Id, "Không cần."))
+            .ShouldNotBeNull()
+            .Code.ShouldBe("already-done");
     }
 
     [Fact]
-    public async Task Whoever_leaves_it_says_why_and_what_no_longer_holds_goes_by_itself()
+    public async Task Dismissing_needs_a_reason_and_an_outdated_suggestion_disappears()
     {
         await using var host = await StartAsync();
-        var (left, other) = await PublishAsync(host);
+        var (dismissedMember, annulledMember) = await PublishAsync(host);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
         var officer = As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee);
-        var suggested = SuggestedBy(host);
-        var waiting = await WaitingAsync(suggested, officer);
-        var one = waiting.Single(item => item.Words.StartsWith(left.Name, StringComparison.Ordinal));
+        var suggestions = SuggestedBy(host);
+        var waiting = await WaitingAsync(suggestions, officer);
+        var suggestion = waiting.Single(item => item.Words.StartsWith(dismissedMember.Name, StringComparison.Ordinal));
 
-        (await suggested.DismissAsync(officer, one.Id, " ")).ShouldNotBeNull().Errors.Keys.ShouldBe(["reason"]);
-        (await suggested.DismissAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), one.Id, "Thử"))
+        (await suggestions.DismissAsync(officer, suggestion.Id, " "))
+            .ShouldNotBeNull()
+            .Errors.Keys.ShouldBe(["reason"]);
+        (await suggestions.DismissAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), suggestion.Id, "Thử"))
             .ShouldNotBeNull()
             .Code.ShouldBe("already-done");
-        (await suggested.DismissAsync(officer, one.Id, "Đã khen theo chuyên đề.")).ShouldBeNull();
+        (await suggestions.DismissAsync(officer, suggestion.Id, "Đã khen theo chuyên đề.")).ShouldBeNull();
         await host.MoveToAsync("2026-01-06T08:00");
-        (await WaitingAsync(suggested, officer))
+        (await WaitingAsync(suggestions, officer))
             .Select(item => item.Id)
-            .ShouldBe(waiting.Select(item => item.Id).Except([one.Id]));
+            .ShouldBe(waiting.Select(item => item.Id).Except([suggestion.Id]));
 
         await host.Get<IStore>()
             .WriteAsync([
                 new Statement(
                     "insert into records (kind, person, unit_path, valid_from, recorded_at, cause, state, replaces, data) select kind, person, unit_path, valid_from, recorded_at, 'case', 'annulled', id, data from records where person = $1 and year = 2025",
                     Column.Int
-                ).With(other.Id),
+                ).With(annulledMember.Id),
             ]);
         await host.MoveToAsync("2026-01-07T08:00");
-        (await WaitingAsync(suggested, officer)).ShouldHaveSingleItem().Words.ShouldNotStartWith(other.Name);
+        (await WaitingAsync(suggestions, officer)).ShouldHaveSingleItem().Words.ShouldNotStartWith(annulledMember.Name);
     }
 
     [Fact]
-    public async Task Who_was_disciplined_after_his_rating_may_be_rated_again()
+    public async Task A_sanction_after_a_rating_suggests_a_new_rating()
     {
         await using var host = await StartAsync();
         await ImportAsync(host, "rating-complaint");
         var members = Noted.Members(DemoProvince.MainCell, 2);
-        foreach (var (at, member) in members.Index())
+        foreach (var (index, member) in members.Index())
         {
             await Noted.AddAsync(
                 host,
@@ -135,17 +141,19 @@ public abstract class SuggestionTests
                 host,
                 RecordKinds.Sanction,
                 member,
-                at == 0 ? new(2025, 12, 28) : new(2025, 10, 1),
+                index == 0 ? new(2025, 12, 28) : new(2025, 10, 1),
                 new { grade = "reprimand" }
             );
         }
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
 
         var officer = As(host, Roles.OrganisationOfficer, DemoProvince.Commune);
-        var suggested = SuggestedBy(host);
-        var one = (await WaitingAsync(suggested, officer, "Khiếu nại, đánh giá lại xếp loại")).ShouldHaveSingleItem();
-        one.Words.ShouldBe($"{members[0].Name}: đề nghị trao đổi với bí thư cấp ủy về việc này.");
-        var opened = await suggested.OpenAsync(officer, one.Id);
+        var suggestions = SuggestedBy(host);
+        var suggestion = (
+            await WaitingAsync(suggestions, officer, "Khiếu nại, đánh giá lại xếp loại")
+        ).ShouldHaveSingleItem();
+        suggestion.Words.ShouldBe($"{members[0].Name}: đề nghị trao đổi với bí thư cấp ủy về việc này.");
+        var opened = await suggestions.OpenAsync(officer, suggestion.Id);
         opened.Refusal.ShouldBeNull(opened.Refusal?.Sentence.Vi);
         var form = (await host.StateAsync(opened.Case!.Value)).WorkItems.Values.Single().Prefill!.Value;
         (form.GetProperty("year").GetString(), form.GetProperty("ground").GetString()).ShouldBe(("2025", "offence"));
@@ -153,12 +161,12 @@ public abstract class SuggestionTests
 
     /// <summary>Other shipped procedures suggest work of their own.</summary>
     private static async Task<SuggestionView[]> WaitingAsync(
-        SuggestedWork suggested,
+        SuggestedWork suggestions,
         Viewer viewer,
         string procedure = "Khen thưởng đảng viên"
     ) =>
         [
-            .. (await suggested.WaitingAsync(viewer, null, Language.Vietnamese)).Items.Where(item =>
+            .. (await suggestions.WaitingAsync(viewer, null, Language.Vietnamese)).Items.Where(item =>
                 item.Procedure == procedure
             ),
         ];
@@ -168,13 +176,13 @@ public abstract class SuggestionTests
     {
         await ImportAsync(host, Commendation);
         var members = Noted.Members(DemoProvince.MainCell, 3);
-        foreach (var (at, member) in members.Index())
+        foreach (var (index, member) in members.Index())
             await Noted.RateAsync(
                 host,
                 member,
                 "excellent",
                 null,
-                Enumerable.Range(2021, 5).Where(year => at < 2 || year != 2023)
+                Enumerable.Range(2021, 5).Where(year => index < 2 || year != 2023)
             );
         return (members[0], members[1]);
     }
@@ -198,7 +206,9 @@ public abstract class SuggestionTests
 
     private static Viewer As(TimersHost host, string role, OrganisationId organisation)
     {
-        var post = TimersHost.Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
+        var post = TimersHost.Demo.Positions.First(position =>
+            position.Role == role && position.Organisation == organisation
+        );
         return Viewer.Of(
             "",
             post.Person,

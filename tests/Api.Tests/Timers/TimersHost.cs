@@ -47,8 +47,8 @@ internal sealed class TimersHost : IAsyncDisposable
     /// <param name="postgres">connection string; null: a SQLite file of its own</param>
     /// <param name="sqlite">a file that outlives the host</param>
     /// <param name="join">the database has a register already: a second host</param>
-    /// <param name="congresses">when the terms of the cells end is known</param>
-    /// <param name="register">what stands in the register otherwise than in the demo's</param>
+    /// <param name="congresses">also seeds the congresses, which give each cell's end of term</param>
+    /// <param name="register">changes the demo's register before it is written</param>
     /// <param name="machineClock">what Quartz takes for the real time</param>
     public static async Task<TimersHost> StartAsync(
         string? clock = "2026-01-05T08:00",
@@ -103,11 +103,11 @@ internal sealed class TimersHost : IAsyncDisposable
             .AddTestServices(settings);
         var host = builder.Build();
         await host.Services.PrepareStorageAsync();
-        var made = new TimersHost(host, folder, time);
+        var timersHost = new TimersHost(host, folder, time);
         if (!join)
-            await made.SeedAsync(probationers, congresses, domain ?? "demo.example", register);
+            await timersHost.SeedAsync(probationers, congresses, domain ?? "demo.example", register);
         await host.StartAsync();
-        return made;
+        return timersHost;
     }
 
     public async ValueTask DisposeAsync()
@@ -121,7 +121,7 @@ internal sealed class TimersHost : IAsyncDisposable
     /// <summary>Whoever holds a post of the demo province.</summary>
     public static Actor As(string role, OrganisationId organisation)
     {
-        var post = Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
+        var post = Demo.Positions.First(position => position.Role == role && position.Organisation == organisation);
         return new Actor(post.Person, post.Name, role, organisation);
     }
 
@@ -169,7 +169,7 @@ internal sealed class TimersHost : IAsyncDisposable
         string? comment = null
     )
     {
-        var item = @case.WorkItems.Values.Single(one => one.Step == step);
+        var item = @case.WorkItems.Values.Single(task => task.Step == step);
         var command = new CompleteWorkItem(
             item.Id,
             item.Version,
@@ -253,11 +253,11 @@ internal sealed class TimersHost : IAsyncDisposable
             Demo.BodyMembers,
             () => Demo.Members().Where(row => probationers || row.Record.State != MemberStates.Probationary),
             [
-                .. Demo.Accounts.Select(one => new AccountSeed(
-                    one.UserName,
+                .. Demo.Accounts.Select(account => new AccountSeed(
+                    account.UserName,
                     "-",
-                    one.Person,
-                    $"{one.UserName}@{domain}"
+                    account.Person,
+                    $"{account.UserName}@{domain}"
                 )),
             ],
             DemoProvince.Start

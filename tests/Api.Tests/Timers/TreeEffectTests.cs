@@ -50,20 +50,20 @@ public abstract class TreeEffectTests
             .ShouldHaveSingleItem()
             .Person.ShouldBe(members[1]);
         directory
-            .ParentAt(directory.All.Single(one => one.Name == "Chi bộ thôn mới").Id, host.Clock.Today)
+            .ParentAt(directory.All.Single(organisation => organisation.Name == "Chi bộ thôn mới").Id, host.Clock.Today)
             .ShouldBe(DemoProvince.MainCommittee);
         (await host.StateAsync(@case.Id))
             .WorkItems.Values.Single()
             .Assignees.ShouldHaveSingleItem()
             .Person.ShouldBe(members[1]);
-        var noted = new List<string>();
+        var records = new List<string>();
         await host.Get<IStore>()
             .ReadAsync(
                 default,
-                new Query(ReadRecords.With(DemoProvince.MainCell), row => noted.Add($"{row.Text(0)} {row.Text(1)}"))
+                new Query(ReadRecords.With(DemoProvince.MainCell), row => records.Add($"{row.Text(0)} {row.Text(1)}"))
             );
-        noted.ShouldBe(["""congress {"seats":3}"""]);
-        await WholeAsync(host);
+        records.ShouldBe(["""congress {"seats":3}"""]);
+        await ShouldVerifyAsync(host);
     }
 
     [Fact]
@@ -76,10 +76,10 @@ public abstract class TreeEffectTests
             cases.Add(await OpenAsync(host));
         await Task.WhenAll(
             cases.Select(
-                (one, n) =>
+                (election, n) =>
                     Task.Run(() =>
                         host.CompleteAsync(
-                            one,
+                            election,
                             "elect",
                             "done",
                             new { elected = Array.Empty<object>(), founded = $"Chi bộ mới {n}" }
@@ -87,12 +87,12 @@ public abstract class TreeEffectTests
                     )
             )
         );
-        var made = (await host.Get<ReferenceDataCache>().RefreshAsync())
-            .Directory.All.Where(one => one.Name.StartsWith("Chi bộ mới ", StringComparison.Ordinal))
+        var newCells = (await host.Get<ReferenceDataCache>().RefreshAsync())
+            .Directory.All.Where(organisation => organisation.Name.StartsWith("Chi bộ mới ", StringComparison.Ordinal))
             .ToArray();
-        made.Length.ShouldBe(4);
-        made.Select(one => one.Code).ShouldBeUnique();
-        await WholeAsync(host);
+        newCells.Length.ShouldBe(4);
+        newCells.Select(organisation => organisation.Code).ShouldBeUnique();
+        await ShouldVerifyAsync(host);
     }
 
     private static PersonId[] Members() =>
@@ -100,12 +100,12 @@ public abstract class TreeEffectTests
             .. TimersHost
                 .Demo.Members()
                 .Select(row => row.Record)
-                .Where(one =>
-                    one.Cell == DemoProvince.MainCell
-                    && one.State == MemberStates.Official
-                    && one.Id != TimersHost.Secretary.Person
+                .Where(member =>
+                    member.Cell == DemoProvince.MainCell
+                    && member.State == MemberStates.Official
+                    && member.Id != TimersHost.Secretary.Person
                 )
-                .Select(one => one.Id)
+                .Select(member => member.Id)
                 .Take(4),
         ];
 
@@ -127,7 +127,7 @@ public abstract class TreeEffectTests
             .ShouldBeOfType<RunResult.Done>()
             .Case;
 
-    private static async Task WholeAsync(TimersHost host)
+    private static async Task ShouldVerifyAsync(TimersHost host)
     {
         var report = await host.Get<Verification>().RunAsync();
         report.IsWhole.ShouldBeTrue(string.Join('\n', report.Faults));

@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Tests.Ways;
 
 /// <summary>
-/// Looks for a way to every outcome of a procedure. It walks the main way, returns to each step and takes the other turns.
-/// While outcomes are missing it follows the procedure's scenarios, tries other kinds of cells, and gives other answers.
+/// Looks for a path to every outcome of a procedure. It follows the main path, then returns to each step and tries the
+/// alternatives. While outcomes are missing, it tries the scenarios, other kinds of cells and other answers.
 /// </summary>
 internal sealed class Explorer : IDisposable
 {
@@ -40,10 +40,10 @@ internal sealed class Explorer : IDisposable
         // a scene may have nobody for whom the procedure has work
         if (log.Sent == 0)
             await WalkAsync(shipped.Demo, []);
-        foreach (var (ground, story) in shipped.Stories())
+        foreach (var (ground, history) in shipped.Stories())
         {
-            if (OutcomesIn(story).Intersect(Missing).Any())
-                await WalkAsync(ground, story);
+            if (OutcomesIn(history).Intersect(Missing).Any())
+                await WalkAsync(ground, history);
         }
         foreach (var ground in shipped.OtherScenes().TakeWhile(_ => Missing.Any()))
             await WalkAsync(ground, []);
@@ -58,13 +58,13 @@ internal sealed class Explorer : IDisposable
 
     public void Dispose() => moments.ForEach(moment => moment.Dispose());
 
-    private async Task WalkAsync(Ground ground, IReadOnlyList<CaseEntry> story)
+    private async Task WalkAsync(Ground ground, IReadOnlyList<CaseEntry> history)
     {
         log.Way = ground.Name;
         await office.BeginAsync(ground, procedure);
         if (await walker.StartAsync(procedure, ground) is not { } id)
             return;
-        await FollowAsync(id, story);
+        await FollowAsync(id, history);
         await NoteAsync(id);
         await walker.CarryAsync(id, @case => !LeadsToMissing(@case));
         await NoteAsync(id);
@@ -72,9 +72,9 @@ internal sealed class Explorer : IDisposable
     }
 
     /// <summary>Does on the pages what people did in a scenario, on the same days, as far as the case comes along.</summary>
-    private async Task FollowAsync(CaseId id, IReadOnlyList<CaseEntry> story)
+    private async Task FollowAsync(CaseId id, IReadOnlyList<CaseEntry> history)
     {
-        foreach (var entry in story.Where(entry => entry.Person is not null))
+        foreach (var entry in history.Where(entry => entry.Person is not null))
         {
             await office.WaitUntilAsync(entry.At.Day);
             if (entry.Events.OfType<InterruptRaised>().FirstOrDefault() is { } raised)
@@ -85,20 +85,20 @@ internal sealed class Explorer : IDisposable
                 @case.WorkItems.Values.Any(item => item.Step == done.Step && item.Pending is null)
             );
             var work = (await walker.WorkInAsync(id)).FirstOrDefault(work => work.Item.Step == done.Step);
-            if (work is null || !await walker.DoAsync(work, AsTold(done, work.Step)))
+            if (work is null || !await walker.DoAsync(work, AsInScenario(done, work.Step)))
                 return;
             await ConfirmAsync(id);
         }
     }
 
     private string ActOf(string interrupt) =>
-        procedure.Interrupts.Single(drawn => drawn.Id == interrupt).Command switch
+        procedure.Interrupts.Single(candidate => candidate.Id == interrupt).Command switch
         {
             "event" => $"interrupt/{interrupt}",
             var command => command,
         };
 
-    private static Turn AsTold(WorkItemCompleted done, HumanStep step) =>
+    private static Turn AsInScenario(WorkItemCompleted done, HumanStep step) =>
         new($"{done.Outcome} as told")
         {
             Outcome = step.Outcomes.FirstOrDefault(outcome => outcome.Id == done.Outcome && !outcome.Computed)?.Id,
@@ -191,7 +191,7 @@ internal sealed class Explorer : IDisposable
         if (!await fork.TakeAsync())
             return;
         await ConfirmAsync(id);
-        // one more step shows that the turn has a way on
+        // one more step shows that the case can continue
         var turned = (await office.ReadAsync(id)).State.Version;
         await walker.CarryAsync(id, @case => @case.Version > turned && !GoesOn(@case));
         await ConfirmAsync(id);

@@ -46,28 +46,28 @@ internal sealed record Ground(string Name, RegisterSeed Seed, OrganisationId Org
         return new Ground("the demo", seed, place, member).WithRecords(given);
     }
 
-    /// <summary>The scene in which a scenario is told.</summary>
+    /// <summary>The scene in which a scenario runs.</summary>
     public static Ground OfScene(string name, ScenarioGiven given, SimulationTables tables)
     {
-        var told = ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), tables);
-        var tree = told.Scene.Organisations;
+        var scenario = ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), tables);
+        var tree = scenario.Scene.Organisations;
         var seed = new RegisterSeed(
             [.. tree.All],
             [.. tree.AllPosts],
             [],
             [.. tree.AllSeats],
-            () => told.Scene.Members.OrderBy(row => row.Person.Value),
-            AccountsOf(told.Scene.Accounts),
+            () => scenario.Scene.Members.OrderBy(row => row.Person.Value),
+            AccountsOf(scenario.Scene.Accounts),
             given.Clock
         )
         {
-            Records = told.Scene.Records,
+            Records = scenario.Scene.Records,
         };
         return new Ground(
             name,
             seed,
-            PlaceOf(given.Subject?.Organisation, told.Cell, tree, given.Clock),
-            told.Subject
+            PlaceOf(given.Subject?.Organisation, scenario.Cell, tree, given.Clock),
+            scenario.Subject
         ).WithRecords(given);
     }
 
@@ -85,16 +85,16 @@ internal sealed record Ground(string Name, RegisterSeed Seed, OrganisationId Org
     private Ground WithRecords(ScenarioGiven given)
     {
         var seed = Seed;
-        foreach (var noted in given.Records ?? [])
+        foreach (var givenRecord in given.Records ?? [])
         {
             var record = new RegisterRecord(
                 0,
-                noted.Record,
-                noted.From,
-                noted.To,
-                WithIds(noted.Values ?? CaseJson.Empty)
+                givenRecord.Record,
+                givenRecord.From,
+                givenRecord.To,
+                WithIds(givenRecord.Values ?? CaseJson.Empty)
             );
-            var person = noted.Of?.Split("@official-") switch
+            var person = givenRecord.Of?.Split("@official-") switch
             {
                 null => Member,
                 [_, var number] => SceneTree.Official(int.Parse(number, null)),
@@ -103,7 +103,9 @@ internal sealed record Ground(string Name, RegisterSeed Seed, OrganisationId Org
             seed = person is null
                 ? seed with
                 {
-                    Records = seed.Records.Append((noted.Of == "@commune" ? SceneTree.Commune : Organisation, record)),
+                    Records = seed.Records.Append(
+                        (givenRecord.Of == "@commune" ? SceneTree.Commune : Organisation, record)
+                    ),
                 }
                 : seed with
                 {

@@ -10,7 +10,7 @@ internal sealed class Log
     /// <summary>The step at which the walker is.</summary>
     public string Step { get; set; } = "start";
 
-    /// <summary>The ground, and the turns that led away from the main way.</summary>
+    /// <summary>The starting point, and the choices that led away from the main path.</summary>
     public string Way { get; set; } = "";
 
     public int Pages { get; set; }

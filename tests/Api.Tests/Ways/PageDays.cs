@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.Tests.Ways;
 
-/// <summary>Days as pages show them and people type them.</summary>
+/// <summary>Dates as pages show them and people type them.</summary>
 internal static partial class PageDays
 {
     private const string Format = "dd/MM/yyyy";

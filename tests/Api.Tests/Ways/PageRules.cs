@@ -101,11 +101,13 @@ internal static partial class PageRules
     {
         if (page.Find(".said.left") is not null)
             return;
-        var said = page.TextOf(".said") ?? "";
-        foreach (var words in Expected(work, after).Where(words => !said.Contains(words, StringComparison.Ordinal)))
-            log.Fault("the page afterwards leaves something out", $"“{words}” in “{said}”");
-        if (after.State.IsClosed && said.Contains("Tiếp theo", StringComparison.Ordinal))
-            log.Fault("a finished case promises a next step", said);
+        var confirmation = page.TextOf(".said") ?? "";
+        foreach (
+            var words in Expected(work, after).Where(words => !confirmation.Contains(words, StringComparison.Ordinal))
+        )
+            log.Fault("the page afterwards leaves something out", $"“{words}” in “{confirmation}”");
+        if (after.State.IsClosed && confirmation.Contains("Tiếp theo", StringComparison.Ordinal))
+            log.Fault("a finished case promises a next step", confirmation);
     }
 
     private static IEnumerable<string> Expected(Work work, FoundCase after)
@@ -118,7 +120,7 @@ internal static partial class PageRules
             yield return sent.Explanation?.Vi ?? work.Step.Outcome(sent.Outcome)!.Label.Vi;
         if (after.State.IsClosed)
             yield return "Hồ sơ đã kết thúc";
-        // in a restricted case a clerk knows only his own step
+        // in a restricted case a clerk knows only their own step
         if (after.State.Class.IsNeedToKnow())
             yield break;
         var secret = after.Definition.SecretSteps();

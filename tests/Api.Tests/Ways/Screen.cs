@@ -75,7 +75,7 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
         );
     }
 
-    /// <summary>The fields of the drawn form that hold something.</summary>
+    /// <summary>The fields of the step's form that have a value.</summary>
     public IEnumerable<KeyValuePair<string, string>> Filled() =>
         All("form")
             .Cast<IHtmlFormElement>()
@@ -123,22 +123,23 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
     /// <summary>Types the same words into every blank of the page's papers that is still empty.</summary>
     public void FillBlanks(string words = "Lời điền thêm")
     {
-        foreach (var blank in All(".blanks :is([type=text], textarea)").Where(input => Sent(input) is ""))
+        foreach (var blank in All(".blanks :is([type=text], textarea)").Where(input => SubmittedValue(input) is ""))
             Type(blank.GetAttribute("name")!, words);
     }
 
     public string ValueOf(string name) => (Find($"input[name='{name}']") as IHtmlInputElement)?.Value ?? "";
 
     /// <summary>What the inputs of this name would send.</summary>
-    public IEnumerable<string> ValuesOf(string name) => document.GetElementsByName(name).Select(Sent).OfType<string>();
+    public IEnumerable<string> ValuesOf(string name) =>
+        document.GetElementsByName(name).Select(SubmittedValue).OfType<string>();
 
     private static IEnumerable<KeyValuePair<string, string>> Entries(IHtmlFormElement form) =>
         from input in form.QuerySelectorAll("[name]:not([disabled])")
-        let value = Sent(input)
+        let value = SubmittedValue(input)
         where value is not null
         select KeyValuePair.Create(input.GetAttribute("name")!, value);
 
-    private static string? Sent(IElement element) =>
+    private static string? SubmittedValue(IElement element) =>
         element switch
         {
             IHtmlInputElement { Type: "file" } or IHtmlInputElement { Type: "radio" or "checkbox", IsChecked: false } =>

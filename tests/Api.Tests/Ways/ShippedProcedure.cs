@@ -47,7 +47,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
             .Nodes.Values.OfType<HumanStep>()
             .SelectMany(step => step.Outcomes.Select(outcome => $"{step.Id}:{outcome.Id}"));
 
-    /// <summary>The outcomes to which the walker knows no way. The file says why.</summary>
+    /// <summary>The outcomes to which the walker knows no path. The file says why.</summary>
     public string[] Unreached { get; } =
     [
         .. from line in File.ReadLines(Path.Combine(Repository.Root, "tests", "Api.Tests", "Ways", "unreached.txt"))
@@ -80,7 +80,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
     private ScenarioGiven AsOpened(ScenarioGiven given, CaseState @case)
     {
         var opened = given with { Clock = @case.OpenedAt.Day };
-        // a scenario may be told in a cell, where the start page offers only committees
+        // a scenario may be set in a cell, where the start page offers only committees
         var isForCommittees =
             Drawing.Start.For.Contains(OrganisationTypes.GrassrootsCommittee)
             && !Drawing.Start.For.Contains(OrganisationTypes.Cell);
@@ -135,7 +135,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
         }
     }
 
-    /// <summary>Whether a condition of the drawing reads a value of a step.</summary>
+    /// <summary>Whether a condition of the workflow reads a value of a step.</summary>
     public bool Reads(string step, string value) =>
         Regex.IsMatch(json, $"\"{step}\\.{value}\"|\"field\": \"(?!outcome){value}\"");
 }

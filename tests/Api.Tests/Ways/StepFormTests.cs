@@ -44,7 +44,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
-    public async Task A_vote_knows_the_people_of_the_last_meeting_and_the_counts_that_follow_but_no_vote()
+    public async Task A_vote_form_prefills_the_last_officers_and_derives_ballot_counts_but_never_votes()
     {
         var first = await BeginAsync("admission");
         await OpenAsync(first, "cell-resolution");
@@ -100,7 +100,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
-    public async Task A_statement_and_a_confirmed_vote_stand_under_the_names_of_their_authors()
+    public async Task A_statement_and_a_confirmed_vote_appear_under_the_names_of_their_authors()
     {
         var id = await BeginAsync("member-discipline");
         var page = await OpenAsync(id, "submit-to-body");
@@ -126,7 +126,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
-    public async Task Nobody_is_asked_to_check_a_paper_that_his_own_step_prints()
+    public async Task Nobody_is_asked_to_check_a_paper_that_the_same_step_prints()
     {
         var page = await OpenAsync(await BeginAsync("admission"), "ceremony");
 

@@ -67,7 +67,7 @@ public class WalkedOffice : AHost
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Begins anew with the register of a ground, and with the procedure switched on.</summary>
+    /// <summary>Begins anew with the register of a starting point, and with the procedure switched on.</summary>
     internal async Task BeginAsync(Ground ground, Definition procedure)
     {
         await BeginWithAsync(
@@ -96,8 +96,8 @@ public class WalkedOffice : AHost
         using var client = Factory.CreateClient();
         client.DefaultRequestHeaders.Authorization = new("Bearer", signedIn.Text("accessToken"));
         var procedures = Reference
-            .Definitions.PublishedOrSwitchedOff.Where(drawn => drawn.Start.ByOrder)
-            .Select(drawn => drawn.Id);
+            .Definitions.PublishedOrSwitchedOff.Where(definition => definition.Start.ByOrder)
+            .Select(definition => definition.Id);
         (
             await client.PostAsJsonAsync(
                 "/api/begin/switches",
@@ -154,7 +154,7 @@ public class WalkedOffice : AHost
             Get<CaseClock>().Backdate(MorningOf(day));
         await Get<DueWork>().RunUrgentAsync(Get<CaseClock>().Now);
         await Get<CampaignLauncher>().RunAsync();
-        // a keeper remembers what it has counted, and that may lie in an abandoned future
+        // a new monitor, because the old one may have cached counts from before a rollback
         await ActivatorUtilities.CreateInstance<CampaignMonitor>(Factory.Services).RunAsync();
     }
 
@@ -191,9 +191,9 @@ public class WalkedOffice : AHost
         return
         [
             .. cases
-                .Where(other => other.Parent?.Case == parent && !other.WorkItems.IsEmpty)
-                .OrderBy(other => other.Parent!.Row)
-                .Select(other => other.Id),
+                .Where(@case => @case.Parent?.Case == parent && !@case.WorkItems.IsEmpty)
+                .OrderBy(@case => @case.Parent!.Row)
+                .Select(@case => @case.Id),
         ];
     }
 

@@ -9,14 +9,16 @@ using Procedures.Steps;
 namespace Procedures.Api.Tests.Ways;
 
 /// <summary>
-/// Carries cases through the HTML pages, as the people who get the work. It reads the stored case only to know whose turn it is,
+/// Processes cases through the HTML pages, as the people who get the work. It reads the stored case only to know whose turn it is,
 /// and to judge what the pages say.
 /// </summary>
 internal sealed class Walker(WalkedOffice office, Log log)
 {
     private const int MostMoves = 150;
 
-    /// <summary>Of a campaign with more steps in all the walker works in one sub-case, and lets the time run out for the others.</summary>
+    /// <summary>
+    /// If a campaign has more steps in total, the walker works in one sub-case and lets the others expire.
+    /// </summary>
     private const int MostStepsOfSubCases = 150;
 
     /// <summary>A step that comes again and again is left by another outcome after so many visits.</summary>
@@ -36,7 +38,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
     /// <summary>Types two lines into the comment and into every long text of the example, and reads the papers too.</summary>
     public bool TypesLines { get; init; }
 
-    /// <summary>False: a <see cref="Newcomer"/> fills in the forms, and takes only the straight way.</summary>
+    /// <summary>False: a <see cref="Newcomer"/> fills in the forms, and takes only the main path.</summary>
     public bool HasExamples { get; init; } = true;
 
     /// <summary>Is chosen where a start page offers it. Null: the running period.</summary>
@@ -84,7 +86,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         return null;
     }
 
-    /// <summary>Takes the straight way. False: the case got stuck.</summary>
+    /// <summary>Takes the main path. False: the case got stuck.</summary>
     /// <param name="isEnough">stops the walk before the case has ended</param>
     public async Task<bool> CarryAsync(CaseId id, Func<CaseState, bool>? isEnough = null)
     {
@@ -118,7 +120,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         var open = await WorkInAsync(id);
         if (@case.Status == CaseStatus.Suspended)
             return await ActOnCaseAsync(@case, "resume");
-        // a side road comes first: the main work may depend on it
+        // a side path comes first: the main work may depend on it
         var work = open.Where(work => !work.WaitsForSubCases)
             .OrderBy(work => @case.Tokens[work.Item.Token].Host is null)
             .FirstOrDefault();
@@ -301,17 +303,17 @@ internal sealed class Walker(WalkedOffice office, Log log)
     public async Task<bool> ActOnCaseAsync(CaseState @case, string act, JsonElement? data = null)
     {
         log.Step = $"{@case.Procedure}/{act}";
-        var drawing = (await office.ReadAsync(@case.Id)).Definition;
+        var definition = (await office.ReadAsync(@case.Id)).Definition;
         var holders = @case.WorkItems.Values.SelectMany(item => item.Assignees).Select(assignee => assignee.Person);
         var named = HoldersOf(
-            [.. drawing.Interrupts.SelectMany(interrupt => interrupt.Who), .. drawing.Start.Who],
+            [.. definition.Interrupts.SelectMany(interrupt => interrupt.Who), .. definition.Start.Who],
             @case.Organisation
         );
         foreach (var person in holders.Concat(named).Distinct())
         {
             if (!await office.HasAccountAsync(person))
                 continue;
-            // he may not be in the circle of the case
+            // this person may have no access to the case
             var glance = new Screen(await office.BrowserOfAsync(person), _ => { });
             await glance.OpenAsync($"/cases/{@case.Id}");
             if (glance.Find($"a[href='/cases/{@case.Id}/{act}']") is not { } link)

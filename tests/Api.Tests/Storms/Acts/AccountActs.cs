@@ -21,8 +21,8 @@ internal static class AccountActs
         new("others-contacts", 1, SetContactsAsync),
         new("go-away", 3, turn => GoAwayAsync(turn, turn.Anybody, "/api/account")),
         new("note-absence", 1, turn => GoAwayAsync(turn, turn.Staff.Administrator, $"/api/users/{turn.Anybody}")),
-        new("come-back", 1, turn => ComeBackAsync(turn, byHimself: true)),
-        new("end-absence", 1, turn => ComeBackAsync(turn, byHimself: false)),
+        new("come-back", 1, turn => ComeBackAsync(turn, byAbsentee: true)),
+        new("end-absence", 1, turn => ComeBackAsync(turn, byAbsentee: false)),
         new("approve-request", 1, turn => AnswerRequestAsync(turn, turn.Staff.Approver, "approve")),
         new("decline-request", 1, turn => AnswerRequestAsync(turn, turn.Staff.Approver, "decline")),
         new("withdraw-request", 1, turn => AnswerRequestAsync(turn, turn.Staff.Administrator, "withdraw")),
@@ -126,16 +126,16 @@ internal static class AccountActs
         );
     }
 
-    private static Task<Reply> ComeBackAsync(Turn turn, bool byHimself)
+    private static Task<Reply> ComeBackAsync(Turn turn, bool byAbsentee)
     {
         var away = turn.Tree.AllAbsences.Where(absence =>
             absence.To >= turn.Today && turn.Staff.CanSignIn(absence.Person)
         );
         var absence = turn.Dice.Pick(away.OrderBy(absence => absence.Person))
             ?? new(turn.Anybody, turn.Today, turn.Today);
-        var account = byHimself ? "/api/account" : $"/api/users/{absence.Person}";
+        var account = byAbsentee ? "/api/account" : $"/api/users/{absence.Person}";
         return turn.PostAsync(
-            byHimself ? absence.Person : turn.Staff.Administrator,
+            byAbsentee ? absence.Person : turn.Staff.Administrator,
             $"{account}/absences/{absence.From:O}/end",
             new { to = turn.Today.AddDays(-1) }
         );

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>The ground moves under the cases: calendars, rules, versions of procedures, the host itself.</summary>
+/// <summary>Changes to calendars, rules and workflow versions, and a restart, while cases are running.</summary>
 internal static class AdministrationActs
 {
     public static readonly Act[] All =
@@ -17,11 +17,11 @@ internal static class AdministrationActs
             @case.Deadlines.Values.Any(deadline => deadline.Rule is not null)
         ),
         new("confirm-rules", 1, ConfirmRulesAsync),
-        new("publish", 4, turn => PublishAsync(turn, DrawnIn(turn.Case)), CaseActs.IsOpen),
+        new("publish", 4, turn => PublishAsync(turn, WorkflowIdOf(turn.Case)), CaseActs.IsOpen),
         new(
             "reword-papers",
             2,
-            turn => PublishAsync(turn, DrawnIn(turn.Case), drawing => Reword(turn, drawing)),
+            turn => PublishAsync(turn, WorkflowIdOf(turn.Case), workflow => Reword(turn, workflow)),
             CaseActs.IsOpen
         ),
         new("publish-and-undo", 1, PublishAndUndoAsync, CaseActs.IsOpen),
@@ -30,13 +30,13 @@ internal static class AdministrationActs
         new("enter-figure", 1, turn => OnFiguresAsync(turn, "entries")),
         new("lock-figures", 1, turn => OnFiguresAsync(turn, "forms/lock")),
         new("reopen-figures", 1, turn => OnFiguresAsync(turn, "forms/reopen")),
-        // it happens once in every storm, since a start costs as much as a hundred other acts
         new(
             "design-reminders",
             3,
-            turn => PublishAsync(turn, DrawnIn(turn.Case), drawing => DesignReminders(turn, drawing)),
+            turn => PublishAsync(turn, WorkflowIdOf(turn.Case), workflow => DesignReminders(turn, workflow)),
             @case => @case.WorkItems.Values.Any(item => item.Deadline is not null)
         ),
+        // it happens once in every storm, since a start costs as much as a hundred other acts
         new("restart", 0, turn => turn.Office.RestartAsync()),
     ];
 
@@ -68,7 +68,7 @@ internal static class AdministrationActs
     public static async Task<Reply> PublishAsync(Turn turn, string procedure, Action<JsonNode>? edit = null)
     {
         var administrator = turn.Staff.Administrator;
-        var drawing = JsonNode.Parse(
+        var workflow = JsonNode.Parse(
             (
                 await turn.GetAsync(
                     administrator,
@@ -76,9 +76,13 @@ internal static class AdministrationActs
                 )
             ).Body
         )!;
-        drawing["description"] = $"Mô tả lần {turn.Dice.Between(1, 999)}";
-        edit?.Invoke(drawing);
-        await turn.PostAsync(administrator, "/elsa/api/workflow-definitions", new { model = drawing, publish = false });
+        workflow["description"] = $"Mô tả lần {turn.Dice.Between(1, 999)}";
+        edit?.Invoke(workflow);
+        await turn.PostAsync(
+            administrator,
+            "/elsa/api/workflow-definitions",
+            new { model = workflow, publish = false }
+        );
 
         var path = $"/api/designer/procedures/{procedure}";
         var draft = (await turn.GetAsync(administrator, $"{path}/versions"))
@@ -103,9 +107,9 @@ internal static class AdministrationActs
     }
 
     /// <summary>Gives the open steps of the case their own reminders, one of them with a sentence to a leader.</summary>
-    private static void DesignReminders(Turn turn, JsonNode drawing)
+    private static void DesignReminders(Turn turn, JsonNode workflow)
     {
-        var open = drawing["root"]!["activities"]!
+        var open = workflow["root"]!["activities"]!
             .AsArray()
             .Where(step => turn.Case.WorkItems.Values.Any(item => item.Step == (string?)step!["id"]));
         foreach (var deadline in open.Select(step => step!["deadline"]).OfType<JsonObject>())
@@ -122,11 +126,11 @@ internal static class AdministrationActs
     }
 
     /// <summary>Adds a paragraph to every paper that a step issues.</summary>
-    private static void Reword(Turn turn, JsonNode drawing)
+    private static void Reword(Turn turn, JsonNode workflow)
     {
         var shipped = turn.Office.Reference.Shipped.Templates;
         foreach (
-            var paper in drawing["root"]!["activities"]!
+            var paper in workflow["root"]!["activities"]!
                 .AsArray()
                 .Select(step => step!["document"])
                 .OfType<JsonObject>()
@@ -138,13 +142,13 @@ internal static class AdministrationActs
     public static Task<Reply> UndoPublicationAsync(Turn turn, string procedure) =>
         turn.AdministerAsync($"/api/designer/procedures/{procedure}/publications/undo");
 
-    /// <summary>The answer to a consultation has no drawing of its own: "consultation~ask" is drawn in "consultation".</summary>
-    private static string DrawnIn(CaseState @case) => @case.Procedure.Split('~')[0];
+    /// <summary>A sub-case such as "consultation~ask" is defined in the workflow "consultation".</summary>
+    private static string WorkflowIdOf(CaseState @case) => @case.Procedure.Split('~')[0];
 
     private static async Task PublishAndUndoAsync(Turn turn)
     {
-        await PublishAsync(turn, DrawnIn(turn.Case));
-        await UndoPublicationAsync(turn, DrawnIn(turn.Case));
+        await PublishAsync(turn, WorkflowIdOf(turn.Case));
+        await UndoPublicationAsync(turn, WorkflowIdOf(turn.Case));
     }
 
     private static async Task TakeAnyDayOffBackAsync(Turn turn)
@@ -198,7 +202,9 @@ internal static class AdministrationActs
         var suggesting = await turn.Office.ReadAsync("select distinct procedure from suggestions order by 1", row =>
             row.Text(0)
         );
-        var procedures = turn.Dice.Chance(50) ? suggesting : OpeningActs.Drawings(turn).Select(drawn => drawn.Id);
+        var procedures = turn.Dice.Chance(50)
+            ? suggesting
+            : OpeningActs.Drawings(turn).Select(definition => definition.Id);
 
         await turn.AdministerAsync(
             $"/api/designer/procedures/{turn.Dice.Pick(procedures) ?? "none"}/stop",

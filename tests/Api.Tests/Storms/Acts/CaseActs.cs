@@ -44,11 +44,11 @@ internal static class CaseActs
 
     public static bool IsOpen(CaseState @case) => !@case.IsClosed;
 
-    /// <summary>What the case's page offers a person; null when he does not see the case.</summary>
+    /// <summary>What the case's page offers a person; null if they cannot see the case.</summary>
     public static async Task<JsonElement?> OffersAsync(Turn turn, PersonId person) =>
         await turn.GetAsync(person, turn.CasePath) is { IsDone: true } view ? view.Json.GetProperty("may") : null;
 
-    /// <summary>A verb that has a flag of the same name among the offers.</summary>
+    /// <summary>Posts an action. It must succeed if the case offers it under the same name.</summary>
     public static async Task<Reply> SteerAsync(Turn turn, string verb, PersonId? person = null)
     {
         var by = person ?? turn.Handler;
@@ -64,7 +64,7 @@ internal static class CaseActs
     private static bool Launches(HumanStep step) => step.Campaign is not null;
 
     private static JsonObject Guess(Turn turn, JsonElement? interrupt) =>
-        Guesses.For(turn, interrupt is { ValueKind: JsonValueKind.Object } drawn ? drawn.Items("fields") : []);
+        Guesses.For(turn, interrupt is { ValueKind: JsonValueKind.Object } offered ? offered.Items("fields") : []);
 
     private static async Task WithdrawAsync(Turn turn)
     {
@@ -105,7 +105,9 @@ internal static class CaseActs
     private static Task<Reply> ExtendAsync(Turn turn)
     {
         var span = turn.Dice.Pick(turn.Case.Deadlines.Values.Where(deadline => deadline.IsSpan));
-        var extenders = turn.Drawing.Spans.Where(drawn => drawn.Id == span?.Of).SelectMany(drawn => drawn.ExtendedBy);
+        var extenders = turn
+            .Drawing.Spans.Where(candidate => candidate.Id == span?.Of)
+            .SelectMany(candidate => candidate.ExtendedBy);
         var by = turn.Staff.Nearest(turn.Case.Organisation, [.. extenders.Select(who => who.Role).OfType<string>()]);
         return turn.PostAsync(
             by,

@@ -24,7 +24,7 @@ internal static class CorrectingActs
     /// <summary>The texts that somebody typed into a finished step.</summary>
     public static string[] TextsOf(Turn turn, string step) =>
         [
-            .. from field in turn.Drawing.Nodes.GetValueOrDefault(step) is HumanStep drawn ? drawn.Fields : []
+            .. from field in turn.Drawing.Nodes.GetValueOrDefault(step) is HumanStep humanStep ? humanStep.Fields : []
             where field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false }
             where turn.Case.Visits[step].Data.TryGetProperty(field.Id, out _)
             select field.Id,
@@ -74,15 +74,17 @@ internal static class CorrectingActs
     private static async Task AnswerAsync(Turn turn)
     {
         var officer = OfficerAbove(turn);
-        var asked = (await turn.GetAsync(officer, "/api/cases/corrections"))
+        var proposal = (await turn.GetAsync(officer, "/api/cases/corrections"))
             .Rows()
             .Cast<JsonElement?>()
             .FirstOrDefault();
-        var about = asked is null ? turn : turn.About(new(Guid.Parse(asked.Value.GetProperty("case").Text("id"))));
+        var about = proposal is null
+            ? turn
+            : turn.About(new(Guid.Parse(proposal.Value.GetProperty("case").Text("id"))));
         var agrees = turn.Dice.Chance(70);
-        var path = $"{about.CasePath}/correct/{asked?.GetProperty("step").Text("id") ?? "none"}/answer";
+        var path = $"{about.CasePath}/correct/{proposal?.GetProperty("step").Text("id") ?? "none"}/answer";
         var reply = await about.PostAsync(officer, path, new { agrees, reason = Turn.Reason });
-        if (asked is not null && !agrees)
+        if (proposal is not null && !agrees)
             about.ShouldAccept(reply, "declining a correction");
     }
 

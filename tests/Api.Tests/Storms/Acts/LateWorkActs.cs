@@ -4,42 +4,42 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>Leaders urge late work or hand it over, and those who were urged answer.</summary>
+/// <summary>Leaders follow up or reassign overdue tasks, and the assignees answer.</summary>
 internal static class LateWorkActs
 {
     public static readonly Act[] All =
     [
-        new("urge", 2, UrgeAsync),
-        new("urge-figure", 1, UrgeFigureAsync),
+        new("urge", 2, FollowUpAsync),
+        new("urge-figure", 1, FollowUpFigureAsync),
         new("hand-over-late-work", 1, HandOverAsync),
     ];
 
-    private static async Task UrgeAsync(Turn turn)
+    private static async Task FollowUpAsync(Turn turn)
     {
         var unit = turn.AnyCommittee;
         var leader = turn.Dice.OneOf(turn.Staff.Approver, turn.Staff.Nearest(unit, Roles.CommitteeSecretary));
         var address = $"/api/late/urge?organisation={unit}&holders={turn.Dice.Chance(30)}";
-        var receiver = turn.Dice.Pick(await NotYetUrgedAsync(turn, leader, address));
+        var receiver = turn.Dice.Pick(await NotYetFollowedUpAsync(turn, leader, address));
 
-        var urging = new
+        var followUp = new
         {
             people = new[] { receiver ?? 0 },
             message = Turn.Reason,
             asks = "new-day",
         };
-        var reply = await turn.PostAsync(leader, address, urging);
+        var reply = await turn.PostAsync(leader, address, followUp);
 
-        var urged = receiver is { } person ? turn.Staff.Or([new(person)]) : leader;
+        var recipient = receiver is { } person ? turn.Staff.Or([new(person)]) : leader;
         var promise = new { promisedDay = $"{turn.Today.AddDays(turn.Dice.Between(0, 10)):O}" };
-        var answer = await turn.PostAsync(urged, $"/api/urgings/{turn.Today:O}/answer", promise);
+        var answer = await turn.PostAsync(recipient, $"/api/urgings/{turn.Today:O}/answer", promise);
         if (receiver is null)
             return;
         turn.ShouldAccept(reply, "to urge");
-        if (urged.Value == receiver)
+        if (recipient.Value == receiver)
             turn.ShouldAccept(answer, "to answer an urging");
     }
 
-    private static async Task UrgeFigureAsync(Turn turn)
+    private static async Task FollowUpFigureAsync(Turn turn)
     {
         var leader = turn.Staff.Approver;
         var address = $"/api/units/{turn.AnyCommittee}/urge";
@@ -67,7 +67,7 @@ internal static class LateWorkActs
     private static async Task HandOverAsync(Turn turn)
     {
         var leader = turn.Staff.Approver;
-        var holder = turn.Dice.Pick(await NotYetUrgedAsync(turn, leader, "/api/late/urge?holders=true"));
+        var holder = turn.Dice.Pick(await NotYetFollowedUpAsync(turn, leader, "/api/late/urge?holders=true"));
         var address = $"/api/late/hand-over?holder={holder ?? 0}";
         var receivers = (await turn.GetAsync(leader, address)).Rows("receivers");
         var to = turn.Dice.Pick(receivers.Select(receiver => receiver.Id("id")));
@@ -75,7 +75,7 @@ internal static class LateWorkActs
         await turn.PostAsync(leader, address, new { to, reason = Turn.Reason });
     }
 
-    private static async Task<IEnumerable<int?>> NotYetUrgedAsync(Turn turn, PersonId leader, string preview) =>
+    private static async Task<IEnumerable<int?>> NotYetFollowedUpAsync(Turn turn, PersonId leader, string preview) =>
         from receiver in (await turn.GetAsync(leader, preview)).Rows("receivers")
         let holder = receiver.GetProperty("holder")
         where !holder.GetProperty("isUrgedToday").GetBoolean()

@@ -20,7 +20,7 @@ internal static class OpeningActs
         new("dismiss-suggestion", 1, turn => AnswerSuggestionAsync(turn, "dismiss")),
     ];
 
-    /// <summary>Somebody who may start the procedure opens it about a subject that the start page offers him.</summary>
+    /// <summary>Somebody who may start the procedure opens it about a subject that the start page offers.</summary>
     /// <returns>null: nobody is offered a subject, or the opening was refused</returns>
     public static async Task<CaseId?> OpenAsync(Turn turn, Definition procedure, string route = "/api/cases")
     {
@@ -64,12 +64,15 @@ internal static class OpeningActs
     /// <summary>Nothing is sent while the procedure is retired.</summary>
     public static async Task OpenAsync(Turn turn, string procedure)
     {
-        if (turn.Office.Reference.Definitions.LatestEvenIfOff(procedure) is { } drawing)
-            await OpenAsync(turn, drawing);
+        if (turn.Office.Reference.Definitions.LatestEvenIfOff(procedure) is { } definition)
+            await OpenAsync(turn, definition);
     }
 
     public static IEnumerable<Definition> Drawings(Turn turn) =>
-        turn.Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(drawn => drawn.Id, StringComparer.Ordinal);
+        turn.Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(
+            definition => definition.Id,
+            StringComparer.Ordinal
+        );
 
     private static int SizeOfReach(Turn turn, PersonId person) =>
         turn.Tree.PostsOf(person, turn.Today).Max(post => turn.Tree.WithinAt(post.Organisation, turn.Today).Count());
@@ -90,7 +93,8 @@ internal static class OpeningActs
 
     private static Task<CaseId?> OpenCampaignAsync(Turn turn)
     {
-        var campaigns = Drawings(turn).Where(drawn => drawn.Nodes.Values.Any(node => node.Campaign is not null));
+        var campaigns = Drawings(turn)
+            .Where(definition => definition.Nodes.Values.Any(node => node.Campaign is not null));
         return OpenAsync(turn, turn.Dice.Pick(campaigns)!, "/api/campaigns");
     }
 

@@ -27,7 +27,7 @@ internal static partial class PageActs
     ];
 
     /// <summary>The pages whose one parameter the storm knows. From them it follows links to the longer routes.</summary>
-    private static readonly Dictionary<string, Func<Turn, Task<object>>> Doors = new()
+    private static readonly Dictionary<string, Func<Turn, Task<object>>> EntryRoutes = new()
     {
         ["/cases/{}"] = turn => Task.FromResult<object>(turn.Case.Id),
         ["/work-items/{}"] = turn => Task.FromResult<object>(turn.KeyOf(turn.Item())),
@@ -46,26 +46,27 @@ internal static partial class PageActs
     /// <summary>The route itself, or the longest beginning of it that can be opened. Null: the storm cannot get there.</summary>
     public static string? EntranceOf(ServedRoute page, ServedRoute[] routes)
     {
-        var parts = Bare(page.Pattern).Split('/');
+        var parts = WithoutParameterNames(page.Pattern).Split('/');
         return Enumerable
             .Range(2, parts.Length - 1)
             .Reverse()
             .Select(length => string.Join('/', parts[..length]))
             .FirstOrDefault(start =>
-                CanFill(start) && routes.Any(route => route.IsPage && Bare(route.Pattern) == start)
+                CanFill(start) && routes.Any(route => route.IsPage && WithoutParameterNames(route.Pattern) == start)
             );
     }
 
     private static bool CanFill(string route) =>
         route.Count(letter => letter == '{') is var parameters
-        && (parameters == 0 || parameters == 1 && DoorOf(route) is not null);
+        && (parameters == 0 || parameters == 1 && EntryRouteOf(route) is not null);
 
-    private static string? DoorOf(string route) =>
-        Doors.Keys.FirstOrDefault(door => route.StartsWith(door, StringComparison.Ordinal));
+    private static string? EntryRouteOf(string route) =>
+        EntryRoutes.Keys.FirstOrDefault(entryRoute => route.StartsWith(entryRoute, StringComparison.Ordinal));
 
-    private static string Bare(string pattern) => Parameter().Replace(pattern, "{}");
+    private static string WithoutParameterNames(string pattern) => Parameter().Replace(pattern, "{}");
 
-    private static bool IsOfCase(string pattern) => DoorOf(Bare(pattern)) is "/cases/{}" or "/work-items/{}";
+    private static bool IsOfCase(string pattern) =>
+        EntryRouteOf(WithoutParameterNames(pattern)) is "/cases/{}" or "/work-items/{}";
 
     [GeneratedRegex(@"\{[^/]*\}")]
     private static partial Regex Parameter();
@@ -75,10 +76,10 @@ internal static partial class PageActs
         var routes = turn.Office.Routes;
         var page = turn.Dice.Pick(Pages(routes).Where(isWanted))!;
         var address = EntranceOf(page, routes)!;
-        if (DoorOf(address) is { } door)
-            address = address.Replace("{}", $"{await Doors[door](turn)}", StringComparison.Ordinal);
+        if (EntryRouteOf(address) is { } entryRoute)
+            address = address.Replace("{}", $"{await EntryRoutes[entryRoute](turn)}", StringComparison.Ordinal);
 
-        var screen = await turn.Office.OpenPageAsync(VisitorOf(turn, page), address, loaded => Read(turn, loaded));
+        var screen = await turn.Office.OpenPageAsync(VisitorOf(turn, page), address, loaded => CheckPage(turn, loaded));
         if (!page.Takes(screen.Address) || turn.Dice.Chance(30))
         {
             var links = screen.All("a[href^='/']").Select(link => link.GetAttribute("href")!).Where(page.Takes);
@@ -97,7 +98,9 @@ internal static partial class PageActs
         while (!WorkingCalendar.IsWeekday(day))
             day = day.AddDays(1);
         var address = $"/administration/calendar/year?year={day.Year}";
-        var screen = await turn.Office.OpenPageAsync(turn.Staff.Administrator, address, loaded => Read(turn, loaded));
+        var screen = await turn.Office.OpenPageAsync(turn.Staff.Administrator, address, loaded =>
+            CheckPage(turn, loaded)
+        );
         screen.Type("issuer", "Tỉnh ủy");
         screen.Type("number", "6-TB/TU");
         screen.Type("date", $"{turn.Today:dd/MM/yyyy}");
@@ -130,7 +133,7 @@ internal static partial class PageActs
         return turn.Staff.Nearest(turn.AnyCell, roles);
     }
 
-    private static void Read(Turn turn, Screen screen)
+    private static void CheckPage(Turn turn, Screen screen)
     {
         var route = turn.Office.Routes.FirstOrDefault(served => served.IsPage && served.Takes(screen.Address))?.Pattern;
         turn.Office.Findings.AddUnless((int)screen.Status < 500, $"a page is a 500: {route}", () => screen.Address);

@@ -55,7 +55,7 @@ internal static class RegisterActs
         new("merge-cells", 1, MergeAsync),
     ];
 
-    /// <summary>Half of the time somebody who has work or a seat: his leaving disturbs the most.</summary>
+    /// <summary>Half of the time somebody who has work or a seat: their leaving disturbs the most.</summary>
     public static async Task<PersonId> AnyPersonAsync(Turn turn)
     {
         var busy = turn.Desk.Cases.Open.SelectMany(@case => @case.WorkItems.Values).SelectMany(item => item.Assignees);
@@ -73,7 +73,7 @@ internal static class RegisterActs
     private static OrganisationId NewestOrAny(Turn turn, OrganisationId any) =>
         turn.Dice.Chance(30) ? turn.Tree.All.Last().Id : any;
 
-    /// <summary>What the preview says is what the act does.</summary>
+    /// <summary>Changes the register, and checks that the result matches the preview.</summary>
     private static async Task<Reply> NoteAsync(Turn turn, string path, JsonObject fields)
     {
         fields.TryAdd("from", $"{turn.RecentDay:O}");

@@ -50,7 +50,7 @@ internal static class SittingActs
         return reply;
     }
 
-    /// <summary>Who keeps the round enters the answers of some who are still silent.</summary>
+    /// <summary>Some members who have not answered do so. The assignee answers for those who cannot sign in.</summary>
     public static async Task<Reply> AnswerAsync(Turn turn, int count, string answer)
     {
         var item = turn.Item(open => open.InWriting is not null);

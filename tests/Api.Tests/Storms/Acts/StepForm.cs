@@ -32,7 +32,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
 
     public JsonObject Data { get; } = Filled(view.GetProperty("form"));
 
-    /// <summary>Null: the step finds it.</summary>
+    /// <summary>Null: the step computes its outcome.</summary>
     public string? Outcome { get; set; } =
         view.GetProperty("findsOutcome").GetBoolean() ? null : Outcomes(view).FirstOrDefault();
 
@@ -92,7 +92,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
     public static string[] Outcomes(JsonElement view) =>
         [.. view.Items("outcomes").Select(outcome => outcome.Text("id"))];
 
-    /// <summary>What stands in each field that people type, or else its example.</summary>
+    /// <summary>The example of each editable field, or else its current value.</summary>
     public static JsonObject Filled(JsonElement form)
     {
         var data = new JsonObject();
@@ -113,8 +113,8 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         var reply = await SendOnceAsync();
         for (var tries = 1; tries < MostTries && reply.WrongFields.Length > 0; tries++)
         {
-            var wrong = reply.WrongFields.Select(path => path.Split('.', '[')[0]).ToHashSet();
-            foreach (var field in Fields.Where(field => wrong.Contains(field.Text("id"))))
+            var invalidFields = reply.WrongFields.Select(path => path.Split('.', '[')[0]).ToHashSet();
+            foreach (var field in Fields.Where(field => invalidFields.Contains(field.Text("id"))))
             {
                 if (field.GetProperty("required").GetBoolean() || !Data.Remove(field.Text("id")))
                     Data[field.Text("id")] = Guesses.For(turn, field);

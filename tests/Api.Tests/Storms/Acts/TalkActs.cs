@@ -10,8 +10,18 @@ internal static class TalkActs
     public static readonly Act[] All =
     [
         new("ask-colleague", 4, AskAsync, _ => true),
-        new("answer-question", 3, turn => EndAsync(turn, "answer", "mayAnswer", asked => asked.Colleague), _ => true),
-        new("withdraw-question", 1, turn => EndAsync(turn, "withdraw", "mayWithdraw", asked => asked.Asker), _ => true),
+        new(
+            "answer-question",
+            3,
+            turn => EndAsync(turn, "answer", "mayAnswer", question => question.Colleague),
+            _ => true
+        ),
+        new(
+            "withdraw-question",
+            1,
+            turn => EndAsync(turn, "withdraw", "mayWithdraw", question => question.Asker),
+            _ => true
+        ),
     ];
 
     private static async Task AskAsync(Turn turn)

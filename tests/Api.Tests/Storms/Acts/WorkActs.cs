@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>What the holder of a work item does with it.</summary>
+/// <summary>What an assignee does with a task.</summary>
 internal static class WorkActs
 {
     public const string Work = "work";
@@ -140,7 +140,9 @@ internal static class WorkActs
         if (turn.Dice.Pick(form.Data.Select(field => field.Key)) is { } field)
         {
             // a day in a text is written as people write it, or a page that repeats it would seem to show a code
-            var isDate = form.Fields.Any(asked => asked.Text("id") == field && asked.Text("type") == "date");
+            var isDate = form.Fields.Any(candidate =>
+                candidate.Text("id") == field && candidate.Text("type") == "date"
+            );
             var format = isDate ? "O" : "dd/MM/yyyy";
             form.Data[field] = turn.Dice.OneOf<JsonNode?>(
                 null,
@@ -220,7 +222,7 @@ internal static class WorkActs
     }
 
     /// <summary>The keys of a work item and of some more that its holder has at the same step.</summary>
-    private static string[] AlikeOf(Turn turn, WorkItem? item) =>
+    private static string[] SimilarTaskKeys(Turn turn, WorkItem? item) =>
         [
             turn.KeyOf(item),
             .. (
@@ -237,7 +239,7 @@ internal static class WorkActs
         var item = turn.Item();
         var holder = turn.Staff.HolderOf(item);
         var form = item is null ? null : await StepForm.OpenAsync(turn, item, holder);
-        var items = AlikeOf(turn, item).Select(id => new { id });
+        var items = SimilarTaskKeys(turn, item).Select(id => new { id });
         await turn.PostAsync(
             holder,
             "/api/work-items/complete",
@@ -256,7 +258,7 @@ internal static class WorkActs
         var item = turn.Item();
         var body = new
         {
-            items = AlikeOf(turn, item),
+            items = SimilarTaskKeys(turn, item),
             to = turn.Anybody.Value,
             reason = Turn.Reason,
         };

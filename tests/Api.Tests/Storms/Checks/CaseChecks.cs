@@ -36,16 +36,16 @@ internal sealed class CaseChecks(Office office, CaseChange change)
         foreach (var step in before.Visits.Keys.Except(after.Visits.Keys))
             Report("a finished step vanishes", step);
 
-        foreach (var was in before.WorkItems.Values)
+        foreach (var earlier in before.WorkItems.Values)
         {
-            if (after.WorkItems.GetValueOrDefault(was.Id) is not { } now)
+            if (after.WorkItems.GetValueOrDefault(earlier.Id) is not { } now)
                 continue;
-            if (AnswersOf(now) < AnswersOf(was) && !Has<WrittenRoundChanged>())
-                Report("written answers vanish", was.Step);
-            if (was.Pending is not null && now.Pending is null && !Has<SheetDisputed>())
-                Report("a sheet that waits for its second person vanishes", was.Step);
-            if (was.Sitting is not null && now.Sitting is null)
-                Report("a place on an agenda vanishes", was.Step);
+            if (AnswersOf(now) < AnswersOf(earlier) && !Has<WrittenRoundChanged>())
+                Report("written answers vanish", earlier.Step);
+            if (earlier.Pending is not null && now.Pending is null && !Has<SheetDisputed>())
+                Report("a sheet that waits for its second person vanishes", earlier.Step);
+            if (earlier.Sitting is not null && now.Sitting is null)
+                Report("a place on an agenda vanishes", earlier.Step);
         }
 
         static int AnswersOf(WorkItem item) => item.InWriting?.Members.Count(member => member.Answer is not null) ?? 0;
@@ -56,10 +56,10 @@ internal sealed class CaseChecks(Office office, CaseChange change)
     {
         if (!change.Events.Any(@event => @event is TakenBack or CaseRewound or MigrationUndone or CaseReopened))
             return;
-        foreach (var (step, was) in before.Visits)
+        foreach (var (step, earlier) in before.Visits)
         {
             var now = after.Visits.GetValueOrDefault(step);
-            if (now?.Number == was.Number && FormFields.Differing(was.Data, now.Data) is [var field, ..])
+            if (now?.Number == earlier.Number && FormFields.Differing(earlier.Data, now.Data) is [var field, ..])
                 Report("a correction vanishes", $"{step}.{field}");
         }
 
@@ -100,7 +100,7 @@ internal sealed class CaseChecks(Office office, CaseChange change)
         {
             foreach (var person in vote.Vote!.Counted.Intersect(leavers))
             {
-                // the vote itself may be what ends his membership
+                // the vote itself may be what ends their membership
                 if (person != after.Subject.Person && await PeopleChecks.HadLeftAsync(office, person, vote.On))
                     Report("somebody who has left is in the base of a vote", $"{person} at {vote.Step} on {vote.On:O}");
             }

@@ -42,7 +42,7 @@ internal sealed class FigureChecks(Turn turn)
         {
             var everybody = turn.Office.Get<DueWorkStore>().MembersAsync(state: null, turn.Today);
             var members = await everybody.Where(record => record.IsMember).ToDictionaryAsync(record => record.Id);
-            // a guest counts in the province from which he came
+            // a guest counts in their home province
             var counted = members.Values.Count(record => !record.TemporaryHere);
             Compare(Figure.Members, figures[Figure.Members], counted, "the register");
             await CompareDecidedAdmissionsAsync(query, members);

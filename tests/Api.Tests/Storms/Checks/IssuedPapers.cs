@@ -12,7 +12,7 @@ internal sealed class IssuedPapers(Office office)
 {
     private readonly List<Remembered> papers = [];
 
-    private sealed record Remembered(CaseId Case, PersonId Reader, string Knows, PrintedPaperView Printed);
+    private sealed record Remembered(CaseId Case, PersonId Reader, string Access, PrintedPaperView Printed);
 
     public async Task NoteAsync(CaseChange change)
     {
@@ -36,7 +36,7 @@ internal sealed class IssuedPapers(Office office)
                         new(
                             change.After.Id,
                             viewer.Person,
-                            await KnowledgeAsync(change.After.Id, viewer.Person),
+                            await AccessOfAsync(change.After.Id, viewer.Person),
                             printed
                         )
                     );
@@ -46,22 +46,22 @@ internal sealed class IssuedPapers(Office office)
 
     public async Task CompareAsync(Dice dice, int count)
     {
-        foreach (var (@case, reader, knew, then) in dice.Shuffle(papers).Take(count))
+        foreach (var (@case, reader, earlierAccess, original) in dice.Shuffle(papers).Take(count))
         {
-            // whoever may know more or less of the case by now gets another extract
-            if (await KnowledgeAsync(@case, reader) != knew)
+            // a reader whose access has changed gets a different extract
+            if (await AccessOfAsync(@case, reader) != earlierAccess)
                 continue;
-            if (await PrintAsync(@case, reader, then.Paper.Id) is not { } now || now.Html == then.Html)
+            if (await PrintAsync(@case, reader, original.Paper.Id) is not { } now || now.Html == original.Html)
                 continue;
-            var from = Math.Max(0, then.Html.AsSpan().CommonPrefixLength(now.Html) - 60);
+            var from = Math.Max(0, original.Html.AsSpan().CommonPrefixLength(now.Html) - 60);
             office.Findings.Add(
-                $"an issued paper changes: {then.Paper.Name}",
-                $"{then.CaseNumber} said “{string.Concat(then.Html.Skip(from).Take(200))}” and says “{string.Concat(now.Html.Skip(from).Take(200))}”"
+                $"an issued paper changes: {original.Paper.Name}",
+                $"{original.CaseNumber} said “{string.Concat(original.Html.Skip(from).Take(200))}” and says “{string.Concat(now.Html.Skip(from).Take(200))}”"
             );
         }
     }
 
-    private async Task<string> KnowledgeAsync(CaseId @case, PersonId reader)
+    private async Task<string> AccessOfAsync(CaseId @case, PersonId reader)
     {
         var seen = (
             await office.Get<CaseStore>().FindAsync(new Staff(office).ViewerOf(reader).ForReads(), @case)

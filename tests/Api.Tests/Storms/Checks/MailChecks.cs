@@ -21,7 +21,7 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
     private const int LongestWaitInDays = 16;
 
     private readonly List<Promise> promises = [];
-    private readonly Dictionary<long, RenderedMail> read = [];
+    private readonly Dictionary<long, RenderedMail> renderedMails = [];
 
     /// <summary>A line of a history that names a recipient.</summary>
     private sealed record Promise(CaseId Case, CaseEntry Entry, CaseEvent Sent, PersonId To, bool WasRestricted);
@@ -52,7 +52,7 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
 
     public async Task RunAsync()
     {
-        read.Clear();
+        renderedMails.Clear();
         var since = promises.Select(promise => promise.Entry.At).Append(Morning).Min();
         var mails = await MailsSinceAsync(since);
         foreach (var ofCase in promises.Where(promise => promise.Entry.At <= Morning).ToLookup(promise => promise.Case))
@@ -157,11 +157,11 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
                 .Of(item, @case, definition)
                 .All.Select(limit => limit.DaysLeft(office.Today, calendar))
                 .ToArray();
-            var said = DaysIn(text);
+            var statedDays = DaysIn(text);
             // a reminder of a span has a line of its own, with the number of the case
-            var saysBinding = daysLeft.Length == 0 || said.Contains(daysLeft[0]) || text.Contains(@case.Number);
+            var saysBinding = daysLeft.Length == 0 || statedDays.Contains(daysLeft[0]) || text.Contains(@case.Number);
             office.Findings.AddUnless(
-                saysBinding && said.All(daysLeft.Contains),
+                saysBinding && statedDays.All(daysLeft.Contains),
                 "an email contradicts the page of the case",
                 () => $"{string.Join(", ", daysLeft)} days left, but: {text}"
             );
@@ -199,9 +199,11 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
     private async Task<RenderedMail[]> ReadAsync(IEnumerable<(long Id, PersonId To, Instant At)> mails)
     {
         long[] ids = [.. mails.Select(mail => mail.Id)];
-        foreach (var id in ids.Where(id => !read.ContainsKey(id)))
-            read[id] = (await office.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, id, Language.Vietnamese))!;
-        return [.. ids.Select(id => read[id])];
+        foreach (var id in ids.Where(id => !renderedMails.ContainsKey(id)))
+            renderedMails[id] = (
+                await office.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, id, Language.Vietnamese)
+            )!;
+        return [.. ids.Select(id => renderedMails[id])];
     }
 
     private bool HasDayOff(PersonId person) =>

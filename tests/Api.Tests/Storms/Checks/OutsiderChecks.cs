@@ -14,11 +14,14 @@ internal sealed class OutsiderChecks(Turn turn)
         var restricted = turn.Desk.Cases.Open.Where(open => open.Class.IsNeedToKnow());
         if (turn.Dice.Pick(restricted) is not { } @case)
             return;
-        var written = JsonSerializer.Serialize((await turn.Desk.Cases.ReadAsync(@case.Id)).Entries, CaseJson.Options);
+        var historyJson = JsonSerializer.Serialize(
+            (await turn.Desk.Cases.ReadAsync(@case.Id)).Entries,
+            CaseJson.Options
+        );
         var outsiders = turn
             .Staff.Posts.Select(post => post.Person)
             .Distinct()
-            .Where(person => IsOutside(person, @case, written));
+            .Where(person => IsOutside(person, @case, historyJson));
 
         foreach (
             var person in turn.Dice.Shuffle(outsiders).OrderBy(person => person != turn.Staff.Administrator).Take(2)
@@ -34,18 +37,18 @@ internal sealed class OutsiderChecks(Turn turn)
             foreach (var path in paths)
             {
                 var reply = await turn.GetAsync(person, path);
-                var tells = reply.IsDone && reply.Body.Contains($"{@case.Id}", StringComparison.Ordinal);
-                turn.Office.Findings.AddUnless(!tells, "an outsider finds a restricted case", () =>
+                var revealsCase = reply.IsDone && reply.Body.Contains($"{@case.Id}", StringComparison.Ordinal);
+                turn.Office.Findings.AddUnless(!revealsCase, "an outsider finds a restricted case", () =>
                     $"{person} at {path}: {@case.Procedure}"
                 );
             }
         }
     }
 
-    private bool IsOutside(PersonId person, CaseState @case, string written) =>
+    private bool IsOutside(PersonId person, CaseState @case, string historyJson) =>
         turn.Tree.AllPostsOf(person)
             .All(post => post.Role == Roles.Administrator || IsAnotherCell(post.Organisation, @case))
-        && !Regex.IsMatch(written, $@"[:\[,""]{person}[,}}\]""]");
+        && !Regex.IsMatch(historyJson, $@"[:\[,""]{person}[,}}\]""]");
 
     private bool IsAnotherCell(OrganisationId organisation, CaseState @case) =>
         organisation != @case.Organisation && OrganisationTypes.IsCell(turn.Tree.TypeAt(organisation, turn.Today));

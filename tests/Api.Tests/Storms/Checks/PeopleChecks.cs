@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
 
-/// <summary>Whoever has left holds nothing, and all work has somebody.</summary>
+/// <summary>People who have left have no post, seat or task, and every task has an assignee.</summary>
 internal sealed class PeopleChecks(Turn turn)
 {
     private readonly Findings findings = turn.Office.Findings;
@@ -23,7 +23,7 @@ internal sealed class PeopleChecks(Turn turn)
         await office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, day) is { } found
         && MemberStates.HasLeft(found.Record.State);
 
-    /// <summary>No cell counts somebody before it was founded, or before he was admitted.</summary>
+    /// <summary>No cell counts somebody before it was founded, or before they were admitted.</summary>
     public static async Task CheckCountedDaysAsync(Office office, PersonId person)
     {
         var history = (await office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, office.Today))?.History
