@@ -42,7 +42,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         }
         catch (InvalidOperationException unread)
         {
-            throw new BadHttpRequestException("A filter of the address cannot be read.", unread);
+            throw new BadHttpRequestException("The address contains an invalid filter.", unread);
         }
         if (!begun)
         {

@@ -29,7 +29,7 @@ internal sealed record CaseActionForm(
             new("Rút hồ sơ", "Withdraw the case"),
             new(
                 "Hồ sơ kết thúc theo đề nghị của người có hồ sơ. Mọi việc đang chờ đóng lại; giấy tờ và lịch sử được giữ.",
-                "The case ends at the request of the person concerned. Open work is closed; papers and history are kept."
+                "The case is closed at the request of the person concerned. Open tasks are cancelled. Papers and history are kept."
             ),
             new("Rút hồ sơ", "Withdraw the case"),
             may => may.Withdraw
@@ -44,7 +44,7 @@ internal sealed record CaseActionForm(
             new("Tạm dừng hồ sơ", "Suspend the case"),
             new(
                 "Không ai xử lý được cho đến khi hồ sơ được giải quyết tiếp. Thời hạn pháp định và nội bộ đều dừng.",
-                "Nobody can act until the case is resumed. Statutory and internal deadlines stop."
+                "Nobody can work on the case until it is resumed. Statutory and internal deadlines are paused."
             ),
             new("Tạm dừng hồ sơ", "Suspend the case"),
             may => may.Suspend
@@ -58,7 +58,7 @@ internal sealed record CaseActionForm(
             new("Giải quyết tiếp", "Resume the case"),
             new(
                 "Các việc mở lại với những ngày còn lại của thời hạn.",
-                "Work opens again with the days that were left."
+                "The tasks reopen with the time that was remaining."
             ),
             new("Giải quyết tiếp", "Resume the case"),
             may => may.Resume
@@ -68,12 +68,12 @@ internal sealed record CaseActionForm(
         },
         new(
             "reopen",
-            new("Nhập sau", "Enter it later"),
+            new("Nhập sau", "Make a late entry"),
             new(
                 "Kỳ này đã hết hạn nhập mà chưa có thông tin. Hồ sơ mở lại để đồng chí nhập; lịch sử ghi “nhập sau”.",
-                "The time of this period is over and nothing was entered. The case opens again; its history says “entered later”."
+                "The deadline for this period passed with nothing entered. The case will reopen, and its history will show “entered later”."
             ),
-            new("Mở lại để nhập", "Open it again"),
+            new("Mở lại để nhập", "Reopen"),
             may => may.Reopen
         )
         {
@@ -84,7 +84,7 @@ internal sealed record CaseActionForm(
             new("Chuyển hồ sơ sang tổ chức khác", "Move the case to another organisation"),
             new(
                 "Việc đang chờ được giao lại cho người giữ chức vụ tương ứng ở tổ chức nhận. Số hồ sơ không đổi.",
-                "Open work goes to the same posts of the receiving organisation. The number stays."
+                "Open tasks are reassigned to the equivalent posts in the receiving organisation. The case number does not change."
             ),
             new("Chuyển hồ sơ", "Move the case"),
             may => may.Move
@@ -97,12 +97,12 @@ internal sealed record CaseActionForm(
         },
         new(
             "comment",
-            new("Ghi ý kiến", "Add a remark"),
+            new("Ghi ý kiến", "Add a comment"),
             new(
                 "Ý kiến vào lịch sử của hồ sơ, ai xem được hồ sơ thì đọc được. Không sửa và không xóa được.",
-                "The remark goes into the history; whoever sees the case can read it. It cannot be changed or removed."
+                "The comment is added to the history, where anyone with access to the case can read it. It cannot be edited or deleted."
             ),
-            new("Ghi ý kiến", "Add the remark"),
+            new("Ghi ý kiến", "Add comment"),
             may => may.Comment
         ),
         new(
@@ -110,7 +110,7 @@ internal sealed record CaseActionForm(
             new("Gia hạn", "Extend"),
             new(
                 "Chỉ gia hạn được trước khi hết hạn, theo số lần và số ngày mà quy định cho phép. Lý do được ghi vào hồ sơ.",
-                "Only before the due day, as often and as long as the rule allows. The reason is recorded."
+                "You can extend a deadline only before it passes, and within the limits set by the rules. The reason is recorded."
             ),
             new("Gia hạn", "Extend"),
             may => may.ExtendDeadline
@@ -121,12 +121,12 @@ internal sealed record CaseActionForm(
         },
         new(
             "interrupt",
-            new("Sự việc giữa chừng", "Something happened"),
+            new("Sự việc giữa chừng", "Record an event"),
             new(
                 "Hồ sơ chuyển đến bước mà quy trình định cho sự việc này; các việc đang chờ đóng lại.",
-                "The case goes to the step that the procedure names for this; open work is closed."
+                "The case moves to the step that handles this event. Open tasks are cancelled."
             ),
-            new("Ghi nhận sự việc", "Record it"),
+            new("Ghi nhận sự việc", "Record event"),
             may => may.Interrupts.Count > 0
         )
         {
@@ -136,12 +136,12 @@ internal sealed record CaseActionForm(
         },
         new(
             "take-back",
-            new("Lấy lại việc vừa gửi", "Take back what you sent"),
+            new("Lấy lại việc vừa gửi", "Undo your submission"),
             new(
                 "Chỉ lấy lại được khi chưa ai xử lý tiếp. Nội dung đã nhập trở lại thành bản nháp.",
-                "Possible only while nobody has acted since. What you entered becomes a draft again."
+                "You can undo it only if nobody has worked on the case since. What you entered becomes a draft again."
             ),
-            new("Lấy lại", "Take back"),
+            new("Lấy lại", "Undo"),
             may => may.TakeBack is not null
         )
         {

@@ -8,13 +8,13 @@ namespace Procedures.Api.Portal.Cases.Starting;
 /// <param name="Proposing">the act by which a cell's secretary asks the officer for it</param>
 internal sealed record RegisterSituation(Situation Situation, string Editing, string Proposing)
 {
-    private static readonly Situation Death = new("death", new("Từ trần", "Has died"))
+    private static readonly Situation Death = new("death", new("Từ trần", "A member has died"))
     {
         Follows = new(
             "Cán bộ tổ chức ghi vào danh sách đảng viên.",
             "The organisation officer enters it in the register."
         ),
-        Needs = new("Chỉ cần ngày mất", "Only the day of death"),
+        Needs = new("Chỉ cần ngày mất", "Only the date of death is needed"),
         Words = "chết, qua đời, death",
         Icon = "flower",
         Order = 55,

@@ -42,7 +42,7 @@ public abstract class PaperPageBase : PortalPage
     private protected string Home => Addresses.With("/papers", BookQuery);
 
     private protected (string, string)[] Trail =>
-        [("/papers", T("Sổ văn bản đi", "Issued papers")), (Home, OpenBook!.Book.Name)];
+        [("/papers", T("Sổ văn bản đi", "Paper register")), (Home, OpenBook!.Book.Name)];
 
     protected override async Task LoadAsync()
     {

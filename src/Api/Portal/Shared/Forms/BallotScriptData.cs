@@ -24,9 +24,9 @@ internal static class BallotScriptData
                 words = new
                 {
                     empty = language.Say("chưa nhập", "not entered"),
-                    sum = language.Say("Cộng được {sum}, phải bằng {valid}", "adds up to {sum}, must be {valid}"),
-                    added = language.Say("cộng dồn {sum}", "added up {sum}"),
-                    none = language.Say($"Không {ballot.One} nào đạt", $"No {ballot.One} reached"),
+                    sum = language.Say("Cộng được {sum}, phải bằng {valid}", "The total is {sum} but must be {valid}"),
+                    added = language.Say("cộng dồn {sum}", "cumulative total {sum}"),
+                    none = language.Say($"Không {ballot.One} nào đạt", $"No {ballot.One} has enough votes"),
                     few = language.Say("Không đủ điều kiện họp", "No quorum"),
                 },
             },

@@ -35,6 +35,6 @@ internal static class FieldLabels
         if (!RowWindow.IsLong(field) || field.ValueWords is not { Length: > LongestSummary })
             return field.ValueWords;
         var rows = field.Value!.Value.GetArrayLength();
-        return new Text($"{rows} dòng", $"{rows} rows").In(language);
+        return new Text($"{rows} dòng", Plural.Of(rows, "row")).In(language);
     }
 }

@@ -30,7 +30,10 @@ internal static class RowErrors
                 byPath[path] = [.. sentences.Select(sentence => $"{NameOf(rows, row).In(language)} – {sentence}")];
         }
         var named = errors with { ByPath = byPath };
-        var more = new Text($"Còn {omitted.Count} dòng khác cần sửa.", $"{omitted.Count} more rows need correcting.");
+        var more = new Text(
+            $"Còn {omitted.Count} dòng khác cần sửa.",
+            $"{Plural.Of(omitted.Count, "more row")} to correct."
+        );
         return omitted.Count == 0 ? named : named.With(list.Id, more.In(language));
     }
 

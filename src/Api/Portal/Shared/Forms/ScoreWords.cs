@@ -15,10 +15,10 @@ internal static class ScoreWords
         if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best)
             return "";
         var better = scores.Bands.TakeWhile(band => band.Id != best.Id).LastOrDefault();
-        var points = language.Say("tổng điểm là ", "the points are ") + DisplayFormat.Points(sum);
+        var points = language.Say("tổng điểm là ", "the total score is ") + language.Number(sum);
         var why = better is null ? "" : $", {language.Say("vì", "because")} {better.Barred ?? points}";
         return Best(scores, language)
-                .Replace("{sum}", DisplayFormat.Points(sum), StringComparison.Ordinal)
+                .Replace("{sum}", language.Number(sum), StringComparison.Ordinal)
                 .Replace("{best}", best.Label, StringComparison.Ordinal) + why;
     }
 
@@ -43,7 +43,7 @@ internal static class ScoreWords
                     : null,
                 found = Best(scores, language),
                 why = language.Say(", vì {why}", ", because {why}"),
-                few = language.Say("tổng điểm là {sum}", "the points are {sum}"),
+                few = language.Say("tổng điểm là {sum}", "the total score is {sum}"),
             },
             JsonSerializerOptions.Web
         );
@@ -51,8 +51,8 @@ internal static class ScoreWords
 
     private static string Best(ScoresView scores, Language language) =>
         scores.By == "total"
-            ? language.Say("Cao nhất được xếp {best}", "At best {best}")
-            : language.Say("{sum} điểm · cao nhất được xếp {best}", "{sum} points · at best {best}");
+            ? language.Say("Cao nhất được xếp {best}", "Highest possible grade: {best}")
+            : language.Say("{sum} điểm · cao nhất được xếp {best}", "Score {sum} · highest possible grade: {best}");
 
     /// <summary>Returns what was typed for a line, from either the posted or the stored form of the value.</summary>
     public static string Typed(JsonElement? value, ScoreLineView line)
@@ -68,6 +68,6 @@ internal static class ScoreWords
 
     private static string Plain(JsonElement value) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetDecimal(out var points)
-            ? DisplayFormat.Points(points)
+            ? Language.Vietnamese.Number(points)
             : FormJson.ToText(value);
 }

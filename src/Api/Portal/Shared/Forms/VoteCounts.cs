@@ -32,8 +32,8 @@ internal static class VoteCounts
                     : ValueOf(Chain[Array.IndexOf(Chain, count.Id) - 1]);
             var help =
                 count.Id == NoOpinion
-                    ? new Text("Để trống: 0.", "Empty: 0.")
-                    : new Text("Để trống khi đủ phiếu.", "Leave it empty if no ballot is missing.");
+                    ? new Text("Để trống: 0.", "Leave blank for 0.")
+                    : new Text("Để trống khi đủ phiếu.", "Leave blank if no ballots are missing.");
             return count with
             {
                 Required = false,

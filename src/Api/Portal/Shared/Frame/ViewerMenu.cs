@@ -15,15 +15,15 @@ namespace Procedures.Api.Portal.Shared.Frame;
 /// <param name="Bar">the four most used entries; a phone shows them in the bottom bar</param>
 public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<MenuEntry> Bar)
 {
-    private static readonly MenuEntry Overview = new("/", "layout-dashboard", "Bảng tình hình", "Overview");
+    private static readonly MenuEntry Overview = new("/", "layout-dashboard", "Bảng tình hình", "Dashboard");
     private static readonly MenuEntry MyCell = new("/my-cell", "house", "Chi bộ", "My cell");
-    private static readonly MenuEntry Work = new("/work", "inbox", "Việc của tôi", "My work");
-    private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Báo việc", "Report");
+    private static readonly MenuEntry Work = new("/work", "inbox", "Việc của tôi", "My tasks");
+    private static readonly MenuEntry NewCase = new("/cases/start", "plus", "Báo việc", "New case");
     private static readonly MenuEntry Cases = new("/cases", "folder-open", "Hồ sơ", "Cases");
     private static readonly MenuEntry Campaigns = new("/campaigns", "flag", "Đợt công tác", "Campaigns");
     private static readonly MenuEntry Members = new("/members", "users", "Đảng viên", "Members");
     private static readonly MenuEntry Deadlines = new("/deadlines", "calendar-clock", "Thời hạn", "Deadlines");
-    private static readonly MenuEntry Papers = new("/papers", "stamp", "Sổ văn bản", "Issued papers");
+    private static readonly MenuEntry Papers = new("/papers", "stamp", "Sổ văn bản", "Paper register");
     private static readonly MenuEntry Guide = new("/guide", "book-open", "Hướng dẫn", "Guide");
     private static readonly MenuEntry Rules = new("/rules", "scale", "Quy định", "Rules");
     private static readonly MenuEntry Approvals = new("/approvals", "user-check", "Duyệt quyền", "Approvals");
@@ -32,10 +32,10 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         "/administration/trouble",
         "wrench",
         "Hồ sơ có lỗi",
-        "Cases in trouble"
+        "Cases with errors"
     );
 
-    private static readonly MenuEntry Forms = new("/figures/forms", "file-text", "Biểu thống kê", "Statistical forms");
+    private static readonly MenuEntry Forms = new("/figures/forms", "file-text", "Biểu thống kê", "Report forms");
 
     private static readonly MenuEntry Tree = new("/organisations", "network", "Tổ chức", "Organisations");
     private static readonly MenuEntry Meetings = new("/meetings", "list-checks", "Sinh hoạt", "Meetings");
@@ -44,7 +44,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
     private static readonly MenuEntry[] FigureEntries =
     [
         new("/figures", "chart-pie", "Số liệu", "Figures"),
-        new("/statistics", "chart-column", "Thời gian xử lý", "Time taken"),
+        new("/statistics", "chart-column", "Thời gian xử lý", "Processing times"),
     ];
 
     private static readonly MenuEntry[] AdministratorEntries =
@@ -56,7 +56,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         Rules,
         FailedCases,
         new("/administration/calendar", "calendar-clock", "Lịch làm việc", "Working calendar"),
-        new("/administration/outbox", "mail", "Thư", "Mail"),
+        new("/administration/outbox", "mail", "Thư", "Outbox"),
         new("/administration/systems", "network", "Hệ thống khác", "Other systems"),
         Users,
         new("/administration/protocol", "list-checks", "Nhật ký", "Audit log"),
@@ -104,7 +104,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
 
         var papers = OnlyIf(viewer.KeepsPapers(), Papers);
         var campaigns = OnlyIf(context.Uses(LaunchesCampaign), Campaigns);
-        yield return new("folder-open", new("Theo dõi", "Follow up"), [Cases, .. campaigns, Deadlines, .. papers]);
+        yield return new("folder-open", new("Theo dõi", "Monitoring"), [Cases, .. campaigns, Deadlines, .. papers]);
         var meetings = OnlyIf(context.UsesFeed(FigureFeed.RegularMeetings), Meetings);
         var ratings = OnlyIf(context.Uses(definition => definition.Topic == Topic.Ratings), Ratings);
         // a leader who also leads a cell finds the cell here

@@ -14,28 +14,28 @@ public static class Problems
     public static readonly Refusal SignedOut = new(
         "signed-out",
         "Đồng chí chưa đăng nhập, hoặc phiên đăng nhập đã hết.",
-        "You are not signed in, or your session has ended."
+        "You are not signed in, or your session has expired."
     );
     public static readonly Refusal FormExpired = new(
         "form-expired",
         "Trang này mở đã lâu hoặc mở trước khi đăng nhập lại. Đề nghị tải lại trang rồi gửi lại.",
-        "This page has been open too long, or since before you signed in again. Reload it and send again."
+        "This page has expired. Reload it and submit again."
     );
     public static readonly Refusal Busy = new(
         "busy",
         "Hệ thống đang bận nên chưa xử lý yêu cầu này. Đề nghị thử lại sau ít giây.",
-        "The system is busy and has not handled this request. Try again in a few seconds."
+        "The system is busy and has not processed this request. Try again in a few seconds."
     );
 
     public static readonly Refusal WrongMethod = new(
         "method-not-allowed",
         "Địa chỉ này không nhận cách gọi đó.",
-        "This address does not take that method."
+        "This URL does not support that method."
     );
     public static readonly Refusal WrongType = new(
         "unsupported-type",
         "Địa chỉ này không nhận loại nội dung đó.",
-        "This address does not take that type of content."
+        "This URL does not support that content type."
     );
 
     /// <summary>A code that is not named here is about what was typed: 422.</summary>

@@ -337,18 +337,18 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected string State(BulkCompletionRowView row)
     {
         if (row.Item is null)
-            return T("Không còn của đồng chí", "No longer yours");
+            return T("Không còn của đồng chí", "No longer assigned to you");
         if (row.DoneBy == Viewer.Person)
             return T("Đã ghi", "Recorded");
         if (row.PutOff is { } day)
-            return T($"Hoãn đến {Date(day)}", $"Put off to {Date(day)}");
+            return T($"Hoãn đến {Date(day)}", $"Postponed to {Date(day)}");
         if (row.Item is { State: "confirm", Mine: false })
-            return T("Chờ xác nhận", "To be confirmed");
+            return T("Chờ xác nhận", "Awaiting confirmation");
         if (row.IsOpen)
             return row.Item.DraftVersion is not null && Sheet!.Sheet is null ? T("Nháp", "Draft") : "";
         if (row.DoneByName is { } name)
             return T($"Đồng chí {name} đã ghi", $"Recorded by {name}");
-        return T("Người khác đã làm", "Done by somebody else");
+        return T("Người khác đã làm", "Completed by someone else");
     }
 
     private protected async Task Send()

@@ -30,7 +30,7 @@ internal static class QuotaScriptData
                 and = language.Say(" và ", " and "),
                 words = language.Say(
                     $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
-                    $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {lower.LowerFirst()} or better)"
+                    $"Group {{name}}: {{count}} rated {best}, quota {{allowed}} ({{base}} rated {lower.LowerFirst()} or better)"
                 ),
             },
             JsonSerializerOptions.Web

@@ -38,7 +38,10 @@ internal sealed class SheetErrors
                 .SelectMany(row => MistakesIn(sheet, sheet.Rows[row.Key], row.Value, language))
                 .Distinct(),
         ];
-        var title = new Text($"{refusals.Count} hồ sơ chưa ghi được", $"{refusals.Count} not recorded").In(language);
+        var title = new Text(
+            $"{refusals.Count} hồ sơ chưa ghi được",
+            $"{Plural.Of(refusals.Count, "case")} could not be recorded"
+        ).In(language);
         var summary = Summarise(language);
         AtFields = ErrorsOf(title, mistakes);
         Summary = ErrorsOf(title, [.. summary.OrderBy(mistake => PlaceOf(mistake, sheet))]);

@@ -83,7 +83,7 @@ internal static class UsualRows
             invalidField,
             new(
                 $"Chỉ {most} đồng chí được tính để bỏ phiếu. Đồng chí ghi một số không quá {most}.",
-                $"Only {most} members count for this vote. Enter a number up to {most}."
+                $"The number of eligible voters is {most}. Enter a number no higher than {most}."
             )
         );
 

@@ -84,7 +84,7 @@ internal static class RollSummary
             .ToArray();
         return absences.Length > 0
             ? string.Join("; ", absences)
-            : new Text("Có mặt đủ", "Everybody is present").In(language);
+            : new Text("Có mặt đủ", "Everyone is present").In(language);
     }
 
     private static string StateAndReason(FieldView roll, JsonElement row)
