@@ -17,18 +17,18 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
     [InlineData("inspection-head")]
     [InlineData("inspection-officer")]
     public Task An_inspection_post_works_only_with_a_second_factor(string role) =>
-        ShouldBeMadeToSetUpAsync(host.UserWith(role));
+        ShouldRequireSecondFactorAsync(host.UserWith(role));
 
     [Fact]
     public async Task An_administrator_works_only_with_a_second_factor_and_the_servers_command_removes_a_lost_one()
     {
         var administrator = host.UserWith("administrator");
-        await ShouldBeMadeToSetUpAsync(administrator);
+        await ShouldRequireSecondFactorAsync(administrator);
 
         using var line = CommandLine.Read([CommandList.ResetAdministrator]);
-        using var said = new StringWriter();
-        (await host.Factory.Services.RunAsync(line, said, said)).ShouldBe(0);
-        var oneTime = said.ToString().Trim().Split(' ')[^1];
+        using var output = new StringWriter();
+        (await host.Factory.Services.RunAsync(line, output, output)).ShouldBe(0);
+        var oneTime = output.ToString().Trim().Split(' ')[^1];
         var program = await host.ProgramAsync(administrator, oneTime);
         var chosen = await program
             .PostAsJsonAsync("/api/account/password", new { old = oneTime, @new = "Sáng sớm tưới vườn cải 24" })
@@ -50,7 +50,7 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
         await program.GetAsync("/api/cases").JsonAsync();
     }
 
-    private async Task ShouldBeMadeToSetUpAsync(string user)
+    private async Task ShouldRequireSecondFactorAsync(string user)
     {
         var program = await host.ProgramAsync(user);
         await program.GetAsync("/api/cases").ProblemAsync(403, "second-factor-to-set-up");

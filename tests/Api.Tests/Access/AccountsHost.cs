@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Access;
 public class AccountsHost : AHost
 {
     private readonly FakeTimeProvider clock = new(TimeProvider.System.GetUtcNow());
-    private int taken;
+    private int usedAccounts;
 
     public DateTimeOffset Now => clock.GetUtcNow();
 
@@ -21,7 +21,7 @@ public class AccountsHost : AHost
         Accounts
             .Select(account => account.Text("userName"))
             .Except([UserWith("administrator"), UserWith("clerk"), SecondPerson.OfProvince])
-            .ElementAt(taken++);
+            .ElementAt(usedAccounts++);
 
     public Task<HttpResponseMessage> TrySignInAsync(string userName, string password = "demo", string? code = null) =>
         Anonymous.PostAsJsonAsync(
@@ -34,7 +34,7 @@ public class AccountsHost : AHost
             }
         );
 
-    /// <summary>A program with a new token.</summary>
+    /// <summary>An API client with a new token.</summary>
     public async Task<HttpClient> ProgramAsync(string userName, string password = "demo", string? code = null) =>
         ProgramWith((await TrySignInAsync(userName, password, code).JsonAsync()).Text("accessToken"));
 

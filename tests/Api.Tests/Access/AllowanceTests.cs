@@ -6,34 +6,34 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;
 
-/// <summary>One person does not take the machine from the others.</summary>
+/// <summary>One user cannot use up the server's capacity.</summary>
 [Collection<WithShippedProcedures>]
 public sealed class AllowanceTests(AHost host)
 {
     private const string Address = "/api/files?name=quet.pdf";
 
     [Fact]
-    public async Task Whoever_asks_for_much_at_once_waits_for_himself_and_nobody_waits_for_him()
+    public async Task A_user_with_too_many_concurrent_requests_waits_without_delaying_other_users()
     {
         var busy = await host.AsAsync(host.Secretary);
-        var other = await host.AsAsync(host.UserWith("administrator"));
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
         Scan[] scans = [.. Enumerable.Range(0, RequestLimiter.MaxConcurrent).Select(_ => new Scan(300_000))];
-        var sendings = scans.Select(scan => busy.PostAsync(Address, scan)).ToArray();
+        var uploads = scans.Select(scan => busy.PostAsync(Address, scan)).ToArray();
         await Task.WhenAll(scans.Select(scan => scan.Begun));
 
-        var further = busy.GetAsync("/api/me");
-        (await other.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.OK);
-        further.IsCompleted.ShouldBeFalse();
+        var queuedRequest = busy.GetAsync("/api/me");
+        (await administrator.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.OK);
+        queuedRequest.IsCompleted.ShouldBeFalse();
 
         foreach (var scan in scans)
             scan.Finish();
-        (await further).StatusCode.ShouldBe(HttpStatusCode.OK);
-        foreach (var sending in sendings)
-            (await sending).StatusCode.ShouldBe(HttpStatusCode.Created);
+        (await queuedRequest).StatusCode.ShouldBe(HttpStatusCode.OK);
+        foreach (var upload in uploads)
+            (await upload).StatusCode.ShouldBe(HttpStatusCode.Created);
     }
 
     [Fact]
-    public async Task Whoever_has_sent_very_many_files_is_told_how_many_he_may_and_the_others_go_on()
+    public async Task A_user_over_the_upload_limit_is_refused_with_the_limit_and_others_can_still_upload()
     {
         var name = host.UserWith("clerk");
         var person = (await host.Factory.Services.GetRequiredService<AccountStore>().FindAsync(name))
@@ -44,15 +44,15 @@ public sealed class AllowanceTests(AHost host)
             .ShouldBeTrue();
 
         var client = await host.AsAsync(name);
-        (await client.PostAsync(Address, Whole(300_000))).StatusCode.ShouldBe(HttpStatusCode.Created);
-        (await client.PostAsync(Address, Whole(15_000_000)).ProblemAsync(429, "too-many-files"))
+        (await client.PostAsync(Address, FinishedScan(300_000))).StatusCode.ShouldBe(HttpStatusCode.Created);
+        (await client.PostAsync(Address, FinishedScan(15_000_000)).ProblemAsync(429, "too-many-files"))
             .Text("detail")
             .ShouldContain("mỗi người gửi được 500 MB, sau đó thêm 10 MB mỗi phút");
-        (await (await host.AsAsync(host.Secretary)).PostAsync(Address, Whole(300_000))).StatusCode.ShouldBe(
+        (await (await host.AsAsync(host.Secretary)).PostAsync(Address, FinishedScan(300_000))).StatusCode.ShouldBe(
             HttpStatusCode.Created
         );
 
-        static Scan Whole(int size)
+        static Scan FinishedScan(int size)
         {
             var scan = new Scan(size);
             scan.Finish();
@@ -60,13 +60,13 @@ public sealed class AllowanceTests(AHost host)
         }
     }
 
-    /// <summary>A file whose last part comes when it is told.</summary>
+    /// <summary>An upload that does not end until the test calls Finish.</summary>
     private sealed class Scan(int size) : HttpContent
     {
         private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously),
             finished = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        /// <summary>The host has read of it.</summary>
+        /// <summary>Completes when the host has started to read the upload.</summary>
         public Task Begun => begun.Task;
 
         public void Finish() => finished.SetResult();

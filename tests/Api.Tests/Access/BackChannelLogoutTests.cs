@@ -132,8 +132,8 @@ public sealed class BackChannelLogoutTests(SecretInFormHost host, PostgresServer
         {
             ["Database:Postgres"] = await postgres.NewDatabaseAsync(),
         };
-        await using var first = new HostWith(settings);
-        await using var second = new HostWith(settings);
+        await using var first = new AHostWith(settings);
+        await using var second = new AHostWith(settings);
         await first.InitializeAsync();
         await second.InitializeAsync();
         using var visitor = new ProviderVisitor(first);
@@ -155,9 +155,4 @@ public sealed class BackChannelLogoutTests(SecretInFormHost host, PostgresServer
 
     private Task<string> TokenAsync(params (string Claim, object? Value)[] changes) =>
         host.Provider.SignAsync(new { alg = "RS256" }, BackChannel.Claims(host.Provider, changes));
-
-    private sealed class HostWith(IReadOnlyDictionary<string, string?> settings) : AHost
-    {
-        protected override IReadOnlyDictionary<string, string?> Settings => settings;
-    }
 }

@@ -53,7 +53,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     private AccessTokens Tokens => host.Tokens;
 
     [Fact]
-    public async Task An_issued_token_opens_the_door_for_its_account()
+    public async Task An_issued_token_authenticates_its_account()
     {
         using var answer = await GetAsync(Tokens.Issue("17", "Đảng viên 0123"));
         answer.StatusCode.ShouldBe(HttpStatusCode.OK);
@@ -81,7 +81,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     [Theory]
     [InlineData("procedures", "elsewhere")]
     [InlineData("elsewhere", "procedures-api")]
-    public async Task A_token_for_somebody_else_is_refused_although_its_signature_is_good(
+    public async Task A_correctly_signed_token_with_another_issuer_or_audience_is_refused(
         string issuer,
         string audience
     ) =>
@@ -90,7 +90,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
         );
 
     [Fact]
-    public async Task Only_the_one_algorithm_is_taken() =>
+    public async Task A_token_signed_with_another_algorithm_is_refused() =>
         (await StatusAsync(Forge("procedures", "procedures-api", SecurityAlgorithms.HmacSha384))).ShouldBe(
             HttpStatusCode.Unauthorized
         );
@@ -126,7 +126,7 @@ public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
     }
 
     [Fact]
-    public async Task Without_a_token_the_answer_says_which_kind_is_wanted_and_with_a_bad_one_not_why()
+    public async Task The_challenge_names_the_scheme_but_not_why_a_token_is_invalid()
     {
         using var without = await host.Http.GetAsync(new Uri("/", UriKind.Relative));
         without.Headers.WwwAuthenticate.ToString().ShouldBe("Bearer");

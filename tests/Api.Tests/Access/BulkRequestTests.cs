@@ -9,14 +9,16 @@ namespace Procedures.Api.Tests.Access;
 public sealed class BulkRequestTests(ReachableHost host)
 {
     [Fact]
-    public async Task A_request_for_many_is_summed_and_skips_and_names_those_who_have_changed()
+    public async Task A_bulk_request_shows_totals_and_reports_the_people_it_skips_because_their_details_changed()
     {
         var administrator = await host.AsAsync("quantri");
         var accounts = host.Get<AccountStore>();
-        var taken = (await accounts.AllAsync()).Select(account => account.Person.Value).ToHashSet();
+        var peopleWithAccounts = (await accounts.AllAsync()).Select(account => account.Person.Value).ToHashSet();
         var members = (await administrator.GetAsync($"/api/members?organisation={host.Cell}").JsonAsync())
             .Items()
-            .Where(member => member.Text("state") == "official" && !taken.Contains(member.GetProperty("id").GetInt32()))
+            .Where(member =>
+                member.Text("state") == "official" && !peopleWithAccounts.Contains(member.GetProperty("id").GetInt32())
+            )
             .TakeLast(12)
             .Select(member => (Id: member.GetProperty("id").GetInt32(), Name: member.Text("name")))
             .ToArray();

@@ -25,7 +25,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_owner_enters_both_and_the_three_pages_and_the_audit_log_show_them()
+    public async Task The_owner_enters_email_and_phone_and_the_three_pages_and_the_audit_log_show_them()
     {
         var page = await host.OpenAsync("/account/contact", await host.SignInAsync(Owner));
         await page.SendAsync(($"email-{before.Person}", " toi@example.org\u200b"), ($"phone-{before.Person}", "123"));
@@ -43,7 +43,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_colleague_neither_reads_nor_changes_them()
+    public async Task A_colleague_neither_reads_nor_changes_contact_details()
     {
         var colleague = await host.AsAsync(SecretaryOf(12));
         await colleague.GetAsync($"/api/users/{before.Person}/contact").ProblemAsync(404, "not-found");

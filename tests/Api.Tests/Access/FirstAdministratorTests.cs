@@ -19,25 +19,25 @@ public abstract class FirstAdministratorTests
     public async Task An_empty_installation_gets_one_administrator_and_no_second()
     {
         await using var host = await StartAsync();
-        var said = new StringWriter();
-        var wrong = new StringWriter();
+        var output = new StringWriter();
+        var errors = new StringWriter();
         (
             await host.CreateAdministratorAsync(
                 CommandLine.Read(["create-administrator", "--user-name", "Quantri", "--name", "Trần Thị Bình"]),
-                said,
-                wrong
+                output,
+                errors
             )
-        ).ShouldBe(0, wrong.ToString());
-        said.ToString().ShouldContain("quantri");
+        ).ShouldBe(0, errors.ToString());
+        output.ToString().ShouldContain("quantri");
         (
             await host.CreateAdministratorAsync(
                 CommandLine.Read(["create-administrator", "--user-name", "khac", "--name", "Người khác"]),
-                said,
-                wrong
+                output,
+                errors
             )
         ).ShouldBe(1);
-        wrong.ToString().ShouldContain("Đã có người quản trị");
-        wrong.ToString().ShouldNotContain("password");
+        errors.ToString().ShouldContain("Đã có người quản trị");
+        errors.ToString().ShouldNotContain("password");
 
         var account = (await host.GetRequiredService<AccountStore>().FindAsync("quantri")).ShouldNotBeNull();
         (account.OneTime, account.Enabled, account.Name).ShouldBe((true, true, "Trần Thị Bình"));
@@ -50,7 +50,7 @@ public abstract class FirstAdministratorTests
             .Items.ShouldHaveSingleItem()
             .Act.ShouldBe("administrator-created");
 
-        var password = said.ToString().Split(' ')[^1].Trim();
+        var password = output.ToString().Split(' ')[^1].Trim();
         PasswordHashes.Matches(account, password).ShouldBeTrue();
     }
 
@@ -58,16 +58,16 @@ public abstract class FirstAdministratorTests
     [InlineData("create-administrator")]
     [InlineData("create-administrator --user-name quantri")]
     [InlineData("create-administrator --name --user-name")]
-    public async Task Without_both_names_it_says_how_it_is_used(string line)
+    public async Task Without_a_user_name_and_a_full_name_the_command_prints_its_usage(string line)
     {
         await using var host = await StartAsync();
-        var wrong = new StringWriter();
-        (await host.CreateAdministratorAsync(CommandLine.Read(line.Split(' ')), TextWriter.Null, wrong)).ShouldBe(2);
-        wrong.ToString().ShouldContain("--user-name");
+        var errors = new StringWriter();
+        (await host.CreateAdministratorAsync(CommandLine.Read(line.Split(' ')), TextWriter.Null, errors)).ShouldBe(2);
+        errors.ToString().ShouldContain("--user-name");
     }
 
     [Fact]
-    public async Task Two_who_ask_at_once_make_one_administrator()
+    public async Task Concurrent_commands_create_only_one_administrator()
     {
         await using var host = await StartAsync();
         var codes = await Task.WhenAll(

@@ -11,29 +11,29 @@ namespace Procedures.Api.Tests.Access;
 
 public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<ProviderHost>
 {
-    private const string TurnedAway = "/sign-in?failed=identity-provider";
+    private const string FailurePage = "/sign-in?failed=identity-provider";
 
     [Fact]
-    public async Task Somebody_signs_in_at_the_provider_and_is_his_local_account_here()
+    public async Task Signing_in_at_the_provider_opens_the_linked_local_account()
     {
         using var visitor = new ProviderVisitor(host);
         (await visitor.SignInAsync(OidcPeer.First)).ShouldBe("/cases");
         (await visitor.WhoAmIAsync()).ShouldBe(host.Secretary);
 
-        var asked = HttpUtility.ParseQueryString(visitor.Challenge.Query);
-        asked["response_type"].ShouldBe("code");
-        asked["code_challenge_method"].ShouldBe("S256");
-        asked["nonce"].ShouldNotBeNullOrEmpty();
+        var challengeQuery = HttpUtility.ParseQueryString(visitor.Challenge.Query);
+        challengeQuery["response_type"].ShouldBe("code");
+        challengeQuery["code_challenge_method"].ShouldBe("S256");
+        challengeQuery["nonce"].ShouldNotBeNullOrEmpty();
     }
 
     [Fact]
     public async Task Whoever_comes_for_the_first_time_says_once_who_he_is_here()
     {
         var user = host.UserWith("organisation-officer");
-        var other = host.UserWith("clerk");
+        var clerk = host.UserWith("clerk");
         using ProviderVisitor first = new(host),
             again = new(host);
-        // he has the first person's e-mail address, and is somebody else
+        // a different person who has the first person's email address
         (await first.SignInAsync(OidcPeer.Second)).ShouldBe("/sign-in/link?to=%2Fcases");
         (await first.WhoAmIAsync()).ShouldBeNull();
         const string Page = "/sign-in/link?to=%2Fcases";
@@ -69,21 +69,21 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         (await again.WhoAmIAsync()).ShouldBeNull();
         (await again.SignInAsync(OidcPeer.Second)).ShouldBe(Page);
 
-        // a one-time password says it too, and is spent by it
-        var given = (
+        // a one-time password can link an account too, and is then used up
+        var oneTimePassword = (
             await administrator
-                .PostAsJsonAsync($"/api/users/{await host.PersonAsync(other)}/one-time-password", new { })
+                .PostAsJsonAsync($"/api/users/{await host.PersonAsync(clerk)}/one-time-password", new { })
                 .ApprovedAsync(host)
         )[0]
             .Text("oneTimePassword");
-        (await again.PostAsync(Page, "link", ("userName", other), ("password", given))).StatusCode.ShouldBe(
+        (await again.PostAsync(Page, "link", ("userName", clerk), ("password", oneTimePassword))).StatusCode.ShouldBe(
             HttpStatusCode.Found
         );
-        (await again.WhoAmIAsync()).ShouldBe(other);
+        (await again.WhoAmIAsync()).ShouldBe(clerk);
         await host
-            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = other, password = given })
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = clerk, password = oneTimePassword })
             .ProblemAsync(401, "wrong-password");
-        await host.LinkAsync(other, null);
+        await host.LinkAsync(clerk, null);
     }
 
     [Fact]
@@ -92,10 +92,10 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         using ProviderVisitor visitor = new(host),
             victim = new(host);
         var callback = await visitor.SignInAtProviderAsync(OidcPeer.First);
-        (await victim.RedirectAsync(callback)).PathAndQuery.ShouldBe(TurnedAway + "&to=%2Fcases");
+        (await victim.RedirectAsync(callback)).PathAndQuery.ShouldBe(FailurePage + "&to=%2Fcases");
         (await victim.WhoAmIAsync()).ShouldBeNull();
         (await visitor.RedirectAsync(callback)).PathAndQuery.ShouldBe("/cases");
-        (await visitor.RedirectAsync(callback)).PathAndQuery.ShouldStartWith(TurnedAway);
+        (await visitor.RedirectAsync(callback)).PathAndQuery.ShouldStartWith(FailurePage);
     }
 
     [Theory]
@@ -108,9 +108,9 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     {
         using var visitor = new ProviderVisitor(host);
         var callback = await visitor.SignInAtProviderAsync(OidcPeer.First);
-        (await visitor.RedirectAsync(With(callback, parameter, value))).PathAndQuery.ShouldStartWith(TurnedAway);
+        (await visitor.RedirectAsync(With(callback, parameter, value))).PathAndQuery.ShouldStartWith(FailurePage);
         (await visitor.WhoAmIAsync()).ShouldBeNull();
-        // in the name of another provider: the true answer has not been spent
+        // a response with the wrong issuer does not use up the real one
         if (parameter == "iss")
             (await visitor.RedirectAsync(callback)).PathAndQuery.ShouldBe("/cases");
     }
@@ -124,9 +124,9 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         try
         {
             await host.Provider.RepeatTokensAsync();
-            (await second.SignInAsync(OidcPeer.Second)).ShouldStartWith(TurnedAway);
+            (await second.SignInAsync(OidcPeer.Second)).ShouldStartWith(FailurePage);
             await host.Provider.UnsignTokensAsync();
-            (await second.SignInAsync(OidcPeer.First)).ShouldStartWith(TurnedAway);
+            (await second.SignInAsync(OidcPeer.First)).ShouldStartWith(FailurePage);
         }
         finally
         {
@@ -159,14 +159,14 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
         var refusal = With(With(callback, "error", error), "error_description", description);
         host.Log.Entries.Clear();
 
-        (await visitor.RedirectAsync(refusal)).PathAndQuery.ShouldBe(TurnedAway + "&to=%2Fcases");
+        (await visitor.RedirectAsync(refusal)).PathAndQuery.ShouldBe(FailurePage + "&to=%2Fcases");
 
         host.Log.Entries.ShouldContain($"The identity provider refused a sign-in: {logged}");
         string.Concat(host.Log.Entries).ShouldNotContain("chung");
     }
 
     [Fact]
-    public async Task New_keys_at_the_provider_fail_no_sign_in()
+    public async Task New_keys_at_the_provider_do_not_break_sign_in()
     {
         using ProviderVisitor before = new(host),
             after = new(host);
@@ -197,7 +197,7 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     [InlineData("Authority", "http://id.example")]
     [InlineData("ClientId", null)]
     [InlineData("ClientSecret", " ")]
-    public void Half_a_provider_is_named_in_one_sentence_before_the_host_starts(string setting, string? value)
+    public void An_incomplete_provider_setting_is_reported_before_the_host_starts(string setting, string? value)
     {
         var settings = new Dictionary<string, string?>
         {

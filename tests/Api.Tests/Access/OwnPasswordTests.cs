@@ -20,8 +20,8 @@ public sealed class OwnPasswordTests(AccountsHost host) : IClassFixture<Accounts
         await program.PostAsJsonAsync("/api/account/password", new { old = "demo", @new = password }).JsonAsync();
 
         await elsewhere.GetAsync("/api/me").ProblemAsync(401, "signed-out");
-        foreach (var other in (string[])[password[..^1], password.ToLowerInvariant(), $" {password}"])
-            await host.TrySignInAsync(user, other).ProblemAsync(401, "wrong-password");
+        foreach (var nearMiss in (string[])[password[..^1], password.ToLowerInvariant(), $" {password}"])
+            await host.TrySignInAsync(user, nearMiss).ProblemAsync(401, "wrong-password");
         host.Pass(TimeSpan.FromDays(800));
         await (await host.ProgramAsync(user, password)).GetAsync("/api/work-items").JsonAsync();
     }

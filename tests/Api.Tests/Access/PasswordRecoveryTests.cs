@@ -18,7 +18,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
         await host.ConfirmAddressAsync(userName, address);
         var earlier = await host.SignInAsync(userName);
         var (page, code) = await host.ForgetAsync(userName.ToUpperInvariant(), address);
-        var (other, otherCode) = await host.ForgetAsync(userName, address);
+        var (secondPage, secondCode) = await host.ForgetAsync(userName, address);
 
         await page.ChooseAsync(("code", code), "ngắn");
         page.Errors.ShouldNotBeNull().ShouldContain("ít nhất 12 ký tự");
@@ -28,8 +28,8 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
         (await host.OpenAsync("/work", earlier)).Address.ShouldStartWith("/sign-in");
         await SignInAsync(userName, "demo").ProblemAsync(401, "wrong-password");
         await SignInAsync(userName, Chosen).JsonAsync();
-        await other.ChooseAsync(("code", otherCode), "một câu khác hẳn câu trước");
-        other.Errors.ShouldNotBeNull().ShouldContain("Mã không đúng");
+        await secondPage.ChooseAsync(("code", secondCode), "một câu khác hẳn câu trước");
+        secondPage.Errors.ShouldNotBeNull().ShouldContain("Mã không đúng");
     }
 
     [Fact]

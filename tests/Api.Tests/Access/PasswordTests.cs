@@ -18,8 +18,8 @@ public sealed class PasswordTests
     [InlineData("987654321098", "dãy số")]
     [InlineData("Nguyễn Văn An 99", "tên của đồng chí")]
     [InlineData("bithu.thon1.2026", "tên của đồng chí")]
-    public void A_password_that_is_easily_guessed_is_refused_with_the_reason(string password, string why) =>
-        Passwords.FaultOf(password, "bithu.thon1", "Nguyễn Văn An").ShouldNotBeNull().Vi.ShouldContain(why);
+    public void A_password_that_is_easily_guessed_is_refused_with_the_reason(string password, string reason) =>
+        Passwords.FaultOf(password, "bithu.thon1", "Nguyễn Văn An").ShouldNotBeNull().Vi.ShouldContain(reason);
 
     [Theory]
     [InlineData("Mưa rào tháng sáu")]
@@ -32,9 +32,9 @@ public sealed class PasswordTests
     [Fact]
     public void One_time_passwords_are_good_and_never_the_same()
     {
-        var given = Enumerable.Range(0, 50).Select(_ => OneTimePasswords.New()).ToArray();
-        given.Distinct().Count().ShouldBe(50);
-        given.ShouldAllBe(password => Passwords.FaultOf(password, "a", "b") == null);
+        var passwords = Enumerable.Range(0, 50).Select(_ => OneTimePasswords.New()).ToArray();
+        passwords.Distinct().Count().ShouldBe(50);
+        passwords.ShouldAllBe(password => Passwords.FaultOf(password, "a", "b") == null);
     }
 
     [Theory]

@@ -11,7 +11,7 @@ public sealed class PostRuleTests
     [InlineData(MemberStates.Official, null)]
     [InlineData(MemberStates.Deceased, "not-a-member")]
     [InlineData(MemberStates.Elsewhere, "not-a-member")]
-    public void Whoever_has_left_the_Party_or_the_province_gets_no_post(string state, string? refusal)
+    public void A_person_who_has_left_the_Party_or_the_province_gets_no_post(string state, string? refusal)
     {
         var demo = TimersHost.Demo;
         var directory = new OrganisationDirectory(1, demo.Organisations, [], [], []);

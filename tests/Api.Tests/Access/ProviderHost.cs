@@ -68,7 +68,7 @@ public class ProviderHost : AHost, IAsyncLifetime
         return string.Join('\n', Log.Entries);
     }
 
-    /// <summary>As an administrator does it; without a subject he undoes it.</summary>
+    /// <summary>Links the account as an administrator does. A null subject removes the link.</summary>
     public async Task LinkAsync(string userName, string? subject)
     {
         var link = (await AsAsync(UserWith("administrator"))).PostAsJsonAsync(
@@ -79,56 +79,56 @@ public class ProviderHost : AHost, IAsyncLifetime
     }
 }
 
-/// <summary>The same beside a provider that takes the client's secret in the form alone.</summary>
+/// <summary>A host whose provider accepts the client secret only in the form body.</summary>
 public sealed class SecretInFormHost() : ProviderHost("client_secret_post");
 
-/// <summary>Somebody with a browser of his own, which goes to and fro between the host and the provider.</summary>
+/// <summary>A user's browser, which follows the redirects between the host and the provider.</summary>
 internal sealed partial class ProviderVisitor(AHost host) : IDisposable
 {
-    private static readonly Uri Here = new("http://localhost/");
-    private readonly HttpClient there = new(
+    private static readonly Uri HostAddress = new("http://localhost/");
+    private readonly HttpClient providerClient = new(
         new SocketsHttpHandler { CookieContainer = new CookieContainer(), AllowAutoRedirect = false }
     );
-    private readonly HttpClient here = host.Factory.CreateClient(
+    private readonly HttpClient hostClient = host.Factory.CreateClient(
         new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true }
     );
 
     /// <summary>The address at the provider to which the sign-in has led.</summary>
-    public Uri Challenge { get; private set; } = Here;
+    public Uri Challenge { get; private set; } = HostAddress;
 
     /// <summary>Signs in on the provider's own page; returns the address back to the host, not yet opened.</summary>
-    public async Task<Uri> SignInAtProviderAsync(string who)
+    public async Task<Uri> SignInAtProviderAsync(string subject)
     {
-        var at = Challenge = await RedirectAsync(new Uri(Here, "/sign-in/provider?to=%2Fcases"));
+        var address = Challenge = await RedirectAsync(new Uri(HostAddress, "/sign-in/provider?to=%2Fcases"));
         for (var hops = 0; hops < 10; hops++)
         {
-            using var page = await there.GetAsync(at);
-            at =
+            using var page = await providerClient.GetAsync(address);
+            address =
                 page.StatusCode == HttpStatusCode.OK
                     ? await SubmitAsync(
                         new Uri(
-                            at,
+                            address,
                             WebUtility.HtmlDecode(
                                 FormAddress().Match(await page.Content.ReadAsStringAsync()).Groups[1].Value
                             )
                         ),
-                        who
+                        subject
                     )
-                    : new Uri(at, page.Headers.Location!);
-            if (Here.IsBaseOf(at))
-                return at;
+                    : new Uri(address, page.Headers.Location!);
+            if (HostAddress.IsBaseOf(address))
+                return address;
         }
         throw new InvalidOperationException("The provider does not send us back.");
     }
 
-    /// <summary>The whole way; says where it ends here.</summary>
-    public async Task<string> SignInAsync(string who) =>
-        (await RedirectAsync(await SignInAtProviderAsync(who))).PathAndQuery;
+    /// <summary>Completes the sign-in, and returns the host's page at which it ends.</summary>
+    public async Task<string> SignInAsync(string subject) =>
+        (await RedirectAsync(await SignInAtProviderAsync(subject))).PathAndQuery;
 
     /// <summary>Opens an address of the host and says where it leads.</summary>
     public async Task<Uri> RedirectAsync(Uri address)
     {
-        using var answer = await here.GetAsync(address);
+        using var answer = await hostClient.GetAsync(address);
         answer.StatusCode.ShouldBe(HttpStatusCode.Redirect, await answer.Content.ReadAsStringAsync());
         return new Uri(address, answer.Headers.Location!);
     }
@@ -140,8 +140,8 @@ internal sealed partial class ProviderVisitor(AHost host) : IDisposable
         params (string Name, string Value)[] typed
     )
     {
-        var token = FormToken().Match(await here.GetStringAsync(address)).Groups[1].Value;
-        return await here.PostAsync(
+        var token = FormToken().Match(await hostClient.GetStringAsync(address)).Groups[1].Value;
+        return await hostClient.PostAsync(
             address,
             new FormUrlEncodedContent([
                 new("_handler", form),
@@ -151,7 +151,7 @@ internal sealed partial class ProviderVisitor(AHost host) : IDisposable
         );
     }
 
-    public Task<HttpResponseMessage> GetAsync(Uri address) => here.GetAsync(address);
+    public Task<HttpResponseMessage> GetAsync(Uri address) => hostClient.GetAsync(address);
 
     /// <summary>Signs out here; returns the address at the provider to which the page leads on.</summary>
     public async Task<Uri> SignOutAsync()
@@ -164,40 +164,40 @@ internal sealed partial class ProviderVisitor(AHost host) : IDisposable
     /// <summary>Signs out on the provider's own page, without visiting the host. Returns the provider's logout token.</summary>
     public async Task<string> SignOutAtProviderAsync(OidcPeer provider)
     {
-        var page = await there.GetStringAsync($"{provider.Issuer}/session/end");
+        var page = await providerClient.GetStringAsync($"{provider.Issuer}/session/end");
         using var fields = new FormUrlEncodedContent([
             new("xsrf", ProviderFormToken().Match(page).Groups[1].Value),
             new("logout", "yes"),
         ]);
         return await provider.LogoutTokenAsync(() =>
-            there.PostAsync(FormAddress().Match(page).Groups[1].Value, fields)
+            providerClient.PostAsync(FormAddress().Match(page).Groups[1].Value, fields)
         );
     }
 
-    /// <summary>His user name here; null: nobody.</summary>
+    /// <summary>The local user name, or null if nobody is signed in.</summary>
     public async Task<string?> WhoAmIAsync()
     {
-        using var answer = await here.GetAsync("/api/me");
+        using var answer = await hostClient.GetAsync("/api/me");
         return answer.IsSuccessStatusCode ? (await answer.JsonAsync()).Text("userName") : null;
     }
 
     public void Dispose()
     {
-        there.Dispose();
-        here.Dispose();
+        providerClient.Dispose();
+        hostClient.Dispose();
     }
 
-    private async Task<Uri> SubmitAsync(Uri form, string who)
+    private async Task<Uri> SubmitAsync(Uri form, string subject)
     {
         using var fields = new FormUrlEncodedContent(
             new Dictionary<string, string>
             {
                 ["prompt"] = "login",
-                ["login"] = who,
+                ["login"] = subject,
                 ["password"] = "x",
             }
         );
-        using var answer = await there.PostAsync(form, fields);
+        using var answer = await providerClient.PostAsync(form, fields);
         return new Uri(form, answer.Headers.Location!);
     }
 

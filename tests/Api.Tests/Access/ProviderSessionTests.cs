@@ -21,11 +21,11 @@ public sealed class ProviderSessionTests(ProviderHost host) : IClassFixture<Prov
         var arrival = await visitor.GetAsync(await visitor.SignInAtProviderAsync(OidcPeer.Second));
         ShouldHoldNoToken(arrival, "linking", ProviderSignIn.Linking);
 
-        var asked = await visitor
+        var codePage = await visitor
             .PostAsync("/sign-in/link", "link", ("userName", user), ("password", "demo"))
             .PageAsync();
         (await visitor.WhoAmIAsync()).ShouldBeNull();
-        await visitor.PostAsync("/sign-in/link", "link", asked.Proof(), ("code", phone.RecoveryCodes[0]));
+        await visitor.PostAsync("/sign-in/link", "link", codePage.Proof(), ("code", phone.RecoveryCodes[0]));
         (await visitor.WhoAmIAsync()).ShouldBe(user);
         var end = await visitor.SignOutAsync();
         HttpUtility.ParseQueryString(end.Query)["id_token_hint"].ShouldStartWith("eyJ");
@@ -37,7 +37,7 @@ public sealed class ProviderSessionTests(ProviderHost host) : IClassFixture<Prov
     }
 
     [Fact]
-    public async Task New_keys_at_the_provider_fail_no_logout()
+    public async Task New_keys_at_the_provider_do_not_break_logout()
     {
         using var visitor = new ProviderVisitor(host);
         (await visitor.SignInAsync(OidcPeer.First)).ShouldBe("/cases");

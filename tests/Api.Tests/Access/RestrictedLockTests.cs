@@ -15,7 +15,9 @@ using static Procedures.Api.Tests.Access.ReachableHost;
 
 namespace Procedures.Api.Tests.Access;
 
-/// <summary>The keeper of a restricted case loses his password. No single other person reads the case through the way back.</summary>
+/// <summary>
+/// The keeper of a restricted case loses their password. Nobody can use account recovery on their own to read the case.
+/// </summary>
 [Collection<WithReachableHost>]
 public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
 {
@@ -33,7 +35,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         await host.Get<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
         var opened = await OpenCaseAsync(await host.AsAsync(Keeper)).JsonAsync();
         @case = $"/api/cases/{opened.Text("id")}/events";
-        (await ReadsAsync(await host.SignInAsync(Keeper))).ShouldBeTrue();
+        (await CanReadCaseAsync(await host.SignInAsync(Keeper))).ShouldBeTrue();
     }
 
     public async ValueTask DisposeAsync() => await host.Get<AccountStore>().SaveAsync(before);
@@ -44,31 +46,31 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     [InlineData("password by mail")]
     [InlineData("code by mail")]
     [InlineData("code by phone")]
-    public async Task Whoever_gets_in_reads_nothing_restricted_until_a_further_person_confirms(string way)
+    public async Task A_recovered_account_reads_nothing_restricted_until_another_person_confirms_it(string way)
     {
-        var browser = await GetInAsync(way);
+        var browser = await RegainAccessAsync(way);
 
-        (await ReadsAsync(browser)).ShouldBeFalse();
+        (await CanReadCaseAsync(browser)).ShouldBeFalse();
         Screen.Words((await host.OpenAsync("/work", browser)).Main).ShouldContain("Nội dung hạn chế đang khóa");
         var code = await CodeAsync(browser);
         await ConfirmAsync("quantri", code).ProblemAsync(403, "not-allowed");
         await ConfirmAsync("bithu.congty", code).ProblemAsync(403, "not-allowed");
         await ConfirmAsync(Head, "0").ProblemAsync(422, "invalid");
-        (await ReadsAsync(browser)).ShouldBeFalse();
+        (await CanReadCaseAsync(browser)).ShouldBeFalse();
 
         var page = await host.OpenAsync("/approvals/confirm-account", await host.SignInAsync(Head));
         await page.SendAsync(("userName", Keeper), ("code", code.ShouldNotBeNull()));
 
-        (await ReadsAsync(browser)).ShouldBeTrue();
+        (await CanReadCaseAsync(browser)).ShouldBeTrue();
     }
 
     [Fact]
     public async Task The_approver_who_saw_the_slip_unlocks_nothing_by_himself()
     {
-        var browser = await GetInAsync("slip");
+        var browser = await RegainAccessAsync("slip");
         await ConfirmAsync(SecondPerson.OfProvince, await CodeAsync(browser)).ProblemAsync(403, "not-allowed");
 
-        // neither does a second factor that he has set up himself, with a recovery after it
+        // the account also stays locked if the approver sets up a second factor and then recovers the password
         var locked = await host.AccountAsync(Keeper);
         await host.Get<AccountStore>().SaveAsync(locked with { SecondFactor = new("", 0, []) });
         var owner = new ActingUser(locked.Person, locked.Name, Administrator: false);
@@ -81,7 +83,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     [Fact]
     public async Task A_password_that_somebody_else_may_have_chosen_must_be_replaced_before_a_code_is_shown()
     {
-        var firstCode = await CodeAsync(await GetInAsync("slip"));
+        var firstCode = await CodeAsync(await RegainAccessAsync("slip"));
         host.Time.Advance(TimeSpan.FromSeconds(11));
         var owner = await host.SignInAsync(Keeper, Chosen);
         (await CodeAsync(owner)).ShouldBeNull();
@@ -96,7 +98,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     [Theory, InlineData("slip"), InlineData("own password")]
     public async Task A_link_to_an_office_account_keeps_the_lock_and_ends_with_the_next_password(string next)
     {
-        await GetInAsync("slip");
+        await RegainAccessAsync("slip");
         var owner = new ActingUser(before.Person, before.Name, Administrator: false);
 
         var linked = await host.Get<UserCommands>()
@@ -139,7 +141,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         }
     }
 
-    private async Task<PortalSession> GetInAsync(string way)
+    private async Task<PortalSession> RegainAccessAsync(string way)
     {
         if (way.StartsWith("code", StringComparison.Ordinal))
         {
@@ -174,10 +176,10 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
             organisation = DemoProvince.MainCommittee.Value,
         };
         var administrator = await host.AsAsync("quantri");
-        var given = await administrator
+        var accounts = await administrator
             .PostAsJsonAsync("/api/posts/accounts", new { way, rows = new[] { row } })
             .ApprovedAsync(host);
-        var shown = given.Single().GetProperty("oneTimePassword").GetString();
+        var shown = accounts.Single().GetProperty("oneTimePassword").GetString();
         if (way == "slip")
             return shown!;
 
@@ -201,7 +203,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
             }
         );
 
-    private async Task<bool> ReadsAsync(PortalSession browser)
+    private async Task<bool> CanReadCaseAsync(PortalSession browser)
     {
         using var answer = await browser.Client.GetAsync(@case);
         answer.StatusCode.ShouldBeOneOf(HttpStatusCode.OK, HttpStatusCode.NotFound);

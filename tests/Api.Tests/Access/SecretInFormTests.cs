@@ -18,7 +18,7 @@ public sealed class SecretInFormTests(SecretInFormHost host)
     }
 
     [Fact]
-    public async Task Its_refusal_is_logged_with_its_codes_and_without_its_words()
+    public async Task A_refusal_by_the_provider_is_logged_with_its_codes_but_not_its_description()
     {
         var log = await host.LogOfRefusedTokensAsync();
 

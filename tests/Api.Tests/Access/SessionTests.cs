@@ -143,7 +143,7 @@ public abstract class SessionTests(AccountsHost host)
     }
 
     [Fact]
-    public async Task Sign_ins_failures_and_lock_outs_are_in_the_audit_log_for_whoever_asks_for_them()
+    public async Task Sign_ins_failures_and_lock_outs_are_in_the_audit_log_only_under_the_sign_in_filter()
     {
         await host.ProgramAsync(user);
         for (var guess = 0; guess < 20; guess++)

@@ -30,7 +30,7 @@ public sealed class SignInTests(AHost host)
     public async Task Repeated_failures_lock_the_account_where_they_were_made_even_for_the_right_password()
     {
         var name = TheRecords.SecretaryOf(24);
-        var known = await PortalSession.SignInAsync(host, name);
+        var knownBrowser = await PortalSession.SignInAsync(host, name);
         for (var i = 0; i < SignInThrottle.MaxFromOnePlace; i++)
             await host
                 .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "guess" })
@@ -38,12 +38,12 @@ public sealed class SignInTests(AHost host)
         await host
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = name, password = "demo" })
             .ProblemAsync(429, "locked");
-        // his own browser, in which he was signed in before, is not touched by it, and has a lock of its own
-        await known.SignInAsync(name);
+        // a browser in which the owner signed in before is not locked out, and has its own limit
+        await knownBrowser.SignInAsync(name);
         for (var i = 0; i < SignInThrottle.MaxFromOnePlace; i++)
-            await known.PostAsync(
+            await knownBrowser.PostAsync(
                 "/sign-in",
-                await known.GetAsync("/sign-in"),
+                await knownBrowser.GetAsync("/sign-in"),
                 "sign-in",
                 ("userName", name),
                 ("password", "guess")
@@ -51,9 +51,9 @@ public sealed class SignInTests(AHost host)
         WebUtility
             .HtmlDecode(
                 await (
-                    await known.PostAsync(
+                    await knownBrowser.PostAsync(
                         "/sign-in",
-                        await known.GetAsync("/sign-in"),
+                        await knownBrowser.GetAsync("/sign-in"),
                         "sign-in",
                         ("userName", name),
                         ("password", "demo")
@@ -64,21 +64,21 @@ public sealed class SignInTests(AHost host)
     }
 
     [Fact]
-    public void Many_addresses_are_no_way_round_the_lock_and_do_not_reach_a_known_browser()
+    public void Guesses_from_many_addresses_lock_the_account_except_in_a_known_browser()
     {
-        using var guesses = new SignInThrottle();
+        using var throttle = new SignInThrottle();
         for (var i = 0; i < SignInThrottle.MaxFromUnknownPlaces; i++)
-            guesses.RecordFailure("thuy", new SignInPlace($"10.0.{i / 250}.{i % 250}", false));
-        guesses.IsLockedOut("thuy", new SignInPlace("10.9.9.9", false)).ShouldBeTrue();
-        guesses.IsLockedOut("thuy", new SignInPlace("her own", true)).ShouldBeFalse();
-        guesses.IsLockedOut("huy", new SignInPlace("10.9.9.9", false)).ShouldBeFalse();
+            throttle.RecordFailure("thuy", new SignInPlace($"10.0.{i / 250}.{i % 250}", false));
+        throttle.IsLockedOut("thuy", new SignInPlace("10.9.9.9", false)).ShouldBeTrue();
+        throttle.IsLockedOut("thuy", new SignInPlace("her own", true)).ShouldBeFalse();
+        throttle.IsLockedOut("huy", new SignInPlace("10.9.9.9", false)).ShouldBeFalse();
     }
 
     [Fact]
-    public async Task A_password_is_the_same_whichever_way_the_keyboard_gives_its_letters()
+    public async Task A_password_matches_in_every_Unicode_form()
     {
         const string Sentence = "Sáng sớm tưới vườn cải 24";
-        // one letter for each; a letter and its marks apart; a tone apart from its letter, as Windows' own Vietnamese keyboard has it
+        // composed, decomposed, and with a separate tone mark as the Vietnamese keyboard of Windows types it
         string[] keyboards =
         [
             Sentence,
@@ -119,7 +119,7 @@ public sealed class SignInTests(AHost host)
     [Theory]
     [InlineData("https", "max-age=31536000")]
     [InlineData("http", "")]
-    public async Task Behind_a_proxy_with_https_browsers_are_told_to_stay_with_it(string scheme, string header)
+    public async Task Behind_a_proxy_with_https_browsers_get_the_HSTS_header(string scheme, string header)
     {
         var http = await host.Factory.Server.SendAsync(http =>
         {

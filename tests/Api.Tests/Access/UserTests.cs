@@ -6,7 +6,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;
 
-/// <summary>Accounts, posts and absences over the real host: who may, what is refused, what open work does then, and what the protocol keeps.</summary>
+/// <summary>Accounts, posts and absences over HTTP: permissions, refusals, open tasks and the audit log.</summary>
 public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Host>
 {
     public sealed class Host : AHost;
@@ -18,28 +18,31 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     {
         var http = await AdministratorAsync();
         var person = await SomebodyWithoutAccountAsync(http);
-        var made = (await http.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
-        var userName = made.Text("userName");
-        var password = made.Text("oneTimePassword");
+        var account = (await http.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
+        var userName = account.Text("userName");
+        var password = account.Text("oneTimePassword");
         (await http.GetAsync($"/api/users/{person}").JsonAsync()).Text("state").ShouldBe("one-time");
         password.Length.ShouldBe(19);
 
-        using var own = await SignedInAsync(userName, password);
-        await own.GetAsync("/api/work-items").ProblemAsync(403, "password-to-choose");
-        await own.PostAsJsonAsync("/api/account/password", new { old = password, @new = "Mật khẩu 123!" })
+        using var userClient = await SignedInAsync(userName, password);
+        await userClient.GetAsync("/api/work-items").ProblemAsync(403, "password-to-choose");
+        await userClient
+            .PostAsJsonAsync("/api/account/password", new { old = password, @new = "Mật khẩu 123!" })
             .ProblemAsync(422, "weak-password");
-        await own.PostAsJsonAsync("/api/account/password", new { old = "something else", @new = "Mưa rào tháng sáu" })
+        await userClient
+            .PostAsJsonAsync("/api/account/password", new { old = "something else", @new = "Mưa rào tháng sáu" })
             .ProblemAsync(422, "invalid");
-        var answer = await own.PostAsJsonAsync(
-                "/api/account/password",
-                new { old = password, @new = "Mưa rào tháng sáu" }
-            )
+        var answer = await userClient
+            .PostAsJsonAsync("/api/account/password", new { old = password, @new = "Mưa rào tháng sáu" })
             .JsonAsync();
 
         // the session with the one-time password has ended, the new one goes on
-        await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
-        own.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", answer.Text("accessToken"));
-        (await own.GetAsync("/api/me").JsonAsync()).Text("userName").ShouldBe(userName);
+        await userClient.GetAsync("/api/me").ProblemAsync(401, "signed-out");
+        userClient.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Bearer",
+            answer.Text("accessToken")
+        );
+        (await userClient.GetAsync("/api/me").JsonAsync()).Text("userName").ShouldBe(userName);
         await host
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password })
             .ProblemAsync(401, "wrong-password");
@@ -61,18 +64,18 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     public async Task A_disabled_account_is_out_at_once_and_the_protocol_says_why()
     {
         var http = await AdministratorAsync();
-        var (person, own) = await NewUserAsync(http);
-        using var _ = own;
-        (await own.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32().ShouldBe(person);
+        var (person, userClient) = await NewUserAsync(http);
+        using var _ = userClient;
+        (await userClient.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32().ShouldBe(person);
         await http.PostAsJsonAsync($"/api/users/{person}/disable", new { reason = " " })
             .ProblemAsync(422, "reason-missing");
         (await http.PostAsJsonAsync($"/api/users/{person}/disable", new { reason = "Chuyển công tác" }).JsonAsync())
             .GetProperty("user")
             .Text("state")
             .ShouldBe("disabled");
-        await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
+        await userClient.GetAsync("/api/me").ProblemAsync(401, "signed-out");
         await http.PostAsJsonAsync($"/api/users/{person}/enable", new { reason = "Trở lại" }).ApprovedAsync(host);
-        await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
+        await userClient.GetAsync("/api/me").ProblemAsync(401, "signed-out");
 
         var entries = (await http.GetAsync($"/api/users/protocol?person={person}").JsonAsync()).Items();
         entries
@@ -88,20 +91,23 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     public async Task Signing_out_everywhere_ends_every_other_session()
     {
         var http = await AdministratorAsync();
-        var (_, own) = await NewUserAsync(http);
-        using var _ = own;
-        var answer = await own.PostAsJsonAsync("/api/account/sign-out-everywhere", new { }).JsonAsync();
-        await own.GetAsync("/api/me").ProblemAsync(401, "signed-out");
-        own.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", answer.Text("accessToken"));
-        await own.GetAsync("/api/me").JsonAsync();
+        var (_, userClient) = await NewUserAsync(http);
+        using var _ = userClient;
+        var answer = await userClient.PostAsJsonAsync("/api/account/sign-out-everywhere", new { }).JsonAsync();
+        await userClient.GetAsync("/api/me").ProblemAsync(401, "signed-out");
+        userClient.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Bearer",
+            answer.Text("accessToken")
+        );
+        await userClient.GetAsync("/api/me").JsonAsync();
     }
 
     [Fact]
     public async Task The_last_administrator_cannot_be_removed_not_even_by_two_who_remove_each_other_at_once()
     {
-        await using var alone = new Host();
-        await alone.InitializeAsync();
-        var first = await alone.AsAsync(alone.UserWith("administrator"));
+        await using var ownHost = new Host();
+        await ownHost.InitializeAsync();
+        var first = await ownHost.AsAsync(ownHost.UserWith("administrator"));
         var me = await first.GetAsync("/api/account").JsonAsync();
         var myself = me.GetProperty("person").GetInt32();
         var myPost = me.Items("posts")
@@ -115,11 +121,11 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             .PostAsJsonAsync($"/api/users/{myself}/disable", new { reason = "Thử" })
             .ProblemAsync(422, "own-account");
 
-        var other = (await first.PostAsJsonAsync("/api/users/search", new { q = "tochuc.xa01" }).JsonAsync()).Items()[
+        var officer = (await first.PostAsJsonAsync("/api/users/search", new { q = "tochuc.xa01" }).JsonAsync()).Items()[
             0
         ];
-        var person = other.GetProperty("person").GetInt32();
-        var userName = other.Text("userName");
+        var person = officer.GetProperty("person").GetInt32();
+        var userName = officer.Text("userName");
         var given = await first
             .PostAsJsonAsync(
                 $"/api/users/{person}/posts",
@@ -131,17 +137,17 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
                 }
             )
             .JsonAsync();
-        var otherPost = given
+        var officerPost = given
             .GetProperty("user")
             .Items("posts")
             .Single(post => post.Text("role") == "administrator")
             .GetProperty("id")
             .GetInt32();
-        var second = await alone.AsAsync(userName);
+        var second = await ownHost.AsAsync(userName);
         await second.GetAsync("/api/users").JsonAsync();
 
         var answers = await Task.WhenAll(
-            first.PostAsJsonAsync($"/api/users/{person}/posts/{otherPost}/end", new { to = "2026-01-04" }),
+            first.PostAsJsonAsync($"/api/users/{person}/posts/{officerPost}/end", new { to = "2026-01-04" }),
             second.PostAsJsonAsync($"/api/users/{myself}/posts/{myPost}/end", new { to = "2026-01-04" })
         );
         answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1);
@@ -157,8 +163,8 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var http = await AdministratorAsync();
         var secretary = await host.AsAsync(host.Secretary);
         var id = await OpenAsync(secretary, "Người xin vào Đảng 701");
-        var (person, own) = await NewUserAsync(http);
-        using var _ = own;
+        var (person, userClient) = await NewUserAsync(http);
+        using var _ = userClient;
         await http.PostAsJsonAsync(
                 $"/api/users/{person}/posts",
                 new
@@ -183,7 +189,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             .Items("warnings")
             .Select(warning => warning.GetString())
             .ShouldContain(warning => warning!.Contains("đang giữ chức danh này", StringComparison.Ordinal));
-        (await PeopleAsync(secretary, id)).ShouldContain(person);
+        (await AssigneesAsync(secretary, id)).ShouldContain(person);
         await http.PostAsJsonAsync(
                 $"/api/users/{person}/posts",
                 new
@@ -218,19 +224,19 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var post = given
             .GetProperty("user")
             .Items("posts")
-            .Single(one => one.Text("role") == "cell-secretary")
+            .Single(heldPost => heldPost.Text("role") == "cell-secretary")
             .GetProperty("id")
             .GetInt32();
         var ended = await http.PostAsJsonAsync($"/api/users/{person}/posts/{post}/end", new { to = "2026-01-04" })
             .JsonAsync();
         ended.Items("warnings").ShouldNotBeEmpty();
-        (await PeopleAsync(secretary, id)).ShouldNotContain(person);
+        (await AssigneesAsync(secretary, id)).ShouldNotContain(person);
         var history = await secretary.GetAsync($"/api/cases/{id}/history").JsonAsync();
         history.GetRawText().ShouldContain("giữ chức danh bí thư chi bộ");
     }
 
     [Fact]
-    public async Task Somebody_notes_his_own_absence_with_a_substitute_who_has_an_account()
+    public async Task A_user_records_their_own_absence_with_a_substitute_who_has_an_account()
     {
         var secretary = await host.AsAsync(host.Secretary);
         var me = (await secretary.GetAsync("/api/account").JsonAsync()).GetProperty("person").GetInt32();
@@ -242,7 +248,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             .Items()[0]
             .GetProperty("person")
             .GetInt32();
-        var without = await SomebodyWithoutAccountAsync(await AdministratorAsync());
+        var personWithoutAccount = await SomebodyWithoutAccountAsync(await AdministratorAsync());
         await secretary
             .PostAsJsonAsync("/api/account/absences", new { from = "2026-03-10", to = "2026-03-01" })
             .ProblemAsync(422, "invalid");
@@ -264,7 +270,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
                 {
                     from = "2026-03-01",
                     to = "2026-03-10",
-                    substitute = without,
+                    substitute = personWithoutAccount,
                 }
             )
             .ProblemAsync(422, "invalid");
@@ -297,7 +303,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         await office.InitializeAsync();
         var http = office.Administrator;
         var person = await SomebodyWithoutAccountAsync(http);
-        async Task<HttpResponseMessage> AskAsync(object body)
+        async Task<HttpResponseMessage> CreateUserAsync(object body)
         {
             using var request = new HttpRequestMessage(HttpMethod.Post, "/api/users")
             {
@@ -306,10 +312,14 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             request.Headers.Add("Idempotency-Key", "same");
             return await http.SendAsync(request);
         }
-        var answers = new[] { await AskAsync(new { person }).JsonAsync(), await AskAsync(new { person }).JsonAsync() };
+        var answers = new[]
+        {
+            await CreateUserAsync(new { person }).JsonAsync(),
+            await CreateUserAsync(new { person }).JsonAsync(),
+        };
         answers.Select(answer => answer.GetProperty("repeated").GetBoolean()).ShouldBe([false, true]);
         answers[1].GetProperty("oneTimePassword").ValueKind.ShouldBe(JsonValueKind.Null);
-        await AskAsync(new { person = person + 1 }).ProblemAsync(422, "idempotency-key-reused");
+        await CreateUserAsync(new { person = person + 1 }).ProblemAsync(422, "idempotency-key-reused");
         (await http.GetAsync($"/api/users/protocol?person={person}").JsonAsync()).Items().Length.ShouldBe(1);
     }
 
@@ -318,7 +328,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     [InlineData("<script>alert(1)</script>")]
     [InlineData("100%_\\")]
     [InlineData("nguời\u0000dùng")]
-    public async Task Hostile_words_find_nothing_and_name_nobody(string words)
+    public async Task Hostile_text_finds_no_user_and_is_refused_as_a_user_name(string words)
     {
         var http = await AdministratorAsync();
         (await http.PostAsJsonAsync("/api/users/search", new { q = words }).JsonAsync()).Items().ShouldBeEmpty();
@@ -362,15 +372,15 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         throw new InvalidOperationException("Everybody has an account.");
     }
 
-    /// <summary>A new user with a password of his own, signed in.</summary>
+    /// <summary>A new user who has chosen a password and is signed in.</summary>
     private async Task<(int Person, HttpClient Http)> NewUserAsync(HttpClient administrator)
     {
         var person = await SomebodyWithoutAccountAsync(administrator);
-        var made = (await administrator.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
-        var http = await SignedInAsync(made.Text("userName"), made.Text("oneTimePassword"));
+        var account = (await administrator.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
+        var http = await SignedInAsync(account.Text("userName"), account.Text("oneTimePassword"));
         var answer = await http.PostAsJsonAsync(
                 "/api/account/password",
-                new { old = made.Text("oneTimePassword"), @new = "Sông Hồng nước lũ" }
+                new { old = account.Text("oneTimePassword"), @new = "Sông Hồng nước lũ" }
             )
             .JsonAsync();
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", answer.Text("accessToken"));
@@ -406,11 +416,11 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         return opened.Text("id");
     }
 
-    private static async Task<int[]> PeopleAsync(HttpClient http, string id) =>
+    private static async Task<int[]> AssigneesAsync(HttpClient http, string id) =>
         [
             .. (await http.GetAsync($"/api/cases/{id}").JsonAsync())
                 .Items("openWorkItems")
                 .SelectMany(item => item.Items("assignees"))
-                .Select(one => one.GetProperty("person").GetInt32()),
+                .Select(assignee => assignee.GetProperty("person").GetInt32()),
         ];
 }

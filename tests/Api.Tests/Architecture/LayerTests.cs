@@ -15,7 +15,7 @@ using Quartz;
 
 namespace Procedures.Api.Tests.Architecture;
 
-/// <summary>What the references between the projects cannot say by themselves.</summary>
+/// <summary>Rules between layers that project references cannot enforce.</summary>
 public sealed class LayerTests
 {
     private static readonly Assembly StorageLayer = typeof(IDatabase).Assembly;

@@ -17,13 +17,13 @@ public sealed class ProcedureIdTests
             .ToArray();
         shipped.ShouldContain("admission");
 
-        var inHost = Naming("src/Api", shipped.Except(["card"]));
-        var inEngine = Naming("src/Workflows", shipped.Except(AlsoOtherWords));
+        var inHost = MentionsIn("src/Api", shipped.Except(["card"]));
+        var inEngine = MentionsIn("src/Workflows", shipped.Except(AlsoOtherWords));
 
         inHost.Concat(inEngine).ShouldBeEmpty();
     }
 
-    private static IEnumerable<string> Naming(string folder, IEnumerable<string> ids)
+    private static IEnumerable<string> MentionsIn(string folder, IEnumerable<string> ids)
     {
         var quoted = new Regex($"[\"']({string.Join('|', ids)})[\"']");
         var demo = Path.Combine("Host", "Demo");

@@ -10,9 +10,9 @@ namespace Procedures.Api.Tests.Architecture;
 /// <summary>A class that outgrows these limits has more than one job. Split it.</summary>
 public sealed partial class SizeTests
 {
-    private const int MostServices = 8;
-    private const int MostLines = 1_200;
-    private const int MostLinesOfKernel = 1_000;
+    private const int MaxServices = 8;
+    private const int MaxLines = 1_200;
+    private const int MaxKernelLines = 1_000;
 
     /// <summary>This list may only get shorter.</summary>
     private static readonly string[] WithMoreServices =
@@ -46,12 +46,12 @@ public sealed partial class SizeTests
             .AggregateBy(file => file.Class, 0, (sum, file) => sum + file.Lines)
             .ToDictionary();
 
-        lines.Where(sum => sum.Value > MostLines).ShouldBeEmpty();
-        lines["Run"].ShouldBeLessThan(MostLinesOfKernel);
+        lines.Where(sum => sum.Value > MaxLines).ShouldBeEmpty();
+        lines["Run"].ShouldBeLessThan(MaxKernelLines);
     }
 
     private static bool TakesTooMany(ConstructorInfo constructor) =>
-        constructor.GetParameters().Count(parameter => IsService(parameter.ParameterType)) > MostServices;
+        constructor.GetParameters().Count(parameter => IsService(parameter.ParameterType)) > MaxServices;
 
     private static bool IsService(Type type) =>
         !type.IsValueType && !type.IsGenericParameter && type != typeof(string) && !IsRecord(type);

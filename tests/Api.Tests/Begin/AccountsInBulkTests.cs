@@ -21,65 +21,63 @@ public sealed class AccountsInBulkTests(AnOffice office)
             .Single();
 
     [Fact]
-    public async Task Scenario_19_accounts_for_the_12_posts_as_slips_and_after_a_second_print_the_first_passwords_are_dead()
+    public async Task Printing_the_slips_for_all_posts_again_invalidates_the_first_passwords()
     {
-        await using var own = new AnOffice();
-        await own.InitializeAsync();
+        await using var ownOffice = new AnOffice();
+        await ownOffice.InitializeAsync();
         object all = new { way = "slip", rows = SampleRegister.Posts.Select(post => Row(post.Person.Value)) };
 
-        var first = (await own.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
+        var first = (await ownOffice.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
         first
-            .ToDictionary(one => one.GetProperty("person").GetInt32(), one => one.Text("userName"))
+            .ToDictionary(slip => slip.GetProperty("person").GetInt32(), slip => slip.Text("userName"))
             .ShouldBe(
                 SampleRegister.Posts.ToDictionary(post => post.Person.Value, post => post.UserName),
                 ignoreOrder: true
             );
-        var directory = own.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
+        var directory = ownOffice.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
         SampleRegister.Posts.ShouldAllBe(post =>
             directory.PostAt(post.Organisation, post.Role, SampleRegister.Today).Any(held => held.Person == post.Person)
         );
 
-        var second = (await own.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
+        var second = (await ownOffice.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
         second.Length.ShouldBe(12);
         var userName = first[0].Text("userName");
-        var dead = first[0].Text("password");
-        var good = second[0].Text("password");
-        await own
-            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password = dead })
+        var oldPassword = first[0].Text("password");
+        var newPassword = second[0].Text("password");
+        await ownOffice
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password = oldPassword })
             .ProblemAsync(401, "wrong-password");
         // as people copy it from paper
-        await own
+        await ownOffice
             .Anonymous.PostAsJsonAsync(
                 "/api/sign-in",
-                new { userName, password = good.Replace("-", " ", StringComparison.Ordinal).ToUpperInvariant() }
+                new { userName, password = newPassword.Replace("-", " ", StringComparison.Ordinal).ToUpperInvariant() }
             )
             .JsonAsync();
-        (await own.Administrator.GetAsync("/api/users/protocol").JsonAsync())
+        (await ownOffice.Administrator.GetAsync("/api/users/protocol").JsonAsync())
             .Items()
             .Count(entry => entry.Text("act") == "accounts-handed-out")
             .ShouldBe(24);
     }
 
     [Fact]
-    public async Task Who_has_chosen_a_password_keeps_it()
+    public async Task A_user_who_has_chosen_a_password_keeps_it()
     {
-        var made = (
+        var slip = (
             await office
                 .Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "slip", rows = new[] { Row(9) } })
                 .JsonAsync()
         ).Items()[0];
-        using var own = await office.SignedInAsync(made.Text("userName"), made.Text("password"));
-        await own.PostAsJsonAsync(
-                "/api/account/password",
-                new { old = made.Text("password"), @new = "Sông Hồng nước lũ" }
-            )
+        using var userClient = await office.SignedInAsync(slip.Text("userName"), slip.Text("password"));
+        await userClient
+            .PostAsJsonAsync("/api/account/password", new { old = slip.Text("password"), @new = "Sông Hồng nước lũ" })
             .JsonAsync();
 
         var again = await office
             .Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "slip", rows = new[] { Row(9) } })
             .JsonAsync();
         (again.Items().Length, again.Items("kept").Length).ShouldBe((0, 1));
-        (await office.SignedInAsync(made.Text("userName"), "Sông Hồng nước lũ")).Dispose();
+        (await office.SignedInAsync(slip.Text("userName"), "Sông Hồng nước lũ")).Dispose();
     }
 
     [Fact]
@@ -91,9 +89,9 @@ public sealed class AccountsInBulkTests(AnOffice office)
         answer
             .Text("lastDay")
             .ShouldBe(Instant.From(TimeProvider.System.GetUtcNow()).Day.AddDays(14).ToString("yyyy-MM-dd"));
-        var made = answer.Items()[0];
+        var slip = answer.Items()[0];
         var accounts = office.Services.GetRequiredService<AccountStore>();
-        var account = (await accounts.FindAsync(made.Text("userName"))).ShouldNotBeNull();
+        var account = (await accounts.FindAsync(slip.Text("userName"))).ShouldNotBeNull();
         account.OneTimeUntil.ShouldBe(Instant.StartOf(Instant.From(TimeProvider.System.GetUtcNow()).Day.AddDays(15)));
         await accounts.SaveAsync(
             account with
@@ -105,13 +103,13 @@ public sealed class AccountsInBulkTests(AnOffice office)
             await office
                 .Anonymous.PostAsJsonAsync(
                     "/api/sign-in",
-                    new { userName = account.UserName, password = made.Text("password") }
+                    new { userName = account.UserName, password = slip.Text("password") }
                 )
                 .ProblemAsync(401, "one-time-over")
         )
             .Text("title")
             .ShouldContain("đã hết hạn");
-        // who only guesses is not told
+        // a wrong password does not reveal the expiry
         await office
             .Anonymous.PostAsJsonAsync(
                 "/api/sign-in",
@@ -121,7 +119,7 @@ public sealed class AccountsInBulkTests(AnOffice office)
     }
 
     [Fact]
-    public async Task Without_a_mail_server_nothing_is_handed_out_by_mail_and_nobody_without_a_post_gets_a_wrong_one()
+    public async Task Bulk_accounts_are_refused_for_email_without_a_server_and_for_empty_or_invalid_rows()
     {
         await office
             .Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "mail", rows = new[] { Row(28) } })
@@ -170,7 +168,7 @@ public sealed class AccountsInBulkTests(AnOffice office)
     }
 
     [Fact]
-    public async Task The_work_of_a_secretary_on_paper_goes_to_his_deputy_with_an_account_else_to_the_officer()
+    public async Task The_tasks_of_a_secretary_who_works_on_paper_go_to_the_deputy_until_the_secretary_gets_an_account()
     {
         await office
             .Administrator.PostAsJsonAsync(
@@ -219,7 +217,7 @@ public sealed class AccountsInBulkTests(AnOffice office)
             .Items()
             .ShouldNotContain(row => row.Text("account") == "paper");
 
-        // later he does get one
+        // later the secretary gets an account
         await office
             .Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "slip", rows = new[] { Row(1) } })
             .JsonAsync();

@@ -19,7 +19,7 @@ public sealed class BeginTests(AnOffice shared)
     }
 
     [Fact]
-    public async Task The_inbox_of_the_first_administrator_leads_to_the_first_day_until_he_wants_to_go_on_later()
+    public async Task The_first_administrator_is_redirected_to_setup_until_they_postpone_it()
     {
         await using var office = new EmptyOffice();
         await office.InitializeAsync();
@@ -34,7 +34,7 @@ public sealed class BeginTests(AnOffice shared)
     }
 
     [Fact]
-    public async Task The_trial_mail_arrives_and_says_what_the_server_answered()
+    public async Task The_test_email_arrives_and_the_reply_of_the_server_is_shown()
     {
         await using var smtp = await SmtpPeer.StartAsync();
         await using var office = new Office(smtp.Settings());
@@ -122,15 +122,15 @@ public sealed class BeginTests(AnOffice shared)
     /// <summary>As the README says: the command of the server, then an own password.</summary>
     private static async Task<PortalSession> FirstAdministratorAsync(AnOffice office)
     {
-        using var said = new StringWriter();
+        using var output = new StringWriter();
         (
             await office.Services.CreateAdministratorAsync(
                 CommandLine.Read(["create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình"]),
-                said,
-                said
+                output,
+                output
             )
         ).ShouldBe(0);
-        var password = said.ToString().Split(' ')[^1].Trim();
+        var password = output.ToString().Split(' ')[^1].Trim();
         var session = new PortalSession(office.Client());
         await session.PostAsync(
             "/sign-in",

@@ -20,8 +20,11 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
     {
         var host = await TimersHost.StartAsync($"{day}T05:00", join: true);
         await host.Get<BulkRegister>().WriteAsync(SampleRegister.Seed(host.Clock.Today));
-        var byItself = host.Get<DefinitionStore>().Published.Where(procedure => procedure.Start.OpensByItself);
-        foreach (var procedure in procedures.Length > 0 ? procedures : byItself.Select(procedure => procedure.Id))
+        var automaticProcedures = host.Get<DefinitionStore>()
+            .Published.Where(procedure => procedure.Start.OpensByItself);
+        foreach (
+            var procedure in procedures.Length > 0 ? procedures : automaticProcedures.Select(procedure => procedure.Id)
+        )
             await host.Get<FirstDayStore>().SetAsync(procedure, host.Clock.Today);
         await host.MoveToAsync($"{day}T08:00");
         return host;
@@ -36,7 +39,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
     [Theory]
     [InlineData("2026-12-24")]
     [InlineData("2027-06-25")]
-    public async Task On_the_first_morning_no_work_of_any_procedure_is_late(string day)
+    public async Task On_the_first_morning_no_task_of_any_procedure_is_overdue(string day)
     {
         var host = await FirstMorningAsync(day);
 
@@ -64,7 +67,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task A_deadline_that_is_still_to_come_keeps_its_day()
+    public async Task A_deadline_in_the_future_keeps_its_date()
     {
         await using var host = await BeginAsync("2026-10-14", "thematic-meeting");
 
@@ -77,7 +80,7 @@ public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedS
     public async Task A_statutory_deadline_keeps_its_day_and_the_case_says_that_it_passed_before_the_opening()
     {
         var host = await FirstMorningAsync("2027-06-25");
-        // her probation ended on 16-2-2027
+        // this member's probation ended on 16-2-2027
         var row = (await host.CasesAsync("recognition")).Single(row => row.SubjectPerson == new PersonId(14));
         var viewer = Viewer.Of(
             SampleRegister.Administrator,

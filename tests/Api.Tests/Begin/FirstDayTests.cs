@@ -15,7 +15,7 @@ public sealed class FirstDayTests
     private const string Quarterly = "thematic-meeting";
 
     [Fact]
-    public async Task Procedures_applied_from_18_12_open_one_recognition_at_six_that_morning()
+    public async Task A_procedure_opens_its_first_case_at_six_in_the_morning_of_its_first_day()
     {
         await using var host = await StartAsync();
         var recognition = host.Get<DefinitionStore>().Latest(Recognition)!;
@@ -29,7 +29,7 @@ public sealed class FirstDayTests
     }
 
     [Fact]
-    public async Task Without_a_first_day_nothing_opens_by_itself()
+    public async Task Without_a_first_day_nothing_opens_automatically()
     {
         await using var host = await StartAsync();
         (await host.MoveToAsync("2027-03-01T08:00")).Opened.ShouldBe(0);

@@ -12,7 +12,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Begin;
 
-/// <summary>What the switchboard means for the work that comes by the clock.</summary>
+/// <summary>How the rollout settings affect automatic cases, reminders and suggestions.</summary>
 public sealed class RolloutDaysTests(PostgresServer server)
 {
     private const string Suggested = "select place from suggestions";
@@ -43,7 +43,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     }
 
     [Fact]
-    public Task On_its_day_a_group_opens_what_the_preview_counted_and_nothing_is_late() =>
+    public Task On_its_start_date_a_group_opens_what_the_preview_counted_and_nothing_is_late() =>
         OpensAsPreviewedAsync(postgres: null);
 
     [Fact, Trait("needs", "postgres")]

@@ -96,7 +96,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     }
 
     [Fact]
-    public async Task A_procedure_that_is_drawn_inside_another_one_follows_that_ones_group()
+    public async Task An_embedded_procedure_follows_the_group_of_its_parent()
     {
         var inner = CampaignOf("consultation").Opens.Single().Procedure;
 
@@ -197,7 +197,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     [InlineData("""{ "cells": [{ "group": "joining" }], "to": "from" }""", "invalid")]
     [InlineData("""{ "cells": [{ "group": "joining" }], "to": "from", "day": "2026-01-04" }""", "invalid")]
     [InlineData("""{ "cells": [{ "group": "joining" }], "to": "from", "day": "9999-12-31" }""", "invalid")]
-    public async Task A_change_that_makes_no_sense_is_refused_and_so_is_its_preview(string json, string code)
+    public async Task An_invalid_change_is_refused_and_so_is_its_preview(string json, string code)
     {
         await SendAsync(JsonElement.Parse(json)).ProblemAsync(422, code);
         await administrator.PostAsJsonAsync("/api/rollout/preview", JsonElement.Parse(json)).ProblemAsync(422, code);
@@ -210,7 +210,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         (await PageAsync(host.UserWith(Roles.Administrator), address)).Find("table.switches").ShouldNotBeNull();
 
     [Fact]
-    public async Task Only_an_administrator_reads_or_changes_it()
+    public async Task Only_an_administrator_reads_or_changes_the_rollout()
     {
         var officer = await host.AsAsync(host.UserWith(Roles.ProvincialOrganisationOfficer));
         var change = new { cells = new[] { new { group = "joining" } }, to = "off" };

@@ -7,14 +7,17 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Begin;
 
-/// <summary>The province of the sample files as it stands when both lists are in: 12 organisations, 40 members, nobody with a post but the administrator.</summary>
+/// <summary>
+/// The province of the sample files after both imports: 12 organisations and 40 members. Only the administrator has a
+/// post.
+/// </summary>
 internal static class SampleRegister
 {
     public const string Administrator = "quantri",
         Password = "Mưa rào tháng sáu";
     public static readonly PersonId AdministratorId = new(1000);
 
-    /// <summary>The day it is in Vietnam: the host of an office keeps real time.</summary>
+    /// <summary>Today in Vietnam. A real installation uses the real clock.</summary>
     public static DateOnly Today => Instant.From(TimeProvider.System.GetUtcNow()).Day;
 
     public static JsonElement Expected { get; } =
@@ -25,8 +28,11 @@ internal static class SampleRegister
     private static readonly Dictionary<string, OrganisationId> Ids = Expected
         .GetProperty("organisations")
         .EnumerateArray()
-        .Select((one, index) => (Code: one.GetProperty("code").GetString()!, Id: new OrganisationId(index + 1)))
-        .ToDictionary(one => one.Code, one => one.Id);
+        .Select(
+            (organisation, index) =>
+                (Code: organisation.GetProperty("code").GetString()!, Id: new OrganisationId(index + 1))
+        )
+        .ToDictionary(entry => entry.Code, entry => entry.Id);
 
     public static OrganisationId At(string code) => Ids[code];
 
@@ -41,12 +47,12 @@ internal static class SampleRegister
         .. Expected
             .GetProperty("accounts")
             .EnumerateObject()
-            .Select(one =>
+            .Select(account =>
                 (
-                    new PersonId(int.Parse(one.Name, CultureInfo.InvariantCulture)),
-                    one.Value.GetProperty("post").GetString()!,
-                    At(one.Value.GetProperty("at").GetString()!),
-                    one.Value.GetProperty("userName").GetString()!
+                    new PersonId(int.Parse(account.Name, CultureInfo.InvariantCulture)),
+                    account.Value.GetProperty("post").GetString()!,
+                    At(account.Value.GetProperty("at").GetString()!),
+                    account.Value.GetProperty("userName").GetString()!
                 )
             ),
     ];
@@ -56,12 +62,12 @@ internal static class SampleRegister
         var organisations = Expected
             .GetProperty("organisations")
             .EnumerateArray()
-            .Select(one => Organisation(one))
+            .Select(organisation => Organisation(organisation))
             .ToArray();
         var people = Expected
             .GetProperty("people")
             .EnumerateArray()
-            .Where(one => one.GetProperty("no").GetInt32() <= 40)
+            .Where(person => person.GetProperty("no").GetInt32() <= 40)
             .Select(Member)
             .ToArray();
         var administrator = new MemberRecord(
@@ -93,46 +99,46 @@ internal static class SampleRegister
         );
     }
 
-    private static Organisation Organisation(JsonElement one)
+    private static Organisation Organisation(JsonElement organisation)
     {
-        var founded = Day(one, "founded")!.Value;
+        var founded = Day(organisation, "founded")!.Value;
         return new Organisation(
-            At(one.Text("code")),
-            one.Text("code"),
-            one.Text("name"),
-            one.Text("nameEn"),
+            At(organisation.Text("code")),
+            organisation.Text("code"),
+            organisation.Text("name"),
+            organisation.Text("nameEn"),
             Dated.Since<OrganisationId?>(
-                one.GetProperty("parent").GetString() is { } parent ? At(parent) : null,
+                organisation.GetProperty("parent").GetString() is { } parent ? At(parent) : null,
                 founded
             ),
-            Dated.Since(one.Text("type"), founded),
+            Dated.Since(organisation.Text("type"), founded),
             [],
             null,
             founded
         );
     }
 
-    private static MemberRecord Member(JsonElement one)
+    private static MemberRecord Member(JsonElement person)
     {
-        var joined = Day(one, "joinDate");
+        var joined = Day(person, "joinDate");
         return new MemberRecord(
-            new(one.GetProperty("no").GetInt32()),
-            one.Text("name"),
-            Day(one, "birthDate"),
-            one.Text("sex"),
-            one.Text("ethnicity"),
-            one.Text("state"),
-            At(one.Text("cell")),
+            new(person.GetProperty("no").GetInt32()),
+            person.Text("name"),
+            Day(person, "birthDate"),
+            person.Text("sex"),
+            person.Text("ethnicity"),
+            person.Text("state"),
+            At(person.Text("cell")),
             joined,
-            Day(one, "decisionDate"),
-            one.Text("state") == MemberStates.Probationary ? joined?.AddYears(1) : null,
-            Day(one, "officialDate"),
-            Day(one, "officialDate")
+            Day(person, "decisionDate"),
+            person.Text("state") == MemberStates.Probationary ? joined?.AddYears(1) : null,
+            Day(person, "officialDate"),
+            Day(person, "officialDate")
         );
     }
 
-    private static DateOnly? Day(JsonElement one, string name) =>
-        one.TryGetProperty(name, out var day) && day.GetString() is { } written
+    private static DateOnly? Day(JsonElement json, string name) =>
+        json.TryGetProperty(name, out var day) && day.GetString() is { } written
             ? DateOnly.ParseExact(written, "yyyy-MM-dd", CultureInfo.InvariantCulture)
             : null;
 

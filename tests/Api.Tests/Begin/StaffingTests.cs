@@ -49,8 +49,8 @@ public sealed class StaffingTests : IAsyncLifetime
         var provincialSecretary = await EnterAsync(administrator, 30);
         var provincialHead = await EnterAsync(administrator, 31);
 
-        await AskForTheCommuneAsync();
-        await SendWhatFoundNoAddressAsync(provincialHead);
+        await RequestCommunePostsAsync();
+        await SendUnaddressedEmailsAsync(provincialHead);
         await ApproveAsync(provincialSecretary);
         var secretary = await EnterAsync(provincialSecretary, 13);
         var officer = await EnterAsync(provincialSecretary, 14);
@@ -74,10 +74,10 @@ public sealed class StaffingTests : IAsyncLifetime
         (await WhomToCallAsync(villager)).ShouldStartWith(NameOf(14));
         await ConfirmAsync(officer, villager, 1);
 
-        await SumTwoCommunesAsync();
+        await ShouldTotalByCommuneAsync();
     }
 
-    private async Task AskForTheCommuneAsync()
+    private async Task RequestCommunePostsAsync()
     {
         await administrator.OpenAsync(UnitPage);
         await administrator.SendAsync(
@@ -97,7 +97,7 @@ public sealed class StaffingTests : IAsyncLifetime
         (await office.Administrator.GetAsync("/api/approvals").JsonAsync()).Items().ShouldHaveSingleItem();
     }
 
-    private async Task SendWhatFoundNoAddressAsync(Screen head)
+    private async Task SendUnaddressedEmailsAsync(Screen head)
     {
         await Get<HealthWatch>().RunAsync();
         (await Get<OutboxSender>().SendDueAsync()).Sent.ShouldBe(1);
@@ -120,7 +120,7 @@ public sealed class StaffingTests : IAsyncLifetime
         (await MailChecksAsync()).ShouldAllBe(check => !check.IsBad);
     }
 
-    private async Task SumTwoCommunesAsync()
+    private async Task ShouldTotalByCommuneAsync()
     {
         (int Person, OrganisationId Place)[] clerks = [(20, Commune), (21, Ward), (22, Ward)];
         var rows = clerks.Select(clerk => new

@@ -5,7 +5,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Begin;
 
-/// <summary>What is delivered switched off, until an administrator has entered the order.</summary>
+/// <summary>Procedures that stay switched off until an administrator enters the order for them.</summary>
 [Collection<WithSampleOffice>]
 public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) : IClassFixture<SwitchTests.Office>
 {
@@ -29,7 +29,7 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
     ];
 
     [Fact]
-    public async Task Until_the_order_nothing_names_the_procedure_and_afterwards_it_can_be_begun()
+    public async Task A_procedure_that_needs_an_order_is_hidden_until_the_order_is_entered()
     {
         var http = office.Administrator;
         var pages = new PortalSession(office.Client());
@@ -94,7 +94,7 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
     }
 
     [Fact]
-    public async Task Its_stories_are_told_while_it_is_off_and_without_a_key_for_backups_it_stays_so()
+    public async Task Without_a_backup_key_the_procedure_stays_off_but_can_be_simulated()
     {
         await withoutKey
             .Administrator.PostAsJsonAsync(
@@ -113,7 +113,7 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
             definitions.Latest(Procedure),
             definitions.LatestEvenIfOff(Procedure)?.Id
         ).ShouldBe((true, null, Procedure));
-        var told = await withoutKey
+        var simulation = await withoutKey
             .Administrator.PostAsJsonAsync(
                 $"/api/procedures/{Procedure}/simulate",
                 new
@@ -126,6 +126,6 @@ public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) 
                 }
             )
             .JsonAsync();
-        told.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, told.GetRawText());
+        simulation.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, simulation.GetRawText());
     }
 }

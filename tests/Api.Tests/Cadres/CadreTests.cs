@@ -12,7 +12,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Cadres;
 
-/// <summary>What the scenarios cannot tell: who reads a personnel case, and how it meets sittings and discipline.</summary>
+/// <summary>What scenarios cannot test: access to a personnel case, and its links to sittings and discipline.</summary>
 public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
 {
     private const int Cadre = 5;

@@ -14,7 +14,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>A campaign over the cells of the demo province, told in the words of who runs it.</summary>
+/// <summary>Runs a test campaign over the cells of the demo province.</summary>
 internal sealed class ACampaign(TimersHost host, CaseId id)
 {
     public const int Cells = 26,
@@ -25,7 +25,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
     public static Actor Officer => TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
 
     /// <summary>Planned, and waiting to be launched.</summary>
-    /// <param name="about">of one organisation only one is open; null: the main cell</param>
+    /// <param name="about">The subject, by default the main cell. Each can have one open campaign.</param>
     public static async Task<ACampaign> PlannedAsync(
         TimersHost host,
         string heldBy = "2026-06-30",
@@ -52,7 +52,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
             .ShouldBeOfType<RunResult.Done>()
             .Case;
         var campaign = new ACampaign(host, opened.Id);
-        Done(
+        ShouldBeDone(
             await campaign.CompleteAsync(
                 opened,
                 "plan",
@@ -79,7 +79,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
     )
     {
         var campaign = await PlannedAsync(host, heldBy, secret: secret, about: about);
-        Done(await campaign.LaunchAsync());
+        ShouldBeDone(await campaign.LaunchAsync());
         await host.Get<CampaignLauncher>().RunAsync();
         return campaign;
     }
@@ -110,7 +110,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
 
     /// <summary>The cell does its next step.</summary>
     public async Task DoAsync(OrganisationId cell, string step, string outcome, object data) =>
-        Done(await TryAsync(cell, step, outcome, data));
+        ShouldBeDone(await TryAsync(cell, step, outcome, data));
 
     public async Task<RunResult> TryAsync(OrganisationId cell, string step, string outcome, object data)
     {
@@ -132,7 +132,9 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
 
     public Viewer As(string role, OrganisationId organisation)
     {
-        var post = TimersHost.Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
+        var post = TimersHost.Demo.Positions.First(position =>
+            position.Role == role && position.Organisation == organisation
+        );
         return Viewer.Of(
             "",
             post.Person,
@@ -165,7 +167,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
 
     private async Task<RunResult> CompleteAsync(CaseState @case, string step, string? outcome, Actor by, object data)
     {
-        var item = @case.WorkItems.Values.Single(one => one.Step == step);
+        var item = @case.WorkItems.Values.Single(task => task.Step == step);
         return await host.Runner.RunAsync(
             @case.Id,
             new CompleteWorkItem(
@@ -183,7 +185,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
         );
     }
 
-    private static void Done(RunResult result) =>
+    private static void ShouldBeDone(RunResult result) =>
         result.ShouldBeOfType<RunResult.Done>(
             result is RunResult.Refused refused
                 ? $"{refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value.Select(text => $"{error.Key}: {text}")))}"

@@ -80,8 +80,8 @@ internal sealed class ACongressYear
             .. TimersHost
                 .Demo.Members()
                 .Select(row => row.Record)
-                .Where(one => one.Cell == cell && one.State == MemberStates.Official)
-                .Select(one => one.Id.Value)
+                .Where(member => member.Cell == cell && member.State == MemberStates.Official)
+                .Select(member => member.Id.Value)
                 .Distinct()
                 .Order(),
         ];
@@ -89,8 +89,8 @@ internal sealed class ACongressYear
     public async Task ScheduleAsync(OrganisationId cell, string plannedOn, bool pilot = false) =>
         await DoAsync((await OfAsync(cell)).Id, "schedule", new { plannedOn, pilot });
 
-    /// <summary>The cell goes on by the examples of its forms until a step waits.</summary>
-    /// <param name="typed">what is typed at some steps, over the examples</param>
+    /// <summary>Completes the cell's steps with example values until the given step is open.</summary>
+    /// <param name="typed">Values that replace the examples at some steps.</param>
     public async Task BringAsync(OrganisationId cell, string until, params (string Step, object Typed)[] typed)
     {
         for (var steps = 0; steps < 40; steps++)
@@ -98,7 +98,7 @@ internal sealed class ACongressYear
             var @case = await OfAsync(cell);
             if (@case.WorkItems.Values.Single().Step is var step && step == until)
                 return;
-            await DoAsync(@case.Id, step, typed.FirstOrDefault(one => one.Step == step).Typed);
+            await DoAsync(@case.Id, step, typed.FirstOrDefault(input => input.Step == step).Typed);
         }
         throw new InvalidOperationException($"{cell} does not come to {until}.");
     }
@@ -106,7 +106,7 @@ internal sealed class ACongressYear
     public Task DoAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
         forms.DoAsync(id, step, typed, outcome);
 
-    /// <summary>Whoever has the step fills in its examples, and this over them.</summary>
+    /// <summary>The assignee submits the step with example values, overridden by the typed ones.</summary>
     public Task<RunResult> TryAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
         forms.TryAsync(id, step, typed, outcome);
 

@@ -14,7 +14,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>The campaign of a rating year over the demo province, as the shipped drawing has it; the ratings themselves are short.</summary>
+/// <summary>The shipped rating campaign over the demo province, with shortened rating procedures.</summary>
 internal sealed class ARatingYear(TimersHost host, CaseId id)
 {
     private static readonly CaseActor Planner = new(Roles.ProvincialOrganisationOfficer),
@@ -91,7 +91,9 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
 
     public Viewer As(string role, OrganisationId organisation)
     {
-        var post = TimersHost.Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
+        var post = TimersHost.Demo.Positions.First(position =>
+            position.Role == role && position.Organisation == organisation
+        );
         return Viewer.Of(
             "",
             post.Person,
@@ -152,7 +154,7 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
             await CompleteAsync(await host.StateAsync(rating), step, "done", null, data);
     }
 
-    /// <summary>Ends the campaign's present step for whoever has it.</summary>
+    /// <summary>Completes the campaign's current step.</summary>
     public async Task DoAsync(string step, string? outcome, CaseActor by, object data, string? comment = null) =>
         await CompleteAsync(
             await host.StateAsync(id),
@@ -172,7 +174,7 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
         string? comment = null
     )
     {
-        var item = @case.WorkItems.Values.Single(one => one.Step == step);
+        var item = @case.WorkItems.Values.Single(task => task.Step == step);
         by ??= new Actor(
             item.Assignees[0].Person,
             item.Assignees[0].Name,

@@ -2,21 +2,21 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>Somebody does something right before the host says these words to the database for the n-th time.</summary>
-internal sealed class ActBeforeCommand(string words) : ICommandWatch
+/// <summary>Runs an action just before the host's n-th database command that contains the given SQL.</summary>
+internal sealed class ActBeforeCommand(string sqlFragment) : ICommandWatch
 {
     private Func<Task>? act;
-    private int left;
+    private int remaining;
 
     /// <param name="n">1: the next time</param>
-    public void Arm(int n, Func<Task> what) => (left, act) = (n, what);
+    public void Arm(int n, Func<Task> action) => (remaining, act) = (n, action);
 
     public void Before(string sql)
     {
         if (
             act is not { } armed
-            || !sql.Contains(words, StringComparison.Ordinal)
-            || Interlocked.Decrement(ref left) != 0
+            || !sql.Contains(sqlFragment, StringComparison.Ordinal)
+            || Interlocked.Decrement(ref remaining) != 0
         )
             return;
         act = null;

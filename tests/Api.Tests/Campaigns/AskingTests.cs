@@ -16,7 +16,7 @@ namespace Procedures.Api.Tests.Campaigns;
 /// <summary>A shipped consultation on a running host: who is asked, what comes back, and who is silent.</summary>
 public sealed class AskingTests
 {
-    private const string Asked = "consultation~ask";
+    private const string AnswerProcedure = "consultation~ask";
 
     /// <summary>From 26-7-2026 the commune is the grassroots committee of all its cells.</summary>
     private static Actor Officer => TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
@@ -32,7 +32,7 @@ public sealed class AskingTests
         {
             By = Officer,
         };
-        var opened = Done(await host.Runner.OpenAsync("consultation", open));
+        var opened = ShouldBeDone(await host.Runner.OpenAsync("consultation", open));
         await DoAsync(
             host,
             opened,
@@ -62,8 +62,8 @@ public sealed class AskingTests
         object data
     )
     {
-        var item = @case.WorkItems.Values.Single(one => one.Step == step);
-        Done(
+        var item = @case.WorkItems.Values.Single(task => task.Step == step);
+        ShouldBeDone(
             await host.Runner.RunAsync(
                 @case.Id,
                 new CompleteWorkItem(
@@ -82,7 +82,7 @@ public sealed class AskingTests
         );
     }
 
-    private static CaseState Done(RunResult result) =>
+    private static CaseState ShouldBeDone(RunResult result) =>
         result
             .ShouldBeOfType<RunResult.Done>(
                 result is RunResult.Refused refused
@@ -92,45 +92,45 @@ public sealed class AskingTests
             .Case;
 
     private static async Task<CaseState> OfAsync(TimersHost host, OrganisationId cell) =>
-        await host.StateAsync((await host.CasesAsync(Asked)).Single(row => row.Organisation == cell).Id);
+        await host.StateAsync((await host.CasesAsync(AnswerProcedure)).Single(row => row.Organisation == cell).Id);
 
     [Fact]
-    public async Task Each_of_those_asked_answers_in_a_case_of_his_own_and_who_is_silent_at_the_end_is_asked_no_more()
+    public async Task Each_consulted_cell_answers_in_its_own_case_and_unanswered_cases_close_at_the_end()
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         OrganisationId[] cells = [DemoProvince.MainCell, DemoProvince.OneAccountCell, DemoProvince.AbsentSecretaryCell];
-        var asking = await AskAsync(host, cells);
-        (await host.CasesAsync(Asked))
+        var consultation = await AskAsync(host, cells);
+        (await host.CasesAsync(AnswerProcedure))
             .Select(row => row.Number)
             .Order(StringComparer.Ordinal)
-            .ShouldBe([$"{asking.Number}-1", $"{asking.Number}-2", $"{asking.Number}-3"]);
+            .ShouldBe([$"{consultation.Number}-1", $"{consultation.Number}-2", $"{consultation.Number}-3"]);
         foreach (var cell in cells[..2])
         {
-            var answering = await OfAsync(host, cell);
+            var subCase = await OfAsync(host, cell);
             await DoAsync(
                 host,
-                answering,
+                subCase,
                 "answer",
                 cell == cells[0] ? "agree" : "changes",
-                new Actor(answering.WorkItems.Values.Single().Assignees[0].Person, "Bí thư"),
+                new Actor(subCase.WorkItems.Values.Single().Assignees[0].Person, "Bí thư"),
                 new { text = "Bỏ điều 3" }
             );
         }
 
         await host.MoveToAsync("2027-01-19T08:00");
-        asking = await host.StateAsync(asking.Id);
-        asking.WorkItems.Values.Single().Step.ShouldBe("summary");
-        var found = asking.Visits["ask"].Record!.Value;
+        consultation = await host.StateAsync(consultation.Id);
+        consultation.WorkItems.Values.Single().Step.ShouldBe("summary");
+        var summary = consultation.Visits["ask"].Record!.Value;
         (
-            Value.At(found, "answered").Whole,
-            Value.At(found, "silent").Whole,
-            Value.At(found, "count.agree").Whole
+            Value.At(summary, "answered").Whole,
+            Value.At(summary, "silent").Whole,
+            Value.At(summary, "count.agree").Whole
         ).ShouldBe((2, 1, 1));
-        Value.At(found, "answers.text").Items.Select(text => text.Print()).ShouldBe(["Bỏ điều 3", "Bỏ điều 3"]);
+        Value.At(summary, "answers.text").Items.Select(text => text.Print()).ShouldBe(["Bỏ điều 3", "Bỏ điều 3"]);
 
         await DoAsync(
             host,
-            asking,
+            consultation,
             "summary",
             "done",
             Officer,
@@ -153,19 +153,22 @@ public sealed class AskingTests
     }
 
     [Fact]
-    public async Task A_question_that_is_withdrawn_leaves_nobody_with_work()
+    public async Task Withdrawing_a_consultation_withdraws_its_sub_cases()
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
-        var asking = await AskAsync(host, DemoProvince.MainCell, DemoProvince.OneAccountCell);
+        var consultation = await AskAsync(host, DemoProvince.MainCell, DemoProvince.OneAccountCell);
         (
-            await host.Runner.RunAsync(asking.Id, new Withdraw("Không ban hành nữa", host.Clock.Today) { By = Officer })
+            await host.Runner.RunAsync(
+                consultation.Id,
+                new Withdraw("Không ban hành nữa", host.Clock.Today) { By = Officer }
+            )
         ).ShouldBeOfType<RunResult.Done>();
         await host.Get<CampaignMonitor>().RunAsync();
         (await OfAsync(host, DemoProvince.MainCell)).Status.ShouldBe(CaseStatus.Withdrawn);
     }
 
     [Fact]
-    public async Task The_cases_of_a_unit_are_counted_since_a_day_and_so_is_its_work_that_is_past_its_day()
+    public async Task The_cases_and_overdue_tasks_of_a_unit_are_counted_by_date()
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         await AskAsync(host, DemoProvince.MainCell);

@@ -8,7 +8,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>Cases go on by the examples of their forms: whoever has a step fills them in, with what a test types over them, and a second person confirms what asks for one.</summary>
+/// <summary>
+/// Completes steps as their assignees, with the forms' example values and the test's overrides. A second person
+/// confirms where needed.
+/// </summary>
 internal sealed class ByExample(TimersHost host)
 {
     public async Task DoAsync(CaseId id, string step, object? typed = null, string? outcome = null)
@@ -26,23 +29,23 @@ internal sealed class ByExample(TimersHost host)
         var result = await EnterAsync(id, step, typed, outcome);
         return
             result is RunResult.Done
-            && (await host.StateAsync(id)).WorkItems.Values.FirstOrDefault(one =>
-                one.Step == step && one.Pending is not null
+            && (await host.StateAsync(id)).WorkItems.Values.FirstOrDefault(task =>
+                task.Step == step && task.Pending is not null
             )
-                is { } asked
-            ? await ConfirmAsync(id, asked)
+                is { } pendingTask
+            ? await ConfirmAsync(id, pendingTask)
             : result;
     }
 
-    /// <summary>As before; where a second person is asked for, the counts wait for him.</summary>
+    /// <summary>Submits the step, but leaves any confirmation by a second person pending.</summary>
     public async Task<RunResult> EnterAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
         await host.Runner.RunAsync(id, await WorkAsync(id, step, typed, outcome));
 
-    private Task<RunResult> ConfirmAsync(CaseId id, WorkItem asked) =>
+    private Task<RunResult> ConfirmAsync(CaseId id, WorkItem pendingTask) =>
         host.Runner.RunAsync(
             id,
             new CompleteWorkItem(
-                asked.Id,
+                pendingTask.Id,
                 null,
                 "confirm",
                 CaseJson.Empty,
@@ -51,14 +54,14 @@ internal sealed class ByExample(TimersHost host)
                 null
             )
             {
-                By = ActorOf(asked),
+                By = ActorOf(pendingTask),
             }
         );
 
     public async Task<CompleteWorkItem> WorkAsync(CaseId id, string step, object? typed = null, string? outcome = null)
     {
         var @case = await host.StateAsync(id);
-        var item = @case.WorkItems.Values.Single(one => one.Step == step);
+        var item = @case.WorkItems.Values.Single(task => task.Step == step);
         var by = ActorOf(item);
         var offer = await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, by);
         var data = Examples(offer, JsonSerializer.SerializeToNode(typed ?? new { })!.AsObject());
@@ -80,7 +83,7 @@ internal sealed class ByExample(TimersHost host)
         };
     }
 
-    /// <summary>Whatever waits is done, one after the other, until this step waits.</summary>
+    /// <summary>Completes open tasks one by one until the given step is open.</summary>
     public async Task BringAsync(CaseId id, string until)
     {
         for (var steps = 0; steps < 40; steps++)
@@ -93,7 +96,7 @@ internal sealed class ByExample(TimersHost host)
         throw new InvalidOperationException($"The case does not come to {until}.");
     }
 
-    /// <summary>What is refused in the fields, one sentence after the other.</summary>
+    /// <summary>The field errors of a refusal, in Vietnamese.</summary>
     public static string[] Errors(RunResult result) =>
         [
             .. result
@@ -105,8 +108,8 @@ internal sealed class ByExample(TimersHost host)
     public static Actor ActorOf(WorkItem item) =>
         new(item.Assignees[0].Person, item.Assignees[0].Name, item.Assignees[0].Role, item.Assignees[0].Organisation);
 
-    /// <summary>Nobody fills in what he may leave empty.</summary>
-    private static JsonElement Examples(Offer offer, JsonObject over)
+    /// <summary>Leaves out read-only fields and optional fields that have no example.</summary>
+    private static JsonElement Examples(Offer offer, JsonObject overrides)
     {
         var step = offer.Step!;
         var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
@@ -118,7 +121,7 @@ internal sealed class ByExample(TimersHost host)
                     && field.Example is null
             )
                 data.Remove(field.Id);
-        foreach (var (name, value) in over)
+        foreach (var (name, value) in overrides)
             data[name] = value?.DeepClone();
         return JsonSerializer.SerializeToElement(data);
     }

@@ -62,12 +62,12 @@ public sealed class CampaignEndpointTests(AHost host) : IClassFixture<AHost>
 
         (await officer.GetAsync("/api/campaigns").JsonAsync())
             .Items()
-            .Select(one => one.Text("name"))
+            .Select(campaign => campaign.Text("name"))
             .ShouldContain("Đại hội chi bộ 2026");
         var secretary = await host.AsAsync(host.Secretary);
-        var own = (await secretary.GetAsync($"/api/campaigns/{id}/cases").JsonAsync()).Items().Single();
-        own.GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(host.Cell);
-        (await secretary.GetAsync($"/api/cases/{own.Text("case")}").JsonAsync()).Text("state").ShouldBe("running");
+        var subCase = (await secretary.GetAsync($"/api/campaigns/{id}/cases").JsonAsync()).Items().Single();
+        subCase.GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(host.Cell);
+        (await secretary.GetAsync($"/api/cases/{subCase.Text("case")}").JsonAsync()).Text("state").ShouldBe("running");
 
         (await officer.PostAsJsonAsync("/api/campaigns", request).ProblemAsync(409, "launched-twice"))
             .Text("title")

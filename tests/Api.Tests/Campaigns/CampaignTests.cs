@@ -21,7 +21,7 @@ namespace Procedures.Api.Tests.Campaigns;
 
 public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
-    /// <param name="join">the test has started a host on its database before</param>
+    /// <param name="join">True if the test has already started a host on this database.</param>
     private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null, bool join = false);
 
     [Fact]
@@ -61,11 +61,11 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Whoever_has_such_a_case_open_uses_that_one()
+    public async Task A_cell_that_already_has_an_open_case_is_excluded_from_the_launch()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
-        var own = new OpenCase(
+        var opening = new OpenCase(
             CaseIds.New(),
             DemoProvince.MainCell,
             new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"),
@@ -74,7 +74,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         {
             By = TimersHost.Secretary,
         };
-        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, own))
+        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, opening))
             .ShouldBeOfType<RunResult.Done>()
             .Case.Number;
         await campaign.LaunchAsync();
@@ -89,11 +89,11 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Before_the_launch_it_is_shown_whom_it_means_who_is_left_out_and_who_has_such_a_case_already()
+    public async Task The_launch_preview_shows_the_scope_the_exclusions_and_the_cases_already_open()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
-        var own = new OpenCase(
+        var opening = new OpenCase(
             CaseIds.New(),
             DemoProvince.MainCell,
             new Subject(Subject.OrganisationKind, null, DemoProvince.MainCell, "Chi bộ thôn 1"),
@@ -102,7 +102,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         {
             By = TimersHost.Secretary,
         };
-        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, own))
+        var number = (await host.Runner.OpenAsync(CampaignProcedures.Congress, opening))
             .ShouldBeOfType<RunResult.Done>()
             .Case.Number;
 
@@ -118,15 +118,15 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Whoever_launched_reads_on_the_first_working_day_of_a_week_what_has_changed_and_nothing_else()
+    public async Task The_weekly_email_is_sent_on_the_first_working_day_and_only_after_a_change()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host, scheduledBy: "2026-01-09");
         (await campaign.LaunchAsync()).ShouldBeOfType<RunResult.Done>();
         await host.Get<CampaignLauncher>().RunAsync();
-        (await ToldAsync("2026-01-12")).ShouldBe(1, "all are late");
-        (await ToldAsync("2026-01-13")).ShouldBe(0);
-        (await ToldAsync("2026-01-19")).ShouldBe(0, "nothing has changed");
+        (await WeeklyEmailsOnAsync("2026-01-12")).ShouldBe(1, "all are late");
+        (await WeeklyEmailsOnAsync("2026-01-13")).ShouldBe(0);
+        (await WeeklyEmailsOnAsync("2026-01-19")).ShouldBe(0, "nothing has changed");
         await campaign.DoAsync(
             DemoProvince.MainCell,
             "schedule",
@@ -134,9 +134,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             new { plannedOn = "2026-01-20", termName = "x" }
         );
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-19");
-        (await ToldAsync("2026-01-26")).ShouldBe(1);
+        (await WeeklyEmailsOnAsync("2026-01-26")).ShouldBe(1);
 
-        async Task<int> ToldAsync(string day)
+        async Task<int> WeeklyEmailsOnAsync(string day)
         {
             var before = (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.CampaignWeek);
             await MoveAsync(host, $"{day}T08:00");
@@ -146,7 +146,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task The_limits_of_the_milestones_come_one_after_the_other()
+    public async Task A_launch_with_milestone_dates_out_of_order_is_refused()
     {
         var (host, _) = await SharedLaunchAsync();
         var campaign = await ACampaign.PlannedAsync(
@@ -161,7 +161,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Milestones_are_counted_where_the_cells_are_and_what_is_missed_becomes_late_by_itself()
+    public async Task The_board_counts_reached_milestones_and_marks_missed_ones_as_overdue()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
@@ -193,7 +193,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task A_postponed_congress_stands_in_its_column_until_it_is_held()
+    public async Task A_postponed_congress_is_counted_in_its_column_until_it_is_held()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
@@ -213,7 +213,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task The_scope_changes_by_logged_rows_alone()
+    public async Task An_adjustment_adds_and_removes_cells_and_invalid_rows_are_refused()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
@@ -225,7 +225,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         );
         await campaign.HoldAsync(DemoProvince.MainCell, "2026-01-05");
 
-        Errors(
+        ByExample
+            .Errors(
                 await campaign.AdjustAsync(
                     ACampaign.Row(DemoProvince.MainCell, "remove"),
                     ACampaign.Row(DemoProvince.TinyCell, "remove"),
@@ -250,8 +251,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var board = await campaign.BoardAsync();
         board.ScopeWords.ShouldBe("Phạm vi lúc phát động 25, thêm 1, bớt 2, nay 24");
         (await campaign.OfAsync(DemoProvince.TinyCell)).Status.ShouldBe(CaseStatus.Running);
-        var left = await campaign.OfAsync(DemoProvince.SectionalCell);
-        (left.Status, left.Outcome).ShouldBe((CaseStatus.Withdrawn, "out-of-scope"));
+        var removedCase = await campaign.OfAsync(DemoProvince.SectionalCell);
+        (removedCase.Status, removedCase.Outcome).ShouldBe((CaseStatus.Withdrawn, "out-of-scope"));
         (await campaign.ListAsync("removed"))
             .Select(row => row.Words)
             .ShouldBe(["Đã đưa ra: sáp nhập", "Đã đưa ra: giải thể"], ignoreOrder: true);
@@ -315,7 +316,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task On_its_last_day_it_ends_whatever_is_open_and_the_cases_go_on()
+    public async Task A_campaign_ends_on_its_last_day_and_its_open_cases_continue()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
@@ -362,7 +363,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task The_list_asks_the_database_as_often_for_two_campaigns_as_for_one_and_says_what_their_boards_say()
+    public async Task The_campaign_list_matches_the_boards_and_needs_no_more_queries_for_two_campaigns_than_for_one()
     {
         using var counted = new CountedCommands();
         await using var host = await StartAsync(counted);
@@ -386,19 +387,19 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             }
             return [.. lists];
         }
-        var one = await ReadAsync();
-        one.Select(list => list.Items.Single().Scope).ShouldBe([ACampaign.Cells - ACampaign.Small, 4, 1]);
-        foreach (var (viewer, list) in viewers.Zip(one))
+        var withOneCampaign = await ReadAsync();
+        withOneCampaign.Select(list => list.Items.Single().Scope).ShouldBe([ACampaign.Cells - ACampaign.Small, 4, 1]);
+        foreach (var (viewer, list) in viewers.Zip(withOneCampaign))
             list.Items.Single().Scope.ShouldBe((await campaign.BoardAsync(viewer)).Total.Scope);
 
         await ACampaign.LaunchedAsync(host, about: DemoProvince.Province);
-        var two = await ReadAsync();
-        two.Select(list => list.Items.Count).ShouldBe([2, 2, 2]);
-        two.Select(list => list.Commands).ShouldBe(one.Select(list => list.Commands));
+        var withTwoCampaigns = await ReadAsync();
+        withTwoCampaigns.Select(list => list.Items.Count).ShouldBe([2, 2, 2]);
+        withTwoCampaigns.Select(list => list.Commands).ShouldBe(withOneCampaign.Select(list => list.Commands));
     }
 
     [Fact]
-    public async Task A_campaign_of_need_to_know_cases_does_not_exist_for_those_outside_its_circle()
+    public async Task A_restricted_campaign_is_hidden_from_people_without_access()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host, secret: true);
@@ -453,7 +454,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Who_leads_a_grassroots_committee_reminds_the_late_cells_under_it_one_by_one()
+    public async Task An_officer_of_a_grassroots_committee_reminds_only_its_own_overdue_cells()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
@@ -510,7 +511,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Verify_finds_no_fault_while_the_scope_is_being_laid_down()
+    public async Task Verify_finds_no_fault_while_the_scope_is_being_written()
     {
         var watch = new ActBeforeCommand("update campaigns set state = state");
         await using var host = await StartAsync(watch);
@@ -530,11 +531,11 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var launching = host.Get<CampaignLauncher>();
-        launching.BatchSize = 5;
+        var launcher = host.Get<CampaignLauncher>();
+        launcher.BatchSize = 5;
         // the first block is open, and that cell is not in it
         watch.Arm(2, () => MoveCellAsync(host, DemoProvince.DelegatedCell, DemoProvince.MainCommittee));
-        await launching.RunAsync();
+        await launcher.RunAsync();
         (await host.CasesAsync(CampaignProcedures.Congress))
             .Select(row => row.Organisation)
             .Distinct()
@@ -549,15 +550,15 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     }
 
     [Fact]
-    public async Task Who_gets_his_case_from_somebody_else_while_others_are_being_opened_keeps_it_and_no_number_is_left_out()
+    public async Task A_case_opened_during_a_launch_is_kept_and_no_case_number_is_skipped()
     {
         var watch = new ActBeforeCommand("select state from campaigns");
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var launching = host.Get<CampaignLauncher>();
+        var launcher = host.Get<CampaignLauncher>();
         var last = default(OrganisationId);
-        launching.BatchSize = 5;
+        launcher.BatchSize = 5;
         // the second block is decided already, as if nobody else took a number
         watch.Arm(2, async () =>
         {
@@ -571,7 +572,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
                         row => last = row.Organisation(0)
                     )
                 );
-            var own = new OpenCase(
+            var opening = new OpenCase(
                 CaseIds.New(),
                 last,
                 new Subject(Subject.OrganisationKind, null, last, "Chi bộ"),
@@ -580,9 +581,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             {
                 By = Actor.Clock,
             };
-            (await host.Runner.OpenAsync(CampaignProcedures.Congress, own)).ShouldBeOfType<RunResult.Done>();
+            (await host.Runner.OpenAsync(CampaignProcedures.Congress, opening)).ShouldBeOfType<RunResult.Done>();
         });
-        await launching.RunAsync();
+        await launcher.RunAsync();
 
         var cases = await host.CasesAsync(CampaignProcedures.Congress);
         cases.Select(row => row.Organisation).ShouldBeUnique();
@@ -601,7 +602,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         InlineData(2, new[] { 9, 24 }),
         InlineData(3, new[] { 0, 15 })
     ]
-    public async Task Many_blocks_number_their_cases_in_the_order_of_the_scope_whoever_in_it_has_one_already(
+    public async Task Batches_number_their_cases_in_scope_order_and_skip_cells_that_already_have_one(
         int block,
         int[] early
     )
@@ -611,12 +612,13 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var directory = host.Get<ReferenceDataCache>().Current.Directory;
         var cells = directory
             .WithinAt(DemoProvince.Province, host.Clock.Today)
-            .Where(one =>
-                one != DemoProvince.TinyCell && OrganisationTypes.IsCell(directory.TypeAt(one, host.Clock.Today))
+            .Where(organisation =>
+                organisation != DemoProvince.TinyCell
+                && OrganisationTypes.IsCell(directory.TypeAt(organisation, host.Clock.Today))
             )
             .Order()
             .ToArray();
-        foreach (var cell in early.Select(at => cells[at]))
+        foreach (var cell in early.Select(index => cells[index]))
             (
                 await host.Runner.OpenAsync(
                     CampaignProcedures.Congress,
@@ -644,7 +646,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             .ShouldBe(Enumerable.Range(1, cells.Length));
         cases
             .Select(row => row.Organisation)
-            .ShouldBe([.. early.Select(at => cells[at]), .. cells.Where((_, at) => !early.Contains(at))]);
+            .ShouldBe([.. early.Select(index => cells[index]), .. cells.Where((_, index) => !early.Contains(index))]);
         cases.Select(row => row.OpenedAt.Milliseconds).ShouldBeInOrder();
         (await campaign.BoardAsync()).Total.Excluded.ShouldBe(ACampaign.Small + early.Length);
         await VerifyAsync(host);
@@ -703,60 +705,60 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var launching = host.Get<CampaignLauncher>();
-        var acts = host.Get<CampaignCommands>();
-        launching.BatchSize = 5;
-        watch.Arm(2, () => acts.StopAsync(campaign.Province, campaign.Id, null, stop: true));
-        (await launching.RunAsync()).ShouldBe(5);
-        (await launching.RunAsync()).ShouldBe(0);
+        var launcher = host.Get<CampaignLauncher>();
+        var commands = host.Get<CampaignCommands>();
+        launcher.BatchSize = 5;
+        watch.Arm(2, () => commands.StopAsync(campaign.Province, campaign.Id, null, stop: true));
+        (await launcher.RunAsync()).ShouldBe(5);
+        (await launcher.RunAsync()).ShouldBe(0);
         var board = await campaign.BoardAsync();
         (board.State, board.Opened, board.ToOpen).ShouldBe(("stopped", 5, ACampaign.Cells - ACampaign.Small));
         (
-            await acts.StopAsync(
+            await commands.StopAsync(
                 campaign.As(Roles.CellSecretary, DemoProvince.MainCell),
                 campaign.Id,
                 null,
                 stop: false
             )
         ).ShouldBe(Refusal.NotAllowed);
-        await acts.StopAsync(campaign.Province, campaign.Id, null, stop: false);
-        (await launching.RunAsync()).ShouldBe(ACampaign.Cells - ACampaign.Small - 5);
+        await commands.StopAsync(campaign.Province, campaign.Id, null, stop: false);
+        (await launcher.RunAsync()).ShouldBe(ACampaign.Cells - ACampaign.Small - 5);
         (await campaign.BoardAsync()).State.ShouldBe("running");
     }
 
     [Fact]
-    public async Task A_milestone_moves_with_a_reason_in_all_cases_and_those_not_yet_there_are_told()
+    public async Task Moving_a_milestone_needs_a_reason_updates_the_cases_and_notifies_once()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        var acts = host.Get<CampaignCommands>();
-        var launching = host.Get<CampaignLauncher>();
-        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
+        var commands = host.Get<CampaignCommands>();
+        var launcher = host.Get<CampaignLauncher>();
+        (await commands.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
             .ShouldNotBeNull()
             .Errors.Keys.ShouldBe(["reason"]);
-        (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử"))
+        (await commands.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử"))
             .ShouldNotBeNull()
             .Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
         (
-            await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), "Mưa lũ kéo dài.")
+            await commands.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), "Mưa lũ kéo dài.")
         ).ShouldBeNull();
-        await launching.RunAsync();
+        await launcher.RunAsync();
 
         (await campaign.BoardAsync())
-            .Milestones.Single(one => one.Id == "held")
+            .Milestones.Single(milestone => milestone.Id == "held")
             .Due.ShouldBe(new DateOnly(2026, 7, 15));
         (await campaign.OfAsync(DemoProvince.MainCell))
             .Parent!.Progress!.Milestones[1]
             .Due.ShouldBe(new DateOnly(2026, 7, 15));
         (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.Campaign).ShouldBeGreaterThan(3);
         var sent = (await host.EnvelopesAsync()).Length;
-        await launching.RunAsync();
+        await launcher.RunAsync();
         (await host.EnvelopesAsync()).Length.ShouldBe(sent);
         await VerifyAsync(host);
     }
 
     [Fact]
-    public async Task Scenario_19_Other_cells_of_a_commune_hold_their_congress_after_its_pilot()
+    public async Task Other_cells_of_a_commune_hold_their_congress_after_its_pilot()
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
@@ -766,14 +768,15 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             "done",
             new { plannedOn = "2026-04-17", pilot = true }
         );
-        var others = (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee))
+        var nonPilotCells = (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee))
             .Select(row => new OrganisationId(row.Organisation.Id))
             .Where(cell => cell != DemoProvince.MainCell)
             .ToArray();
-        Errors(await campaign.TryAsync(others[0], "schedule", "done", new { plannedOn = "2026-04-10" }))
+        ByExample
+            .Errors(await campaign.TryAsync(nonPilotCells[0], "schedule", "done", new { plannedOn = "2026-04-10" }))
             .ShouldBe(["Đại hội điểm ngày 17/04/2026; chi bộ khác họp từ ngày ấy."]);
-        await campaign.DoAsync(others[0], "schedule", "done", new { plannedOn = "2026-04-17" });
-        // a pilot elsewhere is no matter here
+        await campaign.DoAsync(nonPilotCells[0], "schedule", "done", new { plannedOn = "2026-04-17" });
+        // a pilot under another committee does not count
         await campaign.DoAsync(
             (await campaign.ListAsync("all", unit: DemoProvince.DelegatedCommittee))
                 .Select(row => new OrganisationId(row.Organisation.Id))
@@ -791,7 +794,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         return (host, await scenes.OnceAsync(() => ACampaign.LaunchedAsync(host)));
     }
 
-    /// <summary>The register says from now on that it belongs there.</summary>
+    /// <summary>Gives the cell a new parent in the register.</summary>
     private static async Task MoveCellAsync(TimersHost host, OrganisationId cell, OrganisationId to)
     {
         await host.Get<IStore>()
@@ -809,15 +812,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     private static Task MoveAsync(TimersHost host, string to) =>
         host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
-    private static string[] Errors(RunResult result) =>
-        [
-            .. result
-                .ShouldBeOfType<RunResult.Refused>()
-                .Refusal.Errors.SelectMany(error => error.Value)
-                .Select(text => text.Vi),
-        ];
-
-    /// <summary>Every row is what the cases say, and every sum what the rows say.</summary>
+    /// <summary>The rows must match the cases, and the totals must match the rows.</summary>
     private static async Task VerifyAsync(TimersHost host)
     {
         var report = await host.Get<Verification>().RunAsync();

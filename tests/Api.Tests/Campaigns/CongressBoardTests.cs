@@ -22,7 +22,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
     private static Task<TimersHost> StartAsync() => TimersHost.StartAsync("2027-03-01T08:00", congresses: true);
 
     [Fact]
-    public async Task A_commune_fills_in_the_days_of_its_cells_in_one_table_and_reads_what_was_refused()
+    public async Task A_commune_enters_the_dates_of_its_cells_in_one_table_and_sees_the_refused_rows()
     {
         var (host, year) = await SharedYearAsync();
         var officer = year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune);
@@ -42,7 +42,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
                 Language.Vietnamese
             )
         ).ShouldNotBeNull();
-        // the first by name is held before the pilot of the same commune, a third row is left as it is
+        // one cell's date is before the commune's pilot; the other rows stay unchanged
         var form = FormOf(
             sheet,
             (DemoProvince.OneAccountCell, "10/04/2027", null),
@@ -59,7 +59,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         saved.ShouldBe(1);
         var name = sheet
             .Rows.Select(row => row.Item!.Case)
-            .Single(one => one.Organisation.Id == DemoProvince.OneAccountCell.Value)
+            .Single(@case => @case.Organisation.Id == DemoProvince.OneAccountCell.Value)
             .Subject.Name;
         errors
             .ByPath.Values.ShouldHaveSingleItem()
@@ -70,11 +70,15 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         (await year.ReachedAsync("scheduled")).ShouldBe(1);
 
         async Task<string[]> ShownAsync(OrganisationId cell) =>
-            [.. (await year.Campaign.ListAsync("all", officer)).Single(one => one.Organisation.Id == cell.Value).Shown];
+            [
+                .. (await year.Campaign.ListAsync("all", officer))
+                    .Single(subCase => subCase.Organisation.Id == cell.Value)
+                    .Shown,
+            ];
     }
 
     [Fact]
-    public async Task The_pilots_can_be_looked_at_alone_and_what_was_held_is_compared_with_the_planned_days()
+    public async Task The_board_filters_pilots_and_compares_held_congresses_with_the_plan()
     {
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
@@ -99,9 +103,9 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             .Options.ShouldHaveSingleItem()
             .Label.ShouldBe("Đại hội điểm");
         var pilots = new UnitFilter { Only = "pilot" };
-        var reads = host.Get<CampaignQueries>();
+        var queries = host.Get<CampaignQueries>();
         (
-            await reads.BoardAsync(
+            await queries.BoardAsync(
                 year.Campaign.Province,
                 year.Campaign.Id,
                 null,
@@ -112,7 +116,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             )
         )!.Total.Scope.ShouldBe(1);
         (
-            await reads.SubCasesAsync(
+            await queries.SubCasesAsync(
                 year.Campaign.Province,
                 year.Campaign.Id,
                 null,
@@ -126,7 +130,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
     }
 
     [Fact]
-    public async Task Its_columns_stand_in_the_order_in_which_a_cell_comes_to_them_on_the_page_and_in_the_workbook()
+    public async Task The_columns_follow_the_order_of_the_procedure_on_the_page_and_in_the_workbook()
     {
         var (host, year) = await SharedYearAsync();
         var board = await year.Campaign.BoardAsync();
@@ -158,7 +162,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         foreach (var word in columns.Concat(board.Units.Select(unit => unit.Unit.Name)).Append(board.Headline))
             sheet.ShouldContain(word);
 
-        await using var own = new MemoryStream();
+        await using var communeFile = new MemoryStream();
         await host.Get<ListExporter>()
             .WriteAsync(
                 year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune),
@@ -166,9 +170,9 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
                 new([new(BoardExport.Campaign, $"{year.Campaign.Id}")]),
                 null,
                 Language.Vietnamese,
-                own
+                communeFile
             );
-        (await SheetOf(own)).ShouldContain("Hạn nhiệm kỳ");
+        (await SheetOf(communeFile)).ShouldContain("Hạn nhiệm kỳ");
     }
 
     /// <summary>For the tests that stay on the day of the launch. Only one of them may enter days.</summary>
@@ -186,7 +190,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
         return await reader.ReadToEndAsync();
     }
 
-    /// <summary>What a browser posts: all that stood in the table, and what was typed over it.</summary>
+    /// <summary>The form that a browser posts: the table's current values, overridden by the typed ones.</summary>
     private static FormCollection FormOf(
         BulkCompletionView sheet,
         params (OrganisationId Cell, string PlannedOn, string? Pilot)[] typed
@@ -201,7 +205,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
                 if (line.Field(field.Id)?.Value is { } value)
                     form[FieldPath.Name(SheetForm.Path(line, field.Id))] = FormJson.ToText(value);
             if (
-                typed.FirstOrDefault(one => one.Cell.Value == line.Item.Case.Organisation.Id)
+                typed.FirstOrDefault(input => input.Cell.Value == line.Item.Case.Organisation.Id)
                 is not { PlannedOn: { } day } row
             )
                 continue;

@@ -15,19 +15,20 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>What the specification of a congress tells of several cells at once, with the shipped procedures. Scenarios are called by their numbers.</summary>
+/// <summary>Congress rules that involve several cells, tested with the shipped procedures.</summary>
 [Trait("speed", "slow")]
 public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private static Task<TimersHost> StartAsync() => TimersHost.StartAsync("2027-03-01T08:00", congresses: true);
 
     [Fact]
-    public async Task Scenario_19_no_cell_of_a_commune_meets_before_its_pilot()
+    public async Task No_cell_of_a_commune_meets_before_its_pilot()
     {
         var (_, year) = await SharedYearAsync();
         await year.ScheduleAsync(DemoProvince.GrassrootsCell, "2027-04-17", pilot: true);
-        var other = await year.OfAsync(DemoProvince.AbsentSecretaryCell);
-        Errors(await year.TryAsync(other.Id, "schedule", new { plannedOn = "2027-04-10" }))
+        var nonPilotCase = await year.OfAsync(DemoProvince.AbsentSecretaryCell);
+        ByExample
+            .Errors(await year.TryAsync(nonPilotCase.Id, "schedule", new { plannedOn = "2027-04-10" }))
             .ShouldBe([
                 "Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
             ]);
@@ -35,7 +36,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     }
 
     [Fact]
-    public async Task A_campaign_fills_in_the_new_term_and_its_limit_and_the_cell_whoever_follows_it()
+    public async Task A_campaign_prefills_the_term_and_the_deadline_in_the_form_of_a_cell()
     {
         var (host, year) = await SharedYearAsync();
         var @case = await year.OfAsync(DemoProvince.MainCell);
@@ -49,7 +50,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     }
 
     [Fact]
-    public async Task Scenario_7_a_congress_without_a_quorum_stands_among_the_postponed()
+    public async Task A_congress_without_a_quorum_counts_as_postponed()
     {
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
@@ -104,7 +105,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     }
 
     [Fact]
-    public async Task Scenarios_14_and_16_a_late_ratification_is_late_on_its_row_and_an_annulled_result_counts_as_done_no_more()
+    public async Task A_late_ratification_is_marked_late_and_an_annulled_result_no_longer_counts_as_done()
     {
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
@@ -114,7 +115,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             await year.BringAsync(cell, "congress");
             await year.DoAsync((await year.OfAsync(cell)).Id, "congress");
         }
-        var former = Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host);
+        var former = LeadersOf(await host.Get<ReferenceDataCache>().RefreshAsync(), host);
         await host.MoveToAsync("2027-05-15T19:00");
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
             await year.BringAsync(cell, "result-report");
@@ -131,7 +132,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             .Structure.Select(column => column.Name)
             .ShouldBe(["Có chi ủy", "Bí thư mới", "Nữ", "Dân tộc thiểu số", "Còn khuyết", "Phải bầu nhiều lần"]);
         board.Total.Structure.Max().ShouldBeGreaterThan(0);
-        foreach (var (at, column) in board.Structure.Index().Where(one => !one.Item.IsOfPeople))
+        foreach (var (at, column) in board.Structure.Index().Where(indexed => !indexed.Item.IsOfPeople))
             (await year.Campaign.ListAsync($"structure.{column.Id}")).Count.ShouldBe(
                 board.Total.Structure[at],
                 column.Name
@@ -142,11 +143,11 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             .Select(column => column.Id)
             .ShouldBe(["women", "ethnic-minority"]);
         var inMain = await WomenAsync(year, DemoProvince.MainCell);
-        var inOther = await WomenAsync(year, DemoProvince.DelegatedCell);
-        (inMain + inOther).ShouldBeGreaterThan(2, "else cells could be counted as well");
-        board.Total.Structure[2].ShouldBe(inMain + inOther);
+        var inDelegated = await WomenAsync(year, DemoProvince.DelegatedCell);
+        (inMain + inDelegated).ShouldBeGreaterThan(2, "else cells could be counted as well");
+        board.Total.Structure[2].ShouldBe(inMain + inDelegated);
         (await year.Campaign.ListAsync("structure.women")).Count.ShouldBe(
-            new[] { inMain, inOther }.Count(women => women > 0)
+            new[] { inMain, inDelegated }.Count(women => women > 0)
         );
         board.Undone.ShouldBeEmpty();
 
@@ -163,10 +164,10 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             .Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
         board
             .Structure.Zip(board.Total.Structure)
-            .Where(one => !one.First.IsOfPeople)
-            .ShouldAllBe(one => one.Second <= 1);
-        board.Total.Structure[2].ShouldBe(inOther);
-        Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host)
+            .Where(pair => !pair.First.IsOfPeople)
+            .ShouldAllBe(pair => pair.Second <= 1);
+        board.Total.Structure[2].ShouldBe(inDelegated);
+        LeadersOf(await host.Get<ReferenceDataCache>().RefreshAsync(), host)
             .ShouldBe(former, "those before lead until the next election");
         (await year.OfAsync(DemoProvince.MainCell))
             .Deadlines.Values.Single(deadline => deadline.Of == "congress.again")
@@ -175,12 +176,13 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         // the other is ratified five working days after its limit of 14 June
         await host.MoveToAsync("2027-06-21T08:00");
         (await year.LateAsync("ratified")).ShouldBe(1);
-        var other = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
-        await year.DoAsync(other, "ratification-vote");
-        Errors(await year.TryAsync(other, "ratification", new { signedOn = "2027-06-21" }))
+        var ratifiedCase = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
+        await year.DoAsync(ratifiedCase, "ratification-vote");
+        ByExample
+            .Errors(await year.TryAsync(ratifiedCase, "ratification", new { signedOn = "2027-06-21" }))
             .Length.ShouldBe(1, "a reason is asked for");
         await year.DoAsync(
-            other,
+            ratifiedCase,
             "ratification",
             new { signedOn = "2027-06-21", breachReason = "Ban thường vụ họp muộn" }
         );
@@ -189,7 +191,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     }
 
     [Fact]
-    public async Task Scenario_18_who_meets_after_his_day_and_after_the_limit_is_late_for_both()
+    public async Task A_congress_held_after_its_planned_date_and_the_deadline_misses_both_milestones()
     {
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
@@ -202,14 +204,16 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             "congress",
             new { meetingDate = "2027-07-03" }
         );
-        var row = (await year.Campaign.ListAsync("all", unit: DemoProvince.MainCommittee)).Single(one =>
-            one.Organisation.Id == DemoProvince.MainCell.Value
+        var row = (await year.Campaign.ListAsync("all", unit: DemoProvince.MainCommittee)).Single(subCase =>
+            subCase.Organisation.Id == DemoProvince.MainCell.Value
         );
-        row.Milestones.Where(one => one.Reached > one.Due).Select(one => one.Id).ShouldBe(["held", "planned"]);
+        row.Milestones.Where(milestone => milestone.Reached > milestone.Due)
+            .Select(milestone => milestone.Id)
+            .ShouldBe(["held", "planned"]);
     }
 
     [Fact]
-    public async Task Scenario_18_a_cell_that_has_not_met_is_reminded_up_to_the_last_day_and_its_committee_the_day_after()
+    public async Task A_cell_that_has_not_met_is_reminded_up_to_the_last_day_and_its_committee_the_day_after()
     {
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
@@ -227,14 +231,14 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             new(2027, 7, 1),
         ]);
 
-        async Task<DateOnly[]> RemindedAsync(Actor who)
+        async Task<DateOnly[]> RemindedAsync(Actor recipient)
         {
             await using var db = host.Get<IStore>().Open();
             return
             [
                 .. (
                     await db
-                        .Outbox.Where(mail => mail.Person == who.Person && mail.Kind == MailKinds.Campaign)
+                        .Outbox.Where(mail => mail.Person == recipient.Person && mail.Kind == MailKinds.Campaign)
                         .ToListAsync()
                 )
                     .Select(mail => mail.QueuedAt.Day)
@@ -244,7 +248,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     }
 
     [Fact]
-    public async Task Scenario_11_a_cell_that_became_too_small_is_proposed_to_leave_the_scope()
+    public async Task A_cell_that_became_too_small_is_proposed_to_leave_the_scope()
     {
         var (host, year) = await SharedYearAsync();
         (await year.Campaign.ListAsync("excluded")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
@@ -291,7 +295,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     }
 
     [Fact]
-    public async Task Of_two_who_enter_the_same_sheet_of_an_election_one_is_told_that_it_is_done()
+    public async Task When_an_election_sheet_is_submitted_twice_at_once_one_submission_is_refused()
     {
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
@@ -311,7 +315,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     [Theory]
     [InlineData(false)]
     [InlineData(true)] // though one of the nine is in temporary activity elsewhere
-    public async Task Scenario_11_a_cell_of_nine_elects_a_committee_and_one_of_eight_does_not(bool elects)
+    public async Task A_cell_of_nine_elects_a_committee_and_one_of_eight_does_not(bool elects)
     {
         var (host, year) = await SharedYearAsync();
         var cell = elects ? DemoProvince.CellOfNine : DemoProvince.CellOfEight;
@@ -347,10 +351,10 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             .Visits["elect-committee"]
             .Record!.Value.GetProperty("elected")
             .EnumerateArray()
-            .Count(one => Value.At(one, "sex").Print() == "Nữ");
+            .Count(member => Value.At(member, "sex").Print() == "Nữ");
 
     /// <summary>Secretary, deputy and committee of the main cell.</summary>
-    private static string[] Leading(ReferenceData register, TimersHost host) =>
+    private static string[] LeadersOf(ReferenceData register, TimersHost host) =>
         [
             .. new[] { Roles.CellSecretary, Roles.CellDeputy }
                 .SelectMany(role => register.Directory.PostAt(DemoProvince.MainCell, role, host.Clock.Today))
@@ -359,13 +363,5 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
                 .Directory.Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today)
                 .Select(seat => $"{seat.Person}")
                 .Order(StringComparer.Ordinal),
-        ];
-
-    private static string[] Errors(RunResult result) =>
-        [
-            .. result
-                .ShouldBeOfType<RunResult.Refused>()
-                .Refusal.Errors.SelectMany(error => error.Value)
-                .Select(text => text.Vi),
         ];
 }

@@ -9,7 +9,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>Whole programs killed by SIGKILL while they launch: as the scope is laid down, in the middle of the cases, and before the last word.</summary>
+/// <summary>
+/// The host is killed during a launch: while it writes the scope, while it opens cases, and just before it ends.
+/// </summary>
 public abstract class KilledLaunchTests
 {
     private const string Cases = "from cases where parent is not null";
@@ -18,7 +20,7 @@ public abstract class KilledLaunchTests
 
     private protected abstract IStore Open(Dictionary<string, string?> database);
 
-    /// <summary>How often cases were written when some blocks of them are in the database and others are not.</summary>
+    /// <summary>The number of the case insert at which some batches are committed and others are not.</summary>
     private protected abstract int Middle { get; }
 
     [Fact, Trait("part", "faults")]
@@ -38,7 +40,7 @@ public abstract class KilledLaunchTests
     }
 
     [Fact, Trait("part", "faults")]
-    public async Task Scenario_18_of_the_rating_a_launch_that_was_killed_goes_on_rates_everybody_once_and_is_not_launched_again()
+    public async Task A_killed_rating_launch_resumes_opens_one_case_per_member_and_cannot_be_repeated()
     {
         await using var last = await KilledAsync(RatingProcedures.Campaign, steps: 3);
         (await last.CountAsync("select count(distinct person) from sub_cases where person is not null")).ShouldBe(
@@ -65,7 +67,7 @@ public abstract class KilledLaunchTests
     }
 
     /// <summary>The host that goes on after its forerunners have died at each stage of a launch.</summary>
-    /// <param name="steps">before the one that launches</param>
+    /// <param name="steps">The number of steps before the launch.</param>
     private async Task<FaultHost> KilledAsync(string campaign, int steps, params string[] published)
     {
         var database = await DatabaseAsync();
@@ -88,14 +90,14 @@ public abstract class KilledLaunchTests
             await Should.ThrowAsync<HttpRequestException>(() => SendUntilItDiesAsync(officials.At(http), launch));
         }
         foreach (
-            var words in new[]
+            var killPoint in new[]
             {
                 "insert into sub_case_counts:1",
                 "update campaigns set state = 'opening':1",
                 $"insert into cases :{Middle}",
             }
         )
-            await DieAsync(database, words);
+            await DieAsync(database, killPoint);
         await using (var store = Open(database))
         {
             (await FaultHost.CountAsync(store, $"select count(*) {Cases}")).ShouldBeGreaterThan(
@@ -140,25 +142,25 @@ public abstract class KilledLaunchTests
         );
     }
 
-    /// <summary>It is told once more what it knows already, until nobody answers.</summary>
+    /// <summary>Repeats the same request until the host stops answering.</summary>
     private static async Task SendUntilItDiesAsync(Officials officials, Act launch)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        while (!patience.IsCancellationRequested)
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        while (!timeout.IsCancellationRequested)
             (await officials.SendAsync(launch)).Dispose();
     }
 
-    private static async Task DieAsync(Dictionary<string, string?> database, string words) =>
+    private static async Task DieAsync(Dictionary<string, string?> database, string killPoint) =>
         (
-            await Should.ThrowAsync<InvalidOperationException>(() => DyingHost.StartAsync(database, words))
-        ).Message.ShouldContain("has ended", customMessage: words);
+            await Should.ThrowAsync<InvalidOperationException>(() => DyingHost.StartAsync(database, killPoint))
+        ).Message.ShouldContain("has ended", customMessage: killPoint);
 }
 
 public sealed class SqliteKilledLaunchTests : KilledLaunchTests, IDisposable
 {
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
-    /// <summary>The second case of the second block: each is put by itself.</summary>
+    /// <summary>The second case of the second batch. SQLite inserts cases one by one.</summary>
     private protected override int Middle => SmallBlocks.Size + 2;
 
     private protected override Task<Dictionary<string, string?>> DatabaseAsync() =>
@@ -173,7 +175,7 @@ public sealed class SqliteKilledLaunchTests : KilledLaunchTests, IDisposable
 [Trait("needs", "postgres")]
 public sealed class PostgresKilledLaunchTests(PostgresServer server) : KilledLaunchTests
 {
-    /// <summary>The third block: a block is sent as one.</summary>
+    /// <summary>The third batch. PostgreSQL inserts a batch in one command.</summary>
     private protected override int Middle => 3;
 
     private protected override async Task<Dictionary<string, string?>> DatabaseAsync() =>

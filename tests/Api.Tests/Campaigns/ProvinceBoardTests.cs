@@ -20,7 +20,7 @@ public sealed class ProvinceBoardTests(AWholeProvince host) : IClassFixture<AWho
         """{ "field": "organisation.termUntil", "op": "at-most", "value": { "field": "plan.closedBy" } }""";
 
     [Fact]
-    public async Task Twenty_of_3494_cells_read_0_57_per_cent_and_lead_down_to_one_of_them()
+    public async Task The_board_of_a_full_province_shows_the_share_of_finished_cells_and_links_to_each()
     {
         var officer = host.UserWith("provincial-organisation-officer");
         var id = await LaunchedAsync(await host.AsAsync(officer));

@@ -20,7 +20,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
     private protected abstract Task<TimersHost> StartAsync();
 
     [Fact]
-    public async Task Members_and_organisations_have_a_board_each_and_who_is_not_rated_a_record_that_says_why()
+    public async Task Members_and_organisations_have_separate_boards_and_unrated_members_get_a_record_with_the_reason()
     {
         var (host, year) = await SharedYearAsync();
         await year.LaunchAsync();
@@ -29,17 +29,17 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
         var organisations = await host.CasesAsync(RatingProcedures.Organisation);
         var board = await year.BoardAsync();
         board
-            .Procedures.Select(one => (one.Id, one.Shown))
+            .Procedures.Select(procedure => (procedure.Id, procedure.Shown))
             .ShouldBe([(RatingProcedures.Member, true), (RatingProcedures.Organisation, false)]);
         (board.Total.Scope, board.Total.Open).ShouldBe((members.Length, members.Length));
-        board.Milestones.Select(one => one.Id).ShouldBe(["papers", "cells", "sent", "members"]);
+        board.Milestones.Select(milestone => milestone.Id).ShouldBe(["papers", "cells", "sent", "members"]);
         BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBeUnique();
         board.Units.Sum(unit => unit.Beside.Single().Scope).ShouldBe(organisations.Length);
-        var other = await year.BoardAsync(RatingProcedures.Organisation);
-        (other.Total.Scope, other.Total.Excluded).ShouldBe((organisations.Length, 0));
-        other.Milestones.Select(one => one.Id).ShouldBe(["own", "organisations", "province"]);
+        var organisationBoard = await year.BoardAsync(RatingProcedures.Organisation);
+        (organisationBoard.Total.Scope, organisationBoard.Total.Excluded).ShouldBe((organisations.Length, 0));
+        organisationBoard.Milestones.Select(milestone => milestone.Id).ShouldBe(["own", "organisations", "province"]);
 
-        // who joined less than six months before the counting day
+        // members who joined less than six months before the counting date are excluded
         board.Total.Excluded.ShouldBeGreaterThan(0);
         board.Reasons.Select(reason => (reason.Id, reason.Count)).ShouldBe([("new", board.Total.Excluded)]);
         var notRated = await RecordsAsync(host, "new");
@@ -59,17 +59,17 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
     }
 
     [Fact]
-    public async Task A_grade_stands_beside_how_many_there_may_be_of_it()
+    public async Task The_board_shows_the_count_of_each_grade_beside_its_quota()
     {
         await using var host = await StartAsync();
         var year = await ARatingYear.LaunchedAsync(host);
-        var cell = (await host.CasesAsync(RatingProcedures.Member))
+        var ratings = (await host.CasesAsync(RatingProcedures.Member))
             .Where(row => row.Organisation == DemoProvince.MainCell)
             .Take(11)
             .ToArray();
         // a fifth of eleven is two
-        foreach (var (at, rating) in cell.Index())
-            await year.RateAsync(rating.Id, at < 2 ? "excellent" : "good");
+        foreach (var (index, rating) in ratings.Index())
+            await year.RateAsync(rating.Id, index < 2 ? "excellent" : "good");
 
         var board = await year.BoardAsync();
         (
@@ -81,7 +81,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
         ).ShouldBe((11, 2, 9, 2, null));
         (await year.ListAsync("result.excellent"))
             .Select(row => row.Case)
-            .ShouldBe(cell.Take(2).Select(row => row.Id.ToString()), ignoreOrder: true);
+            .ShouldBe(ratings.Take(2).Select(row => row.Id.ToString()), ignoreOrder: true);
 
         var figures = new RatingFigures(new RatingStore(host.Get<IStore>()), host.Get<ViewContexts>());
         var counted = (
@@ -109,7 +109,7 @@ public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<S
     }
 
     [Fact]
-    public async Task What_is_open_on_the_last_day_goes_on_when_the_campaign_is_extended()
+    public async Task An_ended_campaign_runs_again_when_it_is_extended()
     {
         await using var host = await StartAsync();
         var year = await ARatingYear.LaunchedAsync(host);

@@ -10,10 +10,10 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>How the groups of a committee stand to their places, by what the register has noted.</summary>
+/// <summary>Compares the recorded ratings of a committee's groups with their quotas.</summary>
 public sealed class RatingGroupsTests
 {
-    private static readonly Statement Note = new(
+    private static readonly Statement InsertRating = new(
         "insert into records (kind, person, unit_path, valid_from, recorded_at, cause, data, replaces) values ('rating', $1, $2, $3, $4, 'test', $5, $6)",
         Int,
         Str,
@@ -24,7 +24,7 @@ public sealed class RatingGroupsTests
     );
 
     [Fact]
-    public async Task A_review_may_raise_somebody_over_the_places_of_his_group_and_the_figures_say_so()
+    public async Task A_review_may_exceed_the_quota_of_a_group_and_the_figures_show_it()
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
         var store = host.Get<IStore>();
@@ -41,7 +41,7 @@ public sealed class RatingGroupsTests
                 .Take(63),
         ];
         Call Rated(PersonId person, string grade, string how, long? replaces) =>
-            Note.With(
+            InsertRating.With(
                 person,
                 path,
                 new DateOnly(2026, 12, 11),
@@ -50,13 +50,13 @@ public sealed class RatingGroupsTests
                 replaces
             );
         await store.WriteAsync([
-            .. people.Select((person, at) => Rated(person, at < 12 ? "excellent" : "good", "list", null)),
+            .. people.Select((person, index) => Rated(person, index < 12 ? "excellent" : "good", "list", null)),
         ]);
 
         var officer = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var viewer = Viewer.Of("", officer.Person!.Value, "", officer.Name, directory, today);
         var figures = new RatingFigures(new RatingStore(store), host.Get<ViewContexts>());
-        async Task<string> StandsAsync() =>
+        async Task<string> QuotaTextAsync() =>
             (
                 await figures.OfAsync(
                     viewer,
@@ -68,7 +68,7 @@ public sealed class RatingGroupsTests
                 .ShouldNotBeNull()
                 .Groups.ShouldHaveSingleItem()
                 .Words;
-        (await StandsAsync()).ShouldBe(
+        (await QuotaTextAsync()).ShouldBe(
             "Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)"
         );
 
@@ -80,7 +80,7 @@ public sealed class RatingGroupsTests
             )
         );
         await store.WriteAsync([Rated(people[^1], "excellent", "review", last)]);
-        (await StandsAsync()).ShouldBe(
+        (await QuotaTextAsync()).ShouldBe(
             "Nhóm ngoài hệ thống chính trị: 13/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên), vượt 1 do xem xét lại"
         );
     }

@@ -7,7 +7,7 @@ using Procedures.Campaigns;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-/// <summary>What a launch counts by itself is what the database counts in its rows, whatever becomes of them.</summary>
+/// <summary>The totals that a launch keeps match the database's rows after any change.</summary>
 public abstract class SubCaseCountTests(StoreUnderTest store)
 {
     private const int Seed = 11,
@@ -29,7 +29,7 @@ public abstract class SubCaseCountTests(StoreUnderTest store)
                 UnitPath = "/",
                 Grassroots = new OrganisationId(random.Next(5)),
                 State = SubCaseRow.Planned,
-                Added = Maybe(),
+                Added = RandomBool(),
             })
             .ToArray();
         var counts = new SubCaseCount(campaign, "open");
@@ -58,31 +58,31 @@ public abstract class SubCaseCountTests(StoreUnderTest store)
             row with
             {
                 CaseId = CaseIds.New(),
-                State = One(
+                State = AnyOf(
                     SubCaseRow.Planned,
                     SubCaseRow.Open,
                     SubCaseRow.Done,
                     SubCaseRow.Ended,
                     SubCaseRow.Excluded
                 ),
-                Reason = One("moved", "abroad"),
-                Grassroots = Maybe() ? row.Grassroots : new OrganisationId(random.Next(5)),
-                Result = Maybe() ? "good" : null,
-                Late = Maybe(),
-                NextDue = Day(),
-                Structure = Maybe() ? random.Next(1, 9) : null,
-                UndoneBy = Maybe() ? "check" : null,
+                Reason = AnyOf("moved", "abroad"),
+                Grassroots = RandomBool() ? row.Grassroots : new OrganisationId(random.Next(5)),
+                Result = RandomBool() ? "good" : null,
+                Late = RandomBool(),
+                NextDue = RandomDate(),
+                Structure = RandomBool() ? random.Next(1, 9) : null,
+                UndoneBy = RandomBool() ? "check" : null,
                 Milestones =
                 [
                     .. Enumerable
                         .Range(0, random.Next(Campaign.MostMilestones + 1))
-                        .Select(_ => new MilestoneDay(Day(), Day())),
+                        .Select(_ => new MilestoneDay(RandomDate(), RandomDate())),
                 ],
             };
 
-        bool Maybe() => random.Next(2) == 0;
-        DateOnly? Day() => Maybe() ? new DateOnly(2026, 1, 1).AddDays(random.Next(60)) : null;
-        string One(params string[] of) => of[random.Next(of.Length)];
+        bool RandomBool() => random.Next(2) == 0;
+        DateOnly? RandomDate() => RandomBool() ? new DateOnly(2026, 1, 1).AddDays(random.Next(60)) : null;
+        string AnyOf(params string[] choices) => choices[random.Next(choices.Length)];
     }
 }
 

@@ -57,22 +57,22 @@ public abstract class ClosingTests(AHost host)
     {
         var members = await host.PlainMembersAsync(19);
         var replaced = await host.OpenAboutAsync("transfer", 19, members[0]);
-        var other = await host.OpenAboutAsync("transfer", 19, members[1]);
-        var closing = await host.CloseAsync("opened-by-mistake", replaced, other);
+        var reopenable = await host.OpenAboutAsync("transfer", 19, members[1]);
+        var closing = await host.CloseAsync("opened-by-mistake", replaced, reopenable);
         await host.OpenAboutAsync("transfer", 19, members[0]);
 
         var preview = await host.GetAsync(Province, UndoOf(closing));
         var undone = await host.UndoAsync(closing);
 
-        preview.Ids().ShouldBe([other]);
+        preview.Ids().ShouldBe([reopenable]);
         preview.Left().ShouldBe([(replaced, "already-open")]);
         undone.Left().ShouldBe(preview.Left());
-        (await host.CaseAsync(other)).Text("state").ShouldBe("running");
+        (await host.CaseAsync(reopenable)).Text("state").ShouldBe("running");
         await host.TryAsync(Province, UndoOf(closing), new { }).ProblemAsync(409, "already-open");
     }
 
     [Fact]
-    public async Task One_case_comes_back_alone_and_not_by_the_level_below()
+    public async Task A_single_case_can_be_reopened_but_not_by_a_lower_level()
     {
         var wanted = (await host.OpenAdmissionAsync("Lò Văn Đóng Nhầm")).Text("id");
         var stale = (await host.OpenAdmissionAsync("Lò Văn Đóng Đúng")).Text("id");
@@ -182,7 +182,7 @@ public abstract class ClosingTests(AHost host)
     }
 
     [Fact]
-    public async Task Nobody_closes_outside_his_reach_without_a_reason_or_past_the_limit()
+    public async Task Closing_is_refused_without_permission_without_a_reason_or_with_too_many_cases()
     {
         var id = (await host.OpenAdmissionAsync("Lò Văn Xã Khác")).Text("id");
         var tooMany = Enumerable.Range(0, 501).Select(_ => $"{Guid.NewGuid()}");

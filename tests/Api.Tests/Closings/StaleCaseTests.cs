@@ -9,7 +9,7 @@ public sealed class StaleCaseTests(StaleCaseTests.Host host) : IClassFixture<Sta
     public sealed class Host : AHost;
 
     [Fact]
-    public async Task Only_idle_cases_are_stale_and_what_is_closed_does_not_open_by_itself_again()
+    public async Task Only_idle_cases_are_stale_and_closed_cases_are_not_opened_again_automatically()
     {
         var idle = (await host.OpenAdmissionAsync("Lò Văn Bỏ Quên")).Text("id");
         var worked = (await host.OpenAdmissionAsync("Lò Văn Đang Làm")).Text("id");

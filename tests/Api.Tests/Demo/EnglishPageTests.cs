@@ -43,7 +43,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     };
 
     [Fact]
-    public async Task No_page_has_a_Vietnamese_sentence_or_a_link_to_nowhere()
+    public async Task No_page_has_a_Vietnamese_sentence_or_a_broken_link()
     {
         var routes = ServedRoute.Of(host.Factory.Services).Where(route => route.IsRead).ToArray();
         var typed = await TypedAsync();
@@ -106,7 +106,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     [InlineData("Trang này mở đã lâu", true)]
     [InlineData("Continue as Dương Văn Mẫu 0001", false)]
     [InlineData("điểm 9.3.2, 294-QĐ/TW, 26-5-2025", false)]
-    public void A_Vietnamese_sentence_is_told_from_a_name(string words, bool expected) =>
+    public void A_Vietnamese_sentence_is_distinguished_from_a_name(string words, bool expected) =>
         IsVietnamese(words, []).ShouldBe(expected);
 
     private static bool IsVietnamese(string words, string[] typed)

@@ -14,7 +14,7 @@ namespace Procedures.Api.Tests.Demo;
 public sealed class StartPageTests(LivedInHost host)
 {
     [Fact]
-    public async Task The_designer_opens_in_one_press()
+    public async Task The_designer_opens_in_one_click()
     {
         var visitor = await EnterAsync(DemoDoor.Designer);
 
@@ -22,7 +22,7 @@ public sealed class StartPageTests(LivedInHost host)
     }
 
     [Fact]
-    public async Task Elsa_Studio_opens_in_one_press()
+    public async Task Elsa_Studio_opens_in_one_click()
     {
         var visitor = await EnterAsync(DemoDoor.Studio);
 
@@ -48,7 +48,9 @@ public sealed class StartPageTests(LivedInHost host)
     [Theory]
     [InlineData("quantri")]
     [InlineData("bithu.thon1")]
-    public async Task Outside_its_circle_the_bar_tells_nothing_of_a_case_and_does_not_continue_it(string outsider)
+    public async Task The_demo_bar_neither_shows_nor_continues_a_restricted_case_for_people_without_access(
+        string outsider
+    )
     {
         var step = (await EnterAsync(DemoDoor.Discipline)).Address;
         var @case = step.Split('/')[^1].Split('-')[0];

@@ -14,7 +14,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     public sealed class OtherOffice : AHost;
 
     private const string Bundles = "/api/designer/bundles";
-    private const string Story = """
+    private const string Scenario = """
         { "given": { "clock": "2026-01-05" }, "steps": [
           { "do": "open" },
           { "do": "complete", "step": "request", "expect": { "deadline": { "of": "decide", "due": "2026-01-09" } } },
@@ -48,7 +48,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     }
 
     [Fact]
-    public async Task What_the_office_has_stays_until_it_is_chosen()
+    public async Task An_existing_item_is_replaced_only_when_it_is_selected()
     {
         await ExportAsync("kept");
         await EnterAsync(target, Rule("sla.kept", days: 9, from: "2026-01-03"), Template("kept", "<p>Của xã</p>"));
@@ -63,7 +63,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     }
 
     [Fact]
-    public async Task What_a_bundle_replaces_is_tried_published_and_taken_back_with_the_drawing()
+    public async Task Replaced_items_are_simulated_published_and_undone_with_the_workflow()
     {
         await ExportAsync("together");
         await EnterAsync(target, Rule("sla.together", days: 9), Template("together", "<p>Của xã</p>"));
@@ -132,11 +132,11 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     }
 
     [Fact]
-    public async Task What_was_saved_after_the_preview_is_not_overwritten()
+    public async Task An_item_saved_after_the_preview_is_not_overwritten()
     {
         await ExportAsync("late");
         var items = await PreviewAsync();
-        await SaveScenarioAsync(target, Story.Replace("01-09", "01-12", StringComparison.Ordinal));
+        await SaveScenarioAsync(target, Scenario.Replace("01-09", "01-12", StringComparison.Ordinal));
         await RefusedAsync(items, "changed-meanwhile");
         items = await PreviewAsync();
         await EnterAsync(target, Rule("sla.late", days: 9));
@@ -157,7 +157,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     public async Task Faulty_items_are_refused_and_the_others_can_be_imported()
     {
         await ExportAsync("faulty");
-        var sound = await PreviewAsync();
+        var validItems = await PreviewAsync();
         Entries.Add(Template("script", "<script>alert(1)</script>"));
         Entries.Add(Template("_circle", "{{> _circle}}"));
         Entries.Add(Entry("rule", "sla.empty", new { }));
@@ -167,12 +167,12 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
         bundle["scenarios"]!["gap"]!["cases"]![0]!["steps"]![0] = null;
         bundle["scenarios"]!["nothing"] = null;
         var faulty = (await PreviewAsync())
-            .ExceptBy(sound.Select(item => item.Text("id")), item => item.Text("id"))
+            .ExceptBy(validItems.Select(item => item.Text("id")), item => item.Text("id"))
             .ToArray();
         faulty.Length.ShouldBe(7);
         foreach (var item in faulty)
-            await RefusedAsync([.. sound, item], "faulty-item");
-        await ImportAsync(sound).JsonAsync();
+            await RefusedAsync([.. validItems, item], "faulty-item");
+        await ImportAsync(validItems).JsonAsync();
         (await PassesAsync()).ShouldBeTrue();
     }
 
@@ -201,7 +201,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     }
 
     [Fact]
-    public async Task An_own_post_comes_with_its_stand_in()
+    public async Task A_custom_post_is_exported_with_its_stand_in()
     {
         await ExportAsync("posts");
         var source = await exporting.AdministratorAsync();
@@ -254,7 +254,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     }
 
     [Fact]
-    public async Task The_Elsa_API_takes_the_drawing_alone()
+    public async Task The_Elsa_API_imports_the_workflow_without_its_bundle()
     {
         await ExportAsync("elsa");
         definition["procedureBundle"] = bundle;
@@ -280,7 +280,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
             $$"""[{ "code": "GN", "vi": "Giấy nghỉ", "en": "Leave", "of": ["decide"], "template": "{{id}}" }]"""
         );
         await source.SaveAsync(definition, publish: true).SavedAsync();
-        await SaveScenarioAsync(source, Story);
+        await SaveScenarioAsync(source, Scenario);
         bundle = JsonObject.Create(await source.PostAsJsonAsync($"{Bundles}/export", new { definition }).JsonAsync())!;
     }
 
@@ -291,9 +291,9 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
         return await target.PostAsJsonAsync($"{path}/publications", new { revision, reason = "Nhập từ tỉnh" });
     }
 
-    private async Task SaveScenarioAsync(HttpClient office, string story)
+    private async Task SaveScenarioAsync(HttpClient office, string scenarioJson)
     {
-        var body = new { scenario = JsonNode.Parse(story) };
+        var body = new { scenario = JsonNode.Parse(scenarioJson) };
         (await office.PutAsJsonAsync($"/api/procedures/{id}/scenarios/usual", body)).EnsureSuccessStatusCode();
     }
 

@@ -51,7 +51,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task A_name_is_free_or_somebody_s()
+    public async Task A_name_is_available_unless_another_procedure_uses_it()
     {
         var administrator = await host.AdministratorAsync();
         async Task<bool> IsFreeAsync(string query) =>
@@ -92,10 +92,11 @@ public sealed class DefinitionListTests(AHost host)
         await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/in-force/retract", new { }).JsonAsync();
         await administrator.PostAsJsonAsync("/elsa/api/workflow-definitions/in-force/retract", new { }).JsonAsync();
         await administrator.GetAsync("/api/procedures/in-force").ProblemAsync(404, "not-found");
-        var told = (await administrator.GetAsync("/api/users/protocol").JsonAsync())
+        var auditEntries = (await administrator.GetAsync("/api/users/protocol").JsonAsync())
             .Items()
             .Where(entry => entry.Text("sentence").Contains((string)first["name"]!, StringComparison.Ordinal));
-        told.Select(entry => (entry.Text("sentence"), entry.Text("reason")))
+        auditEntries
+            .Select(entry => (entry.Text("sentence"), entry.Text("reason")))
             .ShouldBe(
                 [
                     ($"Thôi dùng quy trình {first["name"]}.", "Thôi dùng từ Elsa Studio"),
@@ -113,7 +114,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task What_was_exported_is_imported_again()
+    public async Task An_exported_workflow_can_be_imported_and_published()
     {
         var administrator = await host.AdministratorAsync();
         var exported = await administrator.GetAsync(
@@ -162,7 +163,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task An_import_says_where_a_branch_s_end_is_not_Elsa_s()
+    public async Task An_import_reports_end_and_join_steps_that_behave_differently_from_Elsa()
     {
         var administrator = await host.AdministratorAsync();
         var file = Editing.SmallDrawing("with-end");
@@ -208,13 +209,13 @@ public sealed class DefinitionListTests(AHost host)
     [InlineData("utf-8")]
     [InlineData("utf-16")]
     [InlineData("utf-16BE")]
-    public async Task A_file_with_a_byte_order_mark_is_taken(string encoding)
+    public async Task A_file_with_a_byte_order_mark_is_accepted(string encoding)
     {
         var administrator = await host.AdministratorAsync();
-        var letters = Encoding.GetEncoding(encoding);
+        var textEncoding = Encoding.GetEncoding(encoding);
         using var file = new ByteArrayContent([
-            .. letters.GetPreamble(),
-            .. letters.GetBytes(Editing.SmallDrawing("marked-" + encoding.ToLowerInvariant()).ToJsonString()),
+            .. textEncoding.GetPreamble(),
+            .. textEncoding.GetBytes(Editing.SmallDrawing("marked-" + encoding.ToLowerInvariant()).ToJsonString()),
         ]);
         (await administrator.PostAsync("/elsa/api/workflow-definitions/import", file).JsonAsync())
             .Text("name")
@@ -222,7 +223,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task Ids_that_Elsa_made_up_give_way_to_names_and_the_file_stays_the_same_procedure()
+    public async Task Generated_Elsa_ids_become_readable_ids_and_a_second_import_updates_the_same_procedure()
     {
         const string Foreign = "Ab3-xYzQ9kLmN0pRsTuVwA";
         var administrator = await host.AdministratorAsync();
@@ -254,7 +255,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task Files_that_are_no_procedure_are_refused_with_a_sentence()
+    public async Task Invalid_files_are_refused_with_an_explanation()
     {
         var administrator = await host.AdministratorAsync();
         Task<HttpResponseMessage> ImportAsync(string content) =>
@@ -297,15 +298,17 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task Several_files_are_taken_in_together_or_not_at_all()
+    public async Task Several_files_are_imported_together_or_not_at_all()
     {
         var administrator = await host.AdministratorAsync();
-        using var good = new MultipartFormDataContent
+        using var withInvalidFile = new MultipartFormDataContent
         {
             { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" },
             { Body("{"), "files", "hai.json" },
         };
-        await administrator.PostAsync("/elsa/api/workflow-definitions/import-files", good).RefusedAsync("not-json");
+        await administrator
+            .PostAsync("/elsa/api/workflow-definitions/import-files", withInvalidFile)
+            .RefusedAsync("not-json");
         await administrator
             .GetAsync("/elsa/api/workflow-definitions/by-definition-id/file-one")
             .ProblemAsync(404, "not-found");
@@ -339,7 +342,7 @@ public sealed class DefinitionListTests(AHost host)
                 .RefusedAsync("in-use")
         ).ShouldContain("có hồ sơ đang dùng");
         await administrator.DeleteAsync("/elsa/api/workflow-definitions/cell-meeting").RefusedAsync("in-use");
-        // it has no case, and the answer does not tell
+        // this restricted procedure has no case, and the response must not reveal that
         await administrator.DeleteAsync("/elsa/api/workflow-definitions/denunciation").RefusedAsync("in-use");
         await administrator.DeleteAsync("/elsa/api/workflow-definitions/admission").RefusedAsync("in-use");
         await administrator
@@ -352,7 +355,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task A_procedure_without_cases_is_deleted_and_deleting_it_again_is_nothing()
+    public async Task A_procedure_without_cases_is_deleted_and_deleting_it_again_succeeds()
     {
         var administrator = await host.AdministratorAsync();
         await administrator
@@ -366,7 +369,7 @@ public sealed class DefinitionListTests(AHost host)
     }
 
     [Fact]
-    public async Task Bulk_acts_sort_what_was_done_was_done_before_and_is_not_there()
+    public async Task Bulk_actions_report_changed_unchanged_and_missing_procedures()
     {
         var administrator = await host.AdministratorAsync();
         await administrator.SaveAsync(Editing.SmallDrawing("bulk")).SavedAsync();
@@ -402,17 +405,17 @@ public sealed class DefinitionListTests(AHost host)
     [InlineData("descriptors/variables")]
     [InlineData("descriptors/storage-drivers")]
     [InlineData("features/installed")]
-    public async Task The_lists_of_studio_s_editors_are_there(string list) =>
+    public async Task The_lists_that_Studio_needs_are_served(string list) =>
         (await (await host.AdministratorAsync()).GetAsync("/elsa/api/" + list).JsonAsync()).Items().ShouldNotBeNull();
 
     [Fact]
-    public async Task No_language_of_programs_is_offered()
+    public async Task No_scripting_language_is_offered()
     {
         var types = (
             await (await host.AdministratorAsync()).GetAsync("/elsa/api/descriptors/expression-descriptors").JsonAsync()
         )
             .Items()
-            .Select(each => each.Text("type"));
+            .Select(descriptor => descriptor.Text("type"));
         types.ShouldBe(["Literal", "Object", "Condition"]);
     }
 }

@@ -17,12 +17,12 @@ public sealed class DescriptorTests(AHost host)
             await (await host.AdministratorAsync()).GetAsync("/elsa/api/descriptors/activities").JsonAsync()
         )
             .Items()
-            .ToDictionary(each => each.Text("typeName"));
+            .ToDictionary(descriptor => descriptor.Text("typeName"));
         foreach (var kind in StepKinds.All)
         {
-            var described = descriptors[kind.TypeName];
-            described.Text("displayName").ShouldBe(kind.Name.Vi);
-            described
+            var descriptor = descriptors[kind.TypeName];
+            descriptor.Text("displayName").ShouldBe(kind.Name.Vi);
+            descriptor
                 .GetProperty("customProperties")
                 .GetProperty("procedures")
                 .GetProperty("en")
@@ -30,7 +30,7 @@ public sealed class DescriptorTests(AHost host)
                 .ShouldBe(kind.Name.En);
             kind.Name.En.ShouldNotBe(kind.Name.Vi);
             foreach (
-                var input in described.Items("inputs").Where(input => input.GetProperty("isBrowsable").GetBoolean())
+                var input in descriptor.Items("inputs").Where(input => input.GetProperty("isBrowsable").GetBoolean())
             )
                 input
                     .GetProperty("uiSpecifications")
@@ -62,10 +62,10 @@ public sealed class DescriptorTests(AHost host)
         var answer = (
             await (await host.AdministratorAsync()).GetAsync("/elsa/api/descriptors/activities").JsonAsync()
         ).GetProperty("items");
-        var told = JsonSerializer.Serialize(answer, Readable) + "\n";
+        var json = JsonSerializer.Serialize(answer, Readable) + "\n";
         if (Environment.GetEnvironmentVariable("UPDATE_EXAMPLES") == "1")
-            await File.WriteAllTextAsync(file, told);
-        (await File.ReadAllTextAsync(file)).ShouldBe(told);
+            await File.WriteAllTextAsync(file, json);
+        (await File.ReadAllTextAsync(file)).ShouldBe(json);
     }
 
     private static readonly JsonSerializerOptions Readable = new()
@@ -78,7 +78,7 @@ public sealed class DescriptorTests(AHost host)
     [Theory]
     [InlineData("/elsa/api/descriptors/activities")]
     [InlineData("/api/designer/vocabulary")]
-    public async Task What_has_not_changed_is_not_sent_again(string address)
+    public async Task An_unchanged_resource_returns_not_modified(string address)
     {
         var administrator = await host.AdministratorAsync();
         var tag = (await administrator.GetAsync(address)).Headers.ETag!;
@@ -90,14 +90,14 @@ public sealed class DescriptorTests(AHost host)
     [Fact]
     public async Task The_vocabulary_names_posts_places_rules_with_their_source_and_the_register_s_changes()
     {
-        var words = await (await host.AdministratorAsync()).GetAsync("/api/designer/vocabulary").JsonAsync();
-        words
+        var vocabulary = await (await host.AdministratorAsync()).GetAsync("/api/designer/vocabulary").JsonAsync();
+        vocabulary
             .Items("roles")
             .ShouldContain(role =>
                 role.Text("id") == "cell-secretary" && role.GetProperty("label").Text("vi") == "Bí thư chi bộ"
             );
-        words.Items("roles").ShouldNotContain(role => role.Text("id") == "administrator");
-        words
+        vocabulary.Items("roles").ShouldNotContain(role => role.Text("id") == "administrator");
+        vocabulary
             .Items("places")
             .Select(place => place.Text("id"))
             .ShouldBe([
@@ -112,16 +112,16 @@ public sealed class DescriptorTests(AHost host)
                 "former",
                 "handler",
             ]);
-        var rule = words.Items("rules").First(each => each.Text("id") == "ladder.internal");
+        var rule = vocabulary.Items("rules").First(candidate => candidate.Text("id") == "ladder.internal");
         rule.Text("kind").ShouldBe("ladder");
         rule.Items("values")[0].Text("state").ShouldBeOneOf("confirmed", "reported", "assumed");
-        foreach (var effect in words.Items("effects"))
+        foreach (var effect in vocabulary.Items("effects"))
         {
             effect.GetProperty("label").Text("vi").ShouldNotBe(effect.Text("kind"));
             foreach (var value in effect.Items("values"))
                 value.GetProperty("label").Text("vi").ShouldNotBe(value.Text("name"));
         }
-        words.Text("today").ShouldBe("2026-01-05");
+        vocabulary.Text("today").ShouldBe("2026-01-05");
     }
 
     [Fact]
@@ -129,9 +129,9 @@ public sealed class DescriptorTests(AHost host)
     {
         foreach (var path in SystemPaths.All.Where(path => path.Path != "outcome"))
         {
-            var drawing = Editing.SmallDrawing("paths");
-            drawing["customProperties"]!["procedure"]!["terms"]!["looked"] = path.Path;
-            var document = WorkflowDocument.Parse(drawing.ToJsonString());
+            var definition = Editing.SmallDrawing("paths");
+            definition["customProperties"]!["procedure"]!["terms"]!["looked"] = path.Path;
+            var document = WorkflowDocument.Parse(definition.ToJsonString());
             Checks
                 .DefinitionChecks.Run(document, Checks.CheckFacts.None)
                 .ShouldNotContain(problem => problem.Check == "unknown-path", path.Path);

@@ -28,7 +28,7 @@ public sealed class DraftTests(AHost host)
     }
 
     [Fact]
-    public async Task Of_two_who_save_the_same_draft_the_second_is_told_and_nothing_is_lost()
+    public async Task Saving_a_stale_draft_is_refused_and_the_newer_draft_is_kept()
     {
         var administrator = await host.AdministratorAsync();
         var seen = await administrator.SaveAsync(Editing.SmallDrawing("two-browsers")).SavedAsync();
@@ -44,7 +44,7 @@ public sealed class DraftTests(AHost host)
     }
 
     [Fact]
-    public async Task Without_a_revision_the_version_edited_decides()
+    public async Task Without_a_revision_saving_an_outdated_version_is_refused()
     {
         var administrator = await host.AdministratorAsync();
         var draft = await administrator.SaveAsync(Editing.SmallDrawing("by-version-id")).SavedAsync();
@@ -58,7 +58,7 @@ public sealed class DraftTests(AHost host)
     }
 
     [Fact]
-    public async Task A_saving_that_comes_twice_is_one_saving()
+    public async Task A_repeated_save_or_publication_takes_effect_once()
     {
         var administrator = await host.AdministratorAsync();
         var created = await administrator.SaveAsync(Editing.SmallDrawing("twice")).SavedAsync();
@@ -77,31 +77,35 @@ public sealed class DraftTests(AHost host)
     }
 
     [Fact]
-    public async Task What_the_product_does_not_know_is_kept_as_it_came()
+    public async Task Unknown_properties_are_preserved()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing("unknown-properties");
-        drawing["customProperties"]!["ofSomebodyElse"] = new JsonObject { ["b"] = 1, ["a"] = new JsonArray(2, "ba") };
-        drawing.Step("decide")["theirs"] = JsonNode.Parse("""{ "z": null, "y": [ { "x": 1.50 } ] }""");
-        await administrator.SaveAsync(drawing.DeepClone()).SavedAsync();
+        var definition = Editing.SmallDrawing("unknown-properties");
+        definition["customProperties"]!["ofSomebodyElse"] = new JsonObject
+        {
+            ["b"] = 1,
+            ["a"] = new JsonArray(2, "ba"),
+        };
+        definition.Step("decide")["theirs"] = JsonNode.Parse("""{ "z": null, "y": [ { "x": 1.50 } ] }""");
+        await administrator.SaveAsync(definition.DeepClone()).SavedAsync();
         var read = await administrator.DrawingAsync("unknown-properties");
         read["customProperties"]!["ofSomebodyElse"]!.ToJsonString().ShouldBe("""{"b":1,"a":[2,"ba"]}""");
         read.Step("decide")["theirs"]!.ToJsonString().ShouldBe("""{"z":null,"y":[{"x":1.50}]}""");
     }
 
     [Fact]
-    public async Task A_kind_of_step_that_is_not_here_is_shown_as_a_placeholder_and_restored()
+    public async Task An_unknown_step_kind_is_shown_as_a_placeholder_and_restored()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing("placeholder");
-        drawing["root"]!["activities"]!
+        var definition = Editing.SmallDrawing("placeholder");
+        definition["root"]!["activities"]!
             .AsArray()
             .Add(
                 JsonNode.Parse(
                     """{ "id": "sms", "type": "Acme.SendSms", "version": 2, "text": { "expression": { "type": "Literal", "value": "chào" } }, "metadata": {} }"""
                 )
             );
-        var shown = (await administrator.SaveAsync(drawing).SavedAsync()).Step("sms");
+        var shown = (await administrator.SaveAsync(definition).SavedAsync()).Step("sms");
         ((string?)shown["type"]).ShouldBe("Elsa.NotFoundActivity");
         ((string?)shown["missingTypeName"]).ShouldBe("Acme.SendSms");
 
@@ -116,7 +120,7 @@ public sealed class DraftTests(AHost host)
     }
 
     [Fact]
-    public async Task What_is_no_drawing_is_refused_with_a_sentence()
+    public async Task An_invalid_workflow_is_refused_with_an_explanation()
     {
         var administrator = await host.AdministratorAsync();
         await administrator
@@ -139,24 +143,24 @@ public sealed class DraftTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         const string name = "<script>alert(1)</script> & Quy trình siêudàikhôngdấucách";
-        var drawing = Editing.SmallDrawing("markup");
-        drawing["name"] = name;
-        ((string?)(await administrator.SaveAsync(drawing).SavedAsync())["name"]).ShouldBe(name);
+        var definition = Editing.SmallDrawing("markup");
+        definition["name"] = name;
+        ((string?)(await administrator.SaveAsync(definition).SavedAsync())["name"]).ShouldBe(name);
     }
 
     [Fact]
-    public async Task A_new_procedure_without_an_id_is_called_after_its_name()
+    public async Task A_new_procedure_without_an_id_gets_one_from_its_name()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing("x", "Chuyển sinh hoạt Đảng");
-        drawing["definitionId"] = null;
-        var created = await administrator.SaveAsync(drawing.DeepClone()).SavedAsync();
+        var definition = Editing.SmallDrawing("x", "Chuyển sinh hoạt Đảng");
+        definition["definitionId"] = null;
+        var created = await administrator.SaveAsync(definition.DeepClone()).SavedAsync();
         ((string?)created["definitionId"]).ShouldBe("chuyen-sinh-hoat-dang");
-        ((string?)(await administrator.SaveAsync(drawing.DeepClone()).SavedAsync())["id"]).ShouldBe(
+        ((string?)(await administrator.SaveAsync(definition.DeepClone()).SavedAsync())["id"]).ShouldBe(
             (string?)created["id"]
         );
-        drawing["description"] = "Một quy trình khác cùng tên";
-        ((string?)(await administrator.SaveAsync(drawing).SavedAsync())["definitionId"]).ShouldBe(
+        definition["description"] = "Một quy trình khác cùng tên";
+        ((string?)(await administrator.SaveAsync(definition).SavedAsync())["definitionId"]).ShouldBe(
             "chuyen-sinh-hoat-dang-2"
         );
     }
@@ -165,9 +169,9 @@ public sealed class DraftTests(AHost host)
     public async Task Publishing_with_an_error_is_refused_and_the_draft_is_kept()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing("with-an-error");
-        drawing["root"]!["connections"]!.AsArray().RemoveAt(3);
-        (await administrator.SaveAsync(drawing, publish: true).RefusedAsync("definition-has-errors")).ShouldContain(
+        var definition = Editing.SmallDrawing("with-an-error");
+        definition["root"]!["connections"]!.AsArray().RemoveAt(3);
+        (await administrator.SaveAsync(definition, publish: true).RefusedAsync("definition-has-errors")).ShouldContain(
             "Không đồng ý"
         );
         ((string?)(await administrator.DrawingAsync("with-an-error"))["state"]).ShouldBe("draft");

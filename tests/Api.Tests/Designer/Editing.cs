@@ -4,7 +4,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-/// <summary>What an administrator does with drawings, over Elsa's API.</summary>
+/// <summary>What an administrator does with workflows, over Elsa's API.</summary>
 internal static class Editing
 {
     public static Task<HttpClient> AdministratorAsync(this AHost host) => host.AsAsync(host.UserWith("administrator"));
@@ -35,10 +35,10 @@ internal static class Editing
             )!
             .AsObject();
 
-    public static JsonObject Step(this JsonObject drawing, string id) =>
-        drawing["root"]!["activities"]!.AsArray().OfType<JsonObject>().First(step => (string?)step["id"] == id);
+    public static JsonObject Step(this JsonObject definition, string id) =>
+        definition["root"]!["activities"]!.AsArray().OfType<JsonObject>().First(step => (string?)step["id"] == id);
 
-    /// <param name="ifMatch">the ETag that was seen; null: the drawing's own id says which version it was</param>
+    /// <param name="ifMatch">the ETag that was seen; null: the workflow's own id says which version it was</param>
     public static async Task<HttpResponseMessage> SaveAsync(
         this HttpClient client,
         JsonNode model,
@@ -77,7 +77,7 @@ internal static class Editing
             .GetProperty("errors")
             .EnumerateObject()
             .SelectMany(property => property.Value.EnumerateArray())
-            .Select(each => each.GetString()!)
+            .Select(error => error.GetString()!)
             .ToArray();
         sentences.ShouldNotBeEmpty();
         return string.Join(' ', sentences);

@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Designer;
 public sealed class EditingEndpointTests(AHost host)
 {
     [Fact]
-    public async Task Of_two_who_open_a_procedure_the_second_sees_who_has_it_and_may_take_it_over()
+    public async Task An_editing_lock_names_its_holder_and_can_be_renewed_and_acquired_again()
     {
         var first = await host.AdministratorAsync();
         var mine = await first

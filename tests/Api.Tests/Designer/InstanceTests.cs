@@ -62,7 +62,7 @@ public sealed class InstanceTests(AHost host)
     }
 
     [Fact]
-    public async Task The_way_of_a_case_is_told_step_by_step()
+    public async Task The_path_of_a_case_is_reported_step_by_step()
     {
         var (@case, administrator) = await RunningAsync();
         var id = @case.Text("id");
@@ -75,11 +75,11 @@ public sealed class InstanceTests(AHost host)
                 .JsonAsync()
         )
             .Items("stats")
-            .ToDictionary(each => each.Text("activityId"));
-        var done = stats.Values.First(each =>
-            each.GetProperty("completedCount").GetInt32() == 1 && each.Text("activityId") != "start"
+            .ToDictionary(stepStats => stepStats.Text("activityId"));
+        var done = stats.Values.First(stepStats =>
+            stepStats.GetProperty("completedCount").GetInt32() == 1 && stepStats.Text("activityId") != "start"
         );
-        var waiting = stats.Values.First(each => each.GetProperty("isBlocked").GetBoolean());
+        var waiting = stats.Values.First(stepStats => stepStats.GetProperty("isBlocked").GetBoolean());
         waiting.GetProperty("uncompletedCount").GetInt32().ShouldBe(1);
         done.Text("activityNodeId").ShouldStartWith("Workflow1:");
 
@@ -91,10 +91,10 @@ public sealed class InstanceTests(AHost host)
                 .JsonAsync()
         ).Items();
         records.Single().GetProperty("payload").Items("Outcomes").Length.ShouldBe(1);
-        var one = await administrator
+        var execution = await administrator
             .GetAsync($"/elsa/api/activity-executions/by-id?id={records[0].Text("id")}")
             .JsonAsync();
-        one.Text("status").ShouldBe("Completed");
+        execution.Text("status").ShouldBe("Completed");
 
         var journal = await administrator
             .PostAsJsonAsync(
@@ -107,7 +107,7 @@ public sealed class InstanceTests(AHost host)
         journal
             .Items()
             .Count(record => record.Text("eventName") == "Started")
-            .ShouldBe(stats.Values.Sum(each => each.GetProperty("startedCount").GetInt32()));
+            .ShouldBe(stats.Values.Sum(stepStats => stepStats.GetProperty("startedCount").GetInt32()));
         var page = await administrator
             .PostAsJsonAsync($"/elsa/api/workflow-instances/{id}/journal?skip=1&take=1", new { })
             .JsonAsync();
@@ -119,7 +119,7 @@ public sealed class InstanceTests(AHost host)
     }
 
     [Fact]
-    public async Task Cases_are_narrowed_by_state_and_number()
+    public async Task Cases_are_filtered_by_state_and_number()
     {
         var (@case, administrator) = await RunningAsync();
         async Task<JsonElement[]> ListAsync(object body) =>
@@ -145,7 +145,7 @@ public sealed class InstanceTests(AHost host)
     }
 
     [Fact]
-    public async Task A_case_is_neither_cancelled_nor_deleted_from_here()
+    public async Task A_case_is_neither_cancelled_nor_deleted_through_the_Elsa_API()
     {
         var (@case, administrator) = await RunningAsync();
         await administrator

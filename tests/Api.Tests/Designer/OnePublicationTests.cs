@@ -8,13 +8,13 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Designer;
 
-/// <summary>A drawing is previewed, published and taken back together with its papers.</summary>
+/// <summary>A workflow is previewed, published and taken back together with its papers.</summary>
 public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<SharedOffice>
 {
     private PersonId Administrator => shared.Turn.Staff.Administrator;
 
     [Fact]
-    public async Task No_shipped_drawing_has_a_warning_and_vacant_posts_stand_on_their_own_page()
+    public async Task No_shipped_workflow_has_a_warning_and_vacant_posts_are_listed_on_their_own_page()
     {
         foreach (var file in Directory.GetFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories))
             (await ProblemsAsync(JsonNode.Parse(await File.ReadAllTextAsync(file))!)).ShouldBeEmpty(file);
@@ -40,9 +40,9 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
     [Fact]
     public async Task A_reminder_saved_through_Elsa_is_previewed_as_the_email_to_its_post_with_the_filled_sentence()
     {
-        var model = await EditedAsync("admission", drawing =>
+        var model = await EditedAsync("admission", workflow =>
         {
-            var appraisal = drawing["root"]!["activities"]!
+            var appraisal = workflow["root"]!["activities"]!
                 .AsArray()
                 .Single(step => (string?)step!["id"] == "dossier-appraisal")!;
             appraisal["deadline"] = JsonNode.Parse(
@@ -96,16 +96,16 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
         (await PaperAsync(earlier)).ShouldContain("Lời cũ");
         (await PaperAsync(await RequestAsync("reworded"))).ShouldContain("Lời mới: Việc nhà.");
 
-        static void Reword(JsonObject drawing) => PaperOf(drawing)["html"] = "<p>Lời mới: {{step.reason}}.</p>";
+        static void Reword(JsonObject workflow) => PaperOf(workflow)["html"] = "<p>Lời mới: {{step.reason}}.</p>";
     }
 
     [Fact]
     public async Task A_publication_is_not_undone_while_a_template_of_the_office_prints_its_new_field()
     {
         await EnterTemplateAsync("<p>Lễ</p>");
-        var drawing = WithPaper("undone", html: null);
-        PaperOf(drawing)["template"] = "le";
-        await PublishAsync(drawing);
+        var workflow = WithPaper("undone", html: null);
+        PaperOf(workflow)["template"] = "le";
+        await PublishAsync(workflow);
         (
             await AdministrationActs.PublishAsync(shared.Turn, "undone", next => AddVenue(next.AsObject()))
         ).ShouldBeDone();
@@ -124,13 +124,13 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
         await PublishAsync(Editing.SmallDrawing("passed"));
         await RequestAsync("passed");
         await OpenAsync("passed");
-        var model = await EditedAsync("passed", drawing =>
+        var model = await EditedAsync("passed", workflow =>
         {
-            var added = drawing.Step("request").DeepClone();
+            var added = workflow.Step("request").DeepClone();
             added["id"] = "review";
             added["metadata"]!["displayText"] = "Thẩm định";
-            drawing["root"]!["activities"]!.AsArray().Add(added);
-            var lines = drawing["root"]!["connections"]!.AsArray();
+            workflow["root"]!["activities"]!.AsArray().Add(added);
+            var lines = workflow["root"]!["connections"]!.AsArray();
             lines.Add(lines[1]!.DeepClone());
             lines[1]!["target"]!["activity"] = "review";
             lines[^1]!["source"]!["activity"] = "review";
@@ -148,18 +148,18 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
 
     private static JsonObject WithPaper(string id, string? html)
     {
-        var drawing = Editing.SmallDrawing(id, name: id);
-        drawing["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
+        var workflow = Editing.SmallDrawing(id, name: id);
+        workflow["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
             """[{ "code": "GN", "vi": "Giấy nghỉ", "en": "Leave", "of": ["request"], "template": "paper" }]"""
         );
-        PaperOf(drawing)["html"] = html;
-        return drawing;
+        PaperOf(workflow)["html"] = html;
+        return workflow;
     }
 
-    private static JsonNode PaperOf(JsonObject drawing) => drawing["customProperties"]!["procedure"]!["papers"]![0]!;
+    private static JsonNode PaperOf(JsonObject workflow) => workflow["customProperties"]!["procedure"]!["papers"]![0]!;
 
-    private static void AddVenue(JsonObject drawing) =>
-        drawing.Step("request")["fields"]!
+    private static void AddVenue(JsonObject workflow) =>
+        workflow.Step("request")["fields"]!
             .AsArray()
             .Add(JsonNode.Parse("""{ "id": "venue", "type": "text", "vi": "Nơi làm lễ" }"""));
 
@@ -187,9 +187,9 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
     private async Task<JsonObject> EditedAsync(string id, Action<JsonObject> edit)
     {
         var stored = await shared.Turn.GetAsync(Administrator, $"/elsa/api/workflow-definitions/by-definition-id/{id}");
-        var drawing = JsonNode.Parse(stored.Body)!.AsObject();
-        edit(drawing);
-        return drawing;
+        var workflow = JsonNode.Parse(stored.Body)!.AsObject();
+        edit(workflow);
+        return workflow;
     }
 
     private async Task<string[]> ProblemsAsync(JsonNode definition)

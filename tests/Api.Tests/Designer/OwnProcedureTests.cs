@@ -5,32 +5,32 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-/// <summary>A first procedure of an office's own: from a pattern to its last day in use.</summary>
+/// <summary>A custom procedure, from its creation out of a pattern to its retirement.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class OwnProcedureTests(AHost host)
 {
     private async Task PublishAsync(string id, Action<JsonObject>? edit = null, string? pattern = null)
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = pattern is null
+        var definition = pattern is null
             ? Editing.SmallDrawing(id)
             : JsonNode
                 .Parse(
                     (await administrator.GetAsync("/api/designer/patterns").JsonAsync())
                         .Items()
-                        .Single(one => one.Text("id") == pattern)
+                        .Single(candidate => candidate.Text("id") == pattern)
                         .GetProperty("definition")
                         .GetRawText()
                 )!
                 .AsObject();
-        drawing.Remove("id");
-        drawing["definitionId"] = id;
-        edit?.Invoke(drawing);
-        await administrator.SaveAsync(drawing, publish: true).SavedAsync();
+        definition.Remove("id");
+        definition["definitionId"] = id;
+        edit?.Invoke(definition);
+        await administrator.SaveAsync(definition, publish: true).SavedAsync();
     }
 
-    /// <summary>A case whose first step says why; gives the open work that follows.</summary>
-    private async Task<JsonElement> AskedAsync(string procedure, string reason)
+    /// <summary>Opens a case, completes its first step with the reason, and returns the next task.</summary>
+    private async Task<JsonElement> SubmitRequestAsync(string procedure, string reason)
     {
         var secretary = await host.AsAsync(host.Secretary);
         var opened = await secretary
@@ -63,11 +63,11 @@ public sealed class OwnProcedureTests(AHost host)
     [Theory]
     [InlineData("Procedures.Approval")]
     [InlineData("Procedures.Task")]
-    public async Task Whoever_goes_on_with_a_case_reads_what_was_filled_in_before(string kind)
+    public async Task The_next_assignee_sees_what_was_entered_in_the_previous_step(string kind)
     {
         var procedure = $"read-{kind[11..].ToLowerInvariant()}";
-        await PublishAsync(procedure, drawing => drawing.Step("decide")["type"] = kind);
-        var next = await AskedAsync(procedure, "Chăm mẹ ốm ở quê");
+        await PublishAsync(procedure, definition => definition.Step("decide")["type"] = kind);
+        var next = await SubmitRequestAsync(procedure, "Chăm mẹ ốm ở quê");
         var browser = await PortalSession.SignInAsync(host, next.Items("assignees")[0].Text("userName"));
         WebUtility
             .HtmlDecode(await browser.GetAsync($"/work-items/{next.Text("id")}"))
@@ -75,7 +75,7 @@ public sealed class OwnProcedureTests(AHost host)
     }
 
     [Fact]
-    public async Task A_procedure_begun_from_a_pattern_is_offered_at_once_and_its_cases_are_called_by_what_they_are_about()
+    public async Task A_procedure_created_from_a_pattern_is_available_at_once_and_its_cases_are_titled_by_topic()
     {
         await PublishAsync("from-pattern", pattern: "request");
         var secretary = await host.AsAsync(host.Secretary);
@@ -109,12 +109,12 @@ public sealed class OwnProcedureTests(AHost host)
     }
 
     [Fact]
-    public async Task A_procedure_that_is_not_used_any_more_begins_no_case_lets_the_running_ones_go_on_and_may_be_used_again()
+    public async Task A_retired_procedure_is_not_offered_lets_running_cases_continue_and_can_be_used_again()
     {
-        await PublishAsync("short-lived", drawing => drawing["name"] = "Đơn dùng ít ngày");
+        await PublishAsync("short-lived", definition => definition["name"] = "Đơn dùng ít ngày");
         var administrator = await host.AdministratorAsync();
         var secretary = await host.AsAsync(host.Secretary);
-        var running = await AskedAsync("short-lived", "Việc nhà");
+        var running = await SubmitRequestAsync("short-lived", "Việc nhà");
 
         const string Stop = "/api/designer/procedures/short-lived/stop";
         await administrator.PostAsJsonAsync(Stop, new { reason = " " }).ProblemAsync(422, "reason-missing");
@@ -133,12 +133,12 @@ public sealed class OwnProcedureTests(AHost host)
         );
         (await OfferedAsync()).ShouldContain("short-lived");
 
-        var told = (await administrator.GetAsync("/api/users/protocol").JsonAsync())
+        var auditSentences = (await administrator.GetAsync("/api/users/protocol").JsonAsync())
             .Items()
             .Select(entry => entry.Text("sentence"))
             .ToArray();
-        told.ShouldContain("Thôi dùng quy trình Đơn dùng ít ngày.");
-        told.ShouldContain("Dùng lại quy trình Đơn dùng ít ngày.");
+        auditSentences.ShouldContain("Thôi dùng quy trình Đơn dùng ít ngày.");
+        auditSentences.ShouldContain("Dùng lại quy trình Đơn dùng ít ngày.");
 
         async Task<IEnumerable<string>> OfferedAsync() =>
             (await secretary.GetAsync("/api/procedures").JsonAsync()).Items().Select(row => row.Text("id"));

@@ -6,7 +6,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Designer;
 
-/// <summary>A drawing that comes without places gets some, so that everybody sees the same.</summary>
+/// <summary>A workflow without positions gets a default layout, so that everybody sees the same diagram.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class PlacingTests(AHost host)
 {
@@ -17,7 +17,7 @@ public sealed class PlacingTests(AHost host)
     [Theory]
     [InlineData("admission")]
     [InlineData("recognition")]
-    public void No_card_lies_over_another_and_the_first_stands_at_the_origin(string procedure)
+    public void No_cards_overlap_and_the_first_is_at_the_origin(string procedure)
     {
         var definition = WorkflowDocument
             .Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")))
@@ -27,14 +27,14 @@ public sealed class PlacingTests(AHost host)
         spots[definition.First].ShouldBe(new Spot(0, 0));
         foreach (var (id, spot) in spots)
             spots
-                .Where(other => Math.Abs(other.Value.X - spot.X) < RoomWidth)
-                .Where(other => Math.Abs(other.Value.Y - spot.Y) < RoomHeight)
-                .Select(other => other.Key)
+                .Where(neighbour => Math.Abs(neighbour.Value.X - spot.X) < RoomWidth)
+                .Where(neighbour => Math.Abs(neighbour.Value.Y - spot.Y) < RoomHeight)
+                .Select(neighbour => neighbour.Key)
                 .ShouldBe([id]);
     }
 
     [Fact]
-    public async Task A_drawing_without_places_is_stored_with_them_and_one_with_a_place_stays_as_it_is()
+    public async Task A_workflow_gets_a_default_layout_only_if_no_step_has_a_position()
     {
         var administrator = await host.AdministratorAsync();
         var stored = await administrator.SaveAsync(Editing.SmallDrawing("unplaced")).SavedAsync();

@@ -6,7 +6,10 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-/// <summary>From a draft to a version in force: what it changes, which cases come along, and back. Monday 5-1-2026: five working days end on 10-1, a Saturday that is worked, ten on 16-1.</summary>
+/// <summary>
+/// Publishing a draft, moving cases and undoing it. From Monday 5-1-2026, five working days end on 10-1 (a working
+/// Saturday), and ten on 16-1.
+/// </summary>
 public abstract class PublishingTests(AHost host)
 {
     private static int people;
@@ -16,21 +19,21 @@ public abstract class PublishingTests(AHost host)
     private async Task<JsonObject> PublishedAsync(string procedure, string rule = "sla.admission.sponsor-statements")
     {
         (id, administrator) = (procedure, await host.AdministratorAsync());
-        var drawing = Editing.SmallDrawing(id);
-        drawing.Step("decide")["deadline"]!["rule"] = rule;
-        return await administrator.SaveAsync(drawing, publish: true).SavedAsync();
+        var workflow = Editing.SmallDrawing(id);
+        workflow.Step("decide")["deadline"]!["rule"] = rule;
+        return await administrator.SaveAsync(workflow, publish: true).SavedAsync();
     }
 
     /// <summary>A draft on top of what is in force.</summary>
-    private async Task<int> DraftAsync(JsonObject drawing, Action<JsonObject> edit)
+    private async Task<int> DraftAsync(JsonObject workflow, Action<JsonObject> edit)
     {
-        var next = drawing.DeepClone().AsObject();
+        var next = workflow.DeepClone().AsObject();
         edit(next);
         return (int)(await administrator.SaveAsync(next).SavedAsync())["revision"]!;
     }
 
-    private static void Shorter(JsonObject drawing) =>
-        drawing.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
+    private static void ShortenDeadline(JsonObject workflow) =>
+        workflow.Step("decide")["deadline"]!["rule"] = "sla.admission.cell-comment";
 
     /// <summary>A case that waits for the decision.</summary>
     private async Task<JsonElement> CaseAsync()
@@ -83,7 +86,7 @@ public abstract class PublishingTests(AHost host)
             }
         );
 
-    private static object[] All(JsonElement preview) =>
+    private static object[] AllCaseGroups(JsonElement preview) =>
         [
             .. preview
                 .Items("cases")
@@ -99,22 +102,22 @@ public abstract class PublishingTests(AHost host)
 
     private static string Due(JsonElement @case) => @case.Items("openWorkItems")[0].GetProperty("deadline").Text("due");
 
-    private async Task<JsonElement> StepOfAsync(JsonElement @case) =>
+    private async Task<JsonElement> EventsOfAsync(JsonElement @case) =>
         await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync();
 
-    private async Task WholeAsync()
+    private async Task ShouldVerifyAsync()
     {
         var report = await host.Factory.Services.GetRequiredService<Verification>().RunAsync();
         report.IsWhole.ShouldBeTrue(string.Join('\n', report.Faults));
     }
 
     [Fact]
-    public async Task A_shorter_deadline_with_the_running_cases_shows_in_deadlines_mails_and_history()
+    public async Task Moving_running_cases_to_a_shorter_deadline_shows_in_deadlines_emails_and_history()
     {
-        var drawing = await PublishedAsync("shorter");
+        var workflow = await PublishedAsync("shorter");
         var moved = await CaseAsync();
         Due(moved).ShouldBe("2026-01-16");
-        var revision = await DraftAsync(drawing, Shorter);
+        var revision = await DraftAsync(workflow, ShortenDeadline);
 
         var preview = await PreviewAsync();
         preview
@@ -131,23 +134,23 @@ public abstract class PublishingTests(AHost host)
             group.GetProperty("vanished").GetBoolean()
         ).ShouldBe(("Xét duyệt", 1, 0, false));
 
-        var published = await PublishAsync(revision, All(preview)).JsonAsync();
+        var published = await PublishAsync(revision, AllCaseGroups(preview)).JsonAsync();
         published.GetProperty("moved").GetInt32().ShouldBe(1);
         published.Items("failed").ShouldBeEmpty();
         var after = await ReadAsync(moved);
         Due(after).ShouldBe("2026-01-10");
         after.GetProperty("procedure").GetProperty("version").GetInt32().ShouldBe(2);
-        var told = (await StepOfAsync(moved))
+        var sentences = (await EventsOfAsync(moved))
             .Items()
             .SelectMany(entry => entry.Items("sentences"))
             .Select(line => line.Text("sentence"))
             .ToArray();
-        told.ShouldContain("Chuyển hồ sơ sang phiên bản 2 của quy trình.");
-        told.ShouldContain(sentence =>
+        sentences.ShouldContain("Chuyển hồ sơ sang phiên bản 2 của quy trình.");
+        sentences.ShouldContain(sentence =>
             sentence.StartsWith("Hạn của “Xét duyệt” nay là 10/01/2026", StringComparison.Ordinal)
         );
-        // those who handle it are told by mail; what the mail says is the engine's sentence
-        var notice = (await StepOfAsync(moved))
+        // the assignees are notified by email, with the engine's sentence
+        var notice = (await EventsOfAsync(moved))
             .Items()
             .SelectMany(entry => entry.Items("events"))
             .Single(@event => @event.Text("kind") == "notice-sent");
@@ -166,15 +169,15 @@ public abstract class PublishingTests(AHost host)
                 )
             );
         mails.ShouldBe(notice.GetProperty("to").GetArrayLength());
-        await WholeAsync();
+        await ShouldVerifyAsync();
     }
 
     [Fact]
     public async Task Cases_that_are_not_chosen_stay_on_their_version_beside_the_new_one()
     {
-        var drawing = await PublishedAsync("beside");
+        var workflow = await PublishedAsync("beside");
         var old = await CaseAsync();
-        await PublishAsync(await DraftAsync(drawing, Shorter)).JsonAsync();
+        await PublishAsync(await DraftAsync(workflow, ShortenDeadline)).JsonAsync();
         var @new = await CaseAsync();
         (Due(await ReadAsync(old)), Due(@new)).ShouldBe(("2026-01-16", "2026-01-10"));
         var versions = (await administrator.GetAsync($"/api/designer/procedures/{id}/versions").JsonAsync()).Items();
@@ -189,7 +192,7 @@ public abstract class PublishingTests(AHost host)
             .ShouldBe([(2, "published", 1), (1, "retired", 1)]);
         versions[0].Text("reason").ShouldBe("Theo quy định mới");
         versions[0].Text("author").ShouldNotBeEmpty();
-        await WholeAsync();
+        await ShouldVerifyAsync();
     }
 
     [Fact]
@@ -212,9 +215,9 @@ public abstract class PublishingTests(AHost host)
     [Fact]
     public async Task A_case_whose_step_vanished_moves_only_with_another_step_in_its_place()
     {
-        var drawing = await PublishedAsync("vanished");
+        var workflow = await PublishedAsync("vanished");
         var @case = await CaseAsync();
-        var revision = await DraftAsync(drawing, next =>
+        var revision = await DraftAsync(workflow, next =>
         {
             next.Step("decide")["metadata"]!["displayText"] = "Thẩm định";
             next["root"]!["connections"] = JsonNode.Parse(
@@ -231,7 +234,7 @@ public abstract class PublishingTests(AHost host)
             .Select(change => change.GetProperty("text").Sentence())
             .ShouldContain("Bỏ bước “Xét duyệt”.");
 
-        var refused = await PublishAsync(revision, All(preview)).ProblemAsync(422, "step-vanished");
+        var refused = await PublishAsync(revision, AllCaseGroups(preview)).ProblemAsync(422, "step-vanished");
         refused
             .GetProperty("errors")
             .GetProperty("mapping.decide")[0]
@@ -242,28 +245,28 @@ public abstract class PublishingTests(AHost host)
             .GetInt32()
             .ShouldBe(1);
 
-        (await PublishAsync(revision, All(preview), new { decide = "appraise" }).JsonAsync())
+        (await PublishAsync(revision, AllCaseGroups(preview), new { decide = "appraise" }).JsonAsync())
             .GetProperty("moved")
             .GetInt32()
             .ShouldBe(1);
         var after = await ReadAsync(@case);
         after.Items("openWorkItems").Single().GetProperty("step").Text("name").ShouldBe("Thẩm định");
         Due(after).ShouldBe("2026-01-16");
-        var decided = await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName")))
+        var task = await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName")))
             .GetAsync($"/api/work-items/{ACase.FirstItem(after)}")
             .JsonAsync();
         await (await host.AsAsync(after.Items("openWorkItems")[0].Items("assignees")[0].Text("userName")))
-            .CompleteAsync(decided, [], "agree")
+            .CompleteAsync(task, [], "agree")
             .JsonAsync();
         (await ReadAsync(@case)).Text("state").ShouldBe("finished");
-        await WholeAsync();
+        await ShouldVerifyAsync();
     }
 
     [Fact]
-    public async Task Publishing_with_an_error_or_over_somebody_else_s_saving_or_without_a_reason_is_refused()
+    public async Task Publishing_with_an_error_or_with_a_stale_revision_or_without_a_reason_is_refused()
     {
-        var drawing = await PublishedAsync("refused");
-        var revision = await DraftAsync(drawing, next => next["root"]!["connections"]!.AsArray().RemoveAt(3));
+        var workflow = await PublishedAsync("refused");
+        var revision = await DraftAsync(workflow, next => next["root"]!["connections"]!.AsArray().RemoveAt(3));
         (await PreviewAsync())
             .Items("problems")
             .ShouldContain(problem => problem.Text("severity") == "error" && problem.Text("node") == "decide");
@@ -277,12 +280,12 @@ public abstract class PublishingTests(AHost host)
     }
 
     [Fact]
-    public async Task Publishing_that_is_asked_for_twice_is_done_once_and_goes_on_with_what_was_left()
+    public async Task A_repeated_publication_request_returns_the_same_version()
     {
-        var drawing = await PublishedAsync("again");
+        var workflow = await PublishedAsync("again");
         await CaseAsync();
-        var revision = await DraftAsync(drawing, Shorter);
-        var move = All(await PreviewAsync());
+        var revision = await DraftAsync(workflow, ShortenDeadline);
+        var move = AllCaseGroups(await PreviewAsync());
         var first = await PublishAsync(revision, move).JsonAsync();
         var again = await PublishAsync(revision, move).JsonAsync();
         again.Text("version").ShouldBe(first.Text("version"));
@@ -290,12 +293,14 @@ public abstract class PublishingTests(AHost host)
     }
 
     [Fact]
-    public async Task It_is_undone_until_the_first_case_has_acted()
+    public async Task A_publication_can_be_undone_until_somebody_acts_in_a_moved_case()
     {
-        var drawing = await PublishedAsync("undone");
+        var workflow = await PublishedAsync("undone");
         var @case = await CaseAsync();
-        var revision = await DraftAsync(drawing, Shorter);
-        (await PublishAsync(revision, All(await PreviewAsync())).JsonAsync()).Text("undoUntil").ShouldBe("first-act");
+        var revision = await DraftAsync(workflow, ShortenDeadline);
+        (await PublishAsync(revision, AllCaseGroups(await PreviewAsync())).JsonAsync())
+            .Text("undoUntil")
+            .ShouldBe("first-act");
 
         var undone = await administrator
             .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
@@ -317,10 +322,10 @@ public abstract class PublishingTests(AHost host)
         await administrator
             .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
             .ProblemAsync(409, "nothing-to-undo");
-        await WholeAsync();
+        await ShouldVerifyAsync();
 
         // published again, and somebody acts
-        await PublishAsync((int)draft["revision"]!, All(await PreviewAsync())).JsonAsync();
+        await PublishAsync((int)draft["revision"]!, AllCaseGroups(await PreviewAsync())).JsonAsync();
         var open = (await ReadAsync(@case)).Items("openWorkItems")[0];
         var official = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
         await official.PostAsync($"/api/work-items/{open.Text("id")}/claim", null).JsonAsync();
@@ -339,8 +344,8 @@ public abstract class PublishingTests(AHost host)
     [Fact]
     public async Task A_case_that_was_opened_under_the_new_version_keeps_it_from_being_undone()
     {
-        var drawing = await PublishedAsync("opened-since");
-        await PublishAsync(await DraftAsync(drawing, Shorter)).JsonAsync();
+        var workflow = await PublishedAsync("opened-since");
+        await PublishAsync(await DraftAsync(workflow, ShortenDeadline)).JsonAsync();
         await CaseAsync();
         await administrator
             .PostAsJsonAsync($"/api/designer/procedures/{id}/publications/undo", new { })
@@ -350,10 +355,10 @@ public abstract class PublishingTests(AHost host)
     [Fact]
     public async Task An_earlier_version_is_restored_as_the_draft()
     {
-        var drawing = await PublishedAsync("restored");
-        await PublishAsync(await DraftAsync(drawing, Shorter)).JsonAsync();
+        var workflow = await PublishedAsync("restored");
+        await PublishAsync(await DraftAsync(workflow, ShortenDeadline)).JsonAsync();
         var restored = await administrator
-            .PostAsJsonAsync($"/api/designer/procedures/{id}/versions/{(string?)drawing["id"]}/restore", new { })
+            .PostAsJsonAsync($"/api/designer/procedures/{id}/versions/{(string?)workflow["id"]}/restore", new { })
             .JsonAsync();
         restored.GetProperty("version").GetInt32().ShouldBe(3);
         (await PreviewAsync())
@@ -365,12 +370,12 @@ public abstract class PublishingTests(AHost host)
     }
 
     [Fact]
-    public async Task The_preview_takes_the_drawing_as_it_stands_on_the_page()
+    public async Task The_preview_accepts_an_unsaved_workflow()
     {
-        var drawing = await PublishedAsync("on-the-page");
+        var workflow = await PublishedAsync("on-the-page");
         await CaseAsync();
-        Shorter(drawing);
-        var preview = await PreviewAsync(new { definition = drawing });
+        ShortenDeadline(workflow);
+        var preview = await PreviewAsync(new { definition = workflow });
         preview.Items("changes").Length.ShouldBe(1);
         preview.GetProperty("running").GetInt32().ShouldBe(1);
     }
@@ -379,15 +384,4 @@ public abstract class PublishingTests(AHost host)
 public sealed class PublishingOnSqliteTests(AHost host) : PublishingTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
-public sealed class PublishingOnPostgresTests(PublishingOnPostgresTests.Host host)
-    : PublishingTests(host),
-        IClassFixture<PublishingOnPostgresTests.Host>
-{
-    public sealed class Host(Procedures.Tests.PostgresServer server) : AHost
-    {
-        private readonly string connection = server.NewDatabaseAsync().GetAwaiter().GetResult();
-
-        protected override IReadOnlyDictionary<string, string?> Settings =>
-            new Dictionary<string, string?> { ["Database:Postgres"] = connection };
-    }
-}
+public sealed class PublishingOnPostgresTests(APostgresHost host) : PublishingTests(host), IClassFixture<APostgresHost>;

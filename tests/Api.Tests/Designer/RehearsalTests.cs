@@ -12,9 +12,9 @@ public sealed class RehearsalTests(AHost host)
     public async Task A_dead_end_blocks_every_way_of_publishing_until_it_is_fixed()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = WithWait(Editing.SmallDrawing("stuck"), required: false);
+        var definition = WithWait(Editing.SmallDrawing("stuck"), required: false);
 
-        (await administrator.SaveAsync(drawing, publish: true).RefusedAsync("dead-end")).ShouldContain("Ngày về");
+        (await administrator.SaveAsync(definition, publish: true).RefusedAsync("dead-end")).ShouldContain("Ngày về");
         await administrator
             .PostAsJsonAsync("/elsa/api/workflow-definitions/stuck/publish", new { })
             .RefusedAsync("dead-end");
@@ -50,19 +50,19 @@ public sealed class RehearsalTests(AHost host)
     [Fact]
     public async Task A_branch_that_skips_steps_publishes_and_its_case_lists_the_steps_in_order()
     {
-        var drawing = Editing.SmallDrawing("skipping");
+        var definition = Editing.SmallDrawing("skipping");
         foreach (var id in "report paper check".Split(' '))
         {
             var task =
                 $$"""{ "id": "{{id}}", "type": "Procedures.Task", "who": [ { "role": "cell-secretary", "of": "cell" } ] }""";
-            InsertAfterDecision(drawing, task, "done");
+            InsertAfterDecision(definition, task, "done");
         }
         var branch =
             """{ "id": "long", "type": "Elsa.FlowDecision", "condition": { "field": "request.reason", "op": "is-not-empty" } }""";
-        InsertAfterDecision(drawing, branch, "True");
+        InsertAfterDecision(definition, branch, "True");
         var skip = """{ "source": { "activity": "long", "port": "False" }, "target": { "activity": "report" } }""";
-        drawing["root"]!["connections"]!.AsArray().Add(JsonNode.Parse(skip));
-        await (await host.AdministratorAsync()).SaveAsync(drawing, publish: true).SavedAsync();
+        definition["root"]!["connections"]!.AsArray().Add(JsonNode.Parse(skip));
+        await (await host.AdministratorAsync()).SaveAsync(definition, publish: true).SavedAsync();
 
         var opened = await BringCaseToDecisionAsync("skipping");
 
@@ -72,13 +72,13 @@ public sealed class RehearsalTests(AHost host)
     [Fact]
     public async Task A_gap_in_a_paper_is_shown_and_only_warns()
     {
-        var drawing = WithReturnDay(Editing.SmallDrawing("gap"), required: false);
+        var definition = WithReturnDay(Editing.SmallDrawing("gap"), required: false);
         var paper = """
             { "id": "paper", "type": "Procedures.Document", "who": [ { "role": "cell-secretary", "of": "cell" } ],
               "document": { "vi": "Giấy nghỉ", "wording": { "pattern": "letter", "text": "{request.reason} đến {request.back}" } } }
             """;
-        InsertAfterDecision(drawing, paper, "issued");
-        var draft = await (await host.AdministratorAsync()).SaveAsync(drawing).SavedAsync();
+        InsertAfterDecision(definition, paper, "issued");
+        var draft = await (await host.AdministratorAsync()).SaveAsync(definition).SavedAsync();
 
         var finding = (await RehearseAsync("gap", new { })).Items("findings").ShouldHaveSingleItem();
 
@@ -105,13 +105,17 @@ public sealed class RehearsalTests(AHost host)
         await ShippedRehearsals.ShouldPassAsync(untouched);
     }
 
-    private static JsonObject WithWait(JsonObject drawing, bool required)
+    private static JsonObject WithWait(JsonObject definition, bool required)
     {
-        InsertAfterDecision(drawing, """{ "id": "away", "type": "Procedures.Wait", "until": "request.back" }""", "due");
-        return WithReturnDay(drawing, required);
+        InsertAfterDecision(
+            definition,
+            """{ "id": "away", "type": "Procedures.Wait", "until": "request.back" }""",
+            "due"
+        );
+        return WithReturnDay(definition, required);
     }
 
-    private static JsonObject WithReturnDay(JsonObject drawing, bool required)
+    private static JsonObject WithReturnDay(JsonObject definition, bool required)
     {
         var field = new
         {
@@ -120,20 +124,20 @@ public sealed class RehearsalTests(AHost host)
             vi = "Ngày về",
             required,
         };
-        drawing.Step("request")["fields"]!.AsArray().Add(JsonSerializer.SerializeToNode(field));
-        return drawing;
+        definition.Step("request")["fields"]!.AsArray().Add(JsonSerializer.SerializeToNode(field));
+        return definition;
     }
 
-    private static void InsertAfterDecision(JsonObject drawing, string json, string port)
+    private static void InsertAfterDecision(JsonObject definition, string json, string port)
     {
         var step = JsonNode.Parse(json)!;
-        var lines = drawing["root"]!["connections"]!.AsArray();
+        var lines = definition["root"]!["connections"]!.AsArray();
         var agreed = lines.Single(line => (string?)line!["source"]!["port"] == "agree")!;
         var onward = agreed.DeepClone();
         onward["source"] = new JsonObject { ["activity"] = (string?)step["id"], ["port"] = port };
         agreed["target"]!["activity"] = (string?)step["id"];
         lines.Add(onward);
-        drawing["root"]!["activities"]!.AsArray().Add(step);
+        definition["root"]!["activities"]!.AsArray().Add(step);
     }
 
     private async Task<JsonElement> BringCaseToDecisionAsync(string procedure)

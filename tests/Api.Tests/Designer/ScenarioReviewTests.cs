@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Designer;
 [Collection<WithOwnCases>]
 public sealed class ScenarioReviewTests(AHost host)
 {
-    private const string Story = """
+    private const string Scenario = """
         { "given": { "clock": "2026-01-05" }, "steps": [
           { "do": "open" },
           { "do": "complete", "step": "request", "example": false, "data": { "reason": "Việc nhà" },
@@ -25,7 +25,7 @@ public sealed class ScenarioReviewTests(AHost host)
     [Fact]
     public async Task An_inserted_step_is_done_and_every_expectation_is_kept()
     {
-        await ChangeAsync("inserted", drawing => InsertBefore(drawing, "decide"));
+        await ChangeAsync("inserted", definition => InsertBefore(definition, "decide"));
         var failed = (await FailedAsync()).ShouldHaveSingleItem();
         failed
             .GetProperty("explanation")
@@ -45,7 +45,7 @@ public sealed class ScenarioReviewTests(AHost host)
     [Fact]
     public async Task A_longer_deadline_becomes_the_expected_one()
     {
-        await ChangeAsync("longer", drawing => drawing.Step("decide")["deadline"] = Days(3));
+        await ChangeAsync("longer", definition => definition.Step("decide")["deadline"] = Days(3));
         Updates((await FailedAsync()).Single())
             .ShouldBe(["Ghi theo kết quả mới. Hạn của “Xét duyệt”: 08/01/2026; kịch bản ghi 07/01/2026."]);
         await UpdateAllAsync();
@@ -54,11 +54,13 @@ public sealed class ScenarioReviewTests(AHost host)
     [Fact]
     public async Task A_removed_step_is_skipped_and_the_preview_says_what_is_no_longer_checked()
     {
-        await ChangeAsync("removed", drawing =>
+        await ChangeAsync("removed", definition =>
         {
-            drawing["root"]!["activities"]!.AsArray().RemoveAll(step => (string?)step!["id"] is "decide" or "refused");
-            Lines(drawing).RemoveAll(line => (string?)line!["source"]!["activity"] == "decide");
-            Lines(drawing)[1]!["target"]!["activity"] = "granted";
+            definition["root"]!["activities"]!
+                .AsArray()
+                .RemoveAll(step => (string?)step!["id"] is "decide" or "refused");
+            Lines(definition).RemoveAll(line => (string?)line!["source"]!["activity"] == "decide");
+            Lines(definition)[1]!["target"]!["activity"] = "granted";
         });
         var updates = Updates((await FailedAsync()).Single());
         updates.ShouldContain("Không làm bước “Xét duyệt” nữa.");
@@ -70,7 +72,7 @@ public sealed class ScenarioReviewTests(AHost host)
     public async Task A_refused_form_is_explained_and_never_made_to_pass()
     {
         var field = JsonNode.Parse("""{ "id": "where", "type": "text", "vi": "Nơi nghỉ", "required": true }""");
-        await ChangeAsync("refused", drawing => drawing.Step("request")["fields"]!.AsArray().Add(field));
+        await ChangeAsync("refused", definition => definition.Step("request")["fields"]!.AsArray().Add(field));
         (await UpdateAsync(["Đơn"])).EnsureSuccessStatusCode();
         var failed = (await FailedAsync()).Single();
         failed.GetProperty("explanation").Sentence().ShouldMatch("(?i)Không làm được bước “Nhận đơn”.*nơi nghỉ");
@@ -78,13 +80,13 @@ public sealed class ScenarioReviewTests(AHost host)
     }
 
     [Fact]
-    public async Task The_API_publishes_all_the_same_and_the_scenario_can_be_updated_with_a_later_draft()
+    public async Task The_API_publishes_despite_a_failing_scenario_and_the_scenario_can_be_updated_with_a_later_draft()
     {
-        await ChangeAsync("later", drawing => InsertBefore(drawing, "decide"));
+        await ChangeAsync("later", definition => InsertBefore(definition, "decide"));
         await administrator
             .PostAsJsonAsync($"{Designer}/publications", new { revision = draft["revision"], reason = "Thử" })
             .JsonAsync();
-        await DraftAsync(drawing => drawing["name"] = "Xét đơn nghỉ phép");
+        await DraftAsync(definition => definition["name"] = "Xét đơn nghỉ phép");
         (await FailedAsync()).Single().GetProperty("failedBefore").GetBoolean().ShouldBeTrue();
         await UpdateAllAsync();
     }
@@ -92,8 +94,8 @@ public sealed class ScenarioReviewTests(AHost host)
     [Fact]
     public async Task A_scenario_that_cannot_even_begin_does_not_stop_the_preview()
     {
-        await ChangeAsync("unfit", drawing => drawing["name"] = "Xét đơn nghỉ phép");
-        var scenario = JsonNode.Parse(Story)!;
+        await ChangeAsync("unfit", definition => definition["name"] = "Xét đơn nghỉ phép");
+        var scenario = JsonNode.Parse(Scenario)!;
         scenario["given"]!["records"] = JsonNode.Parse(
             """[{ "of": "@official-999", "record": "rating", "from": "2025-01-01" }]"""
         );
@@ -106,7 +108,7 @@ public sealed class ScenarioReviewTests(AHost host)
     [Fact]
     public async Task Nothing_is_updated_to_a_draft_that_was_not_seen()
     {
-        await ChangeAsync("unseen", drawing => InsertBefore(drawing, "decide"));
+        await ChangeAsync("unseen", definition => InsertBefore(definition, "decide"));
         draft["revision"] = -1;
         (await (await UpdateAsync(["Đơn"])).Content.ReadAsStringAsync()).ShouldContain("stale-draft");
         (await FailedAsync()).ShouldHaveSingleItem();
@@ -118,7 +120,7 @@ public sealed class ScenarioReviewTests(AHost host)
         id = "member-discipline";
         administrator = await host.AdministratorAsync();
         var count = (await ScenariosAsync()).Length;
-        await DraftAsync(drawing => InsertBefore(drawing, "announce"));
+        await DraftAsync(definition => InsertBefore(definition, "announce"));
         var file = (await FailedAsync())[0].Text("file");
         await UpdateAllAsync();
         (await ScenariosAsync()).Length.ShouldBe(count);
@@ -129,7 +131,7 @@ public sealed class ScenarioReviewTests(AHost host)
     [Fact]
     public async Task Two_versions_are_compared_in_both_directions_and_not_with_another_procedure()
     {
-        await ChangeAsync("compared", drawing => InsertBefore(drawing, "decide"));
+        await ChangeAsync("compared", definition => InsertBefore(definition, "decide"));
         var first = (await administrator.DrawingAsync(id, "Published"))["id"];
         (await administrator.GetStringAsync($"{Designer}/versions/{draft["id"]}/changes?since={first}")).ShouldContain(
             "Thêm bước"
@@ -147,13 +149,13 @@ public sealed class ScenarioReviewTests(AHost host)
     {
         id = procedure;
         administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing(id);
-        drawing.Step("decide")["deadline"] = Days(2);
-        await administrator.SaveAsync(drawing, publish: true).SavedAsync();
+        var definition = Editing.SmallDrawing(id);
+        definition.Step("decide")["deadline"] = Days(2);
+        await administrator.SaveAsync(definition, publish: true).SavedAsync();
         (
             await administrator.PutAsJsonAsync(
                 $"/api/procedures/{id}/scenarios/Đơn",
-                new { scenario = JsonNode.Parse(Story) }
+                new { scenario = JsonNode.Parse(Scenario) }
             )
         ).EnsureSuccessStatusCode();
         (await FailedAsync()).ShouldBeEmpty();
@@ -162,9 +164,9 @@ public sealed class ScenarioReviewTests(AHost host)
 
     private async Task DraftAsync(Action<JsonObject> edit)
     {
-        var drawing = await administrator.DrawingAsync(id);
-        edit(drawing);
-        draft = await administrator.SaveAsync(drawing).SavedAsync();
+        var definition = await administrator.DrawingAsync(id);
+        edit(definition);
+        draft = await administrator.SaveAsync(definition).SavedAsync();
     }
 
     private async Task<JsonElement[]> FailedAsync()
@@ -194,20 +196,20 @@ public sealed class ScenarioReviewTests(AHost host)
             ["lasts"] = new JsonObject { ["amount"] = amount, ["unit"] = "working-days" },
         };
 
-    private static JsonArray Lines(JsonObject drawing) => drawing["root"]!["connections"]!.AsArray();
+    private static JsonArray Lines(JsonObject definition) => definition["root"]!["connections"]!.AsArray();
 
     /// <summary>Puts a task on the last line that leads to a step.</summary>
-    private static void InsertBefore(JsonObject drawing, string step)
+    private static void InsertBefore(JsonObject definition, string step)
     {
         const string task = """
             { "id": "again", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Xem lại" },
               "who": [{ "role": "committee-secretary", "of": "grassroots" }] }
             """;
-        drawing["root"]!["activities"]!.AsArray().Add(JsonNode.Parse(task));
-        var into = Lines(drawing).Last(line => (string?)line!["target"]!["activity"] == step)!;
+        definition["root"]!["activities"]!.AsArray().Add(JsonNode.Parse(task));
+        var into = Lines(definition).Last(line => (string?)line!["target"]!["activity"] == step)!;
         var onwards = into.DeepClone();
         into["target"]!["activity"] = "again";
         onwards["source"] = new JsonObject { ["activity"] = "again", ["port"] = "done" };
-        Lines(drawing).Add(onwards);
+        Lines(definition).Add(onwards);
     }
 }

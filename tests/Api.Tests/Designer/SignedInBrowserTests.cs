@@ -27,7 +27,7 @@ public sealed class SignedInBrowserTests(AHost host)
     [Theory]
     [InlineData("/elsa/api/workflow-definitions")]
     [InlineData("/api/cases")]
-    public async Task A_page_of_somebody_else_cannot_write_with_the_cookie(string address)
+    public async Task A_write_with_a_cookie_but_no_valid_antiforgery_token_is_refused(string address)
     {
         var browser = await PortalSession.SignInAsync(host, Administrator);
         await browser.Client.PostAsJsonAsync(address, new { }).ProblemAsync(400, "form-expired");
@@ -37,7 +37,7 @@ public sealed class SignedInBrowserTests(AHost host)
     }
 
     [Fact]
-    public async Task A_sign_in_that_expired_is_told_as_such_and_not_as_a_page()
+    public async Task An_expired_session_gets_a_401_problem_instead_of_a_page()
     {
         var client = host.Factory.CreateClient(new() { AllowAutoRedirect = false });
         client.DefaultRequestHeaders.Add("Cookie", "session=expired");
@@ -46,34 +46,33 @@ public sealed class SignedInBrowserTests(AHost host)
     }
 
     [Fact]
-    public async Task Whoever_watches_a_case_hears_of_each_step_of_it()
+    public async Task A_browser_that_watches_a_case_is_notified_of_changes()
     {
         var @case = await host.OpenAdmissionAsync();
         var browser = await PortalSession.SignInAsync(host, Administrator);
         var sockets = host.Factory.Server.CreateWebSocketClient();
-        using var cookies = new HttpRequestMessage(HttpMethod.Get, "/");
         var cookie = await CookieOfAsync(browser);
         sockets.ConfigureRequest = request => request.Headers.Cookie = cookie;
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         using var socket = await sockets.ConnectAsync(
             new Uri(host.Factory.Server.BaseAddress, "/elsa/hubs/workflow-instance"),
-            patience.Token
+            timeout.Token
         );
-        await SayAsync(socket, "{\"protocol\":\"json\",\"version\":1}", patience.Token);
-        (await HearAsync(socket, "{}", patience.Token)).ShouldContain("{}");
-        await SayAsync(
+        await SendAsync(socket, "{\"protocol\":\"json\",\"version\":1}", timeout.Token);
+        (await ReceiveUntilAsync(socket, "{}", timeout.Token)).ShouldContain("{}");
+        await SendAsync(
             socket,
             $$"""{"type":1,"target":"ObserveInstanceAsync","arguments":["{{@case.Text("id")}}"]}""",
-            patience.Token
+            timeout.Token
         );
-        // first of what he may have missed while he connected
-        await HearAsync(socket, "ActivityExecutionLogUpdatedAsync", patience.Token);
+        // the first message covers what the browser may have missed while connecting
+        await ReceiveUntilAsync(socket, "ActivityExecutionLogUpdatedAsync", timeout.Token);
 
         var secretary = await host.AsAsync(host.Secretary);
         await secretary
             .PostAsJsonAsync($"/api/cases/{@case.Text("id")}/comment", new { text = "Đã gọi điện" })
             .JsonAsync();
-        (await HearAsync(socket, "ActivityExecutionLogUpdatedAsync", patience.Token)).ShouldContain(
+        (await ReceiveUntilAsync(socket, "ActivityExecutionLogUpdatedAsync", timeout.Token)).ShouldContain(
             $"WorkflowInstanceUpdatedAsync\",\"arguments\":[{{\"workflowInstanceId\":\"{@case.Text("id")}\""
         );
     }
@@ -84,19 +83,19 @@ public sealed class SignedInBrowserTests(AHost host)
         return string.Join("; ", answer.RequestMessage!.Headers.GetValues("Cookie"));
     }
 
-    private static Task SayAsync(WebSocket socket, string message, CancellationToken cancel) =>
+    private static Task SendAsync(WebSocket socket, string message, CancellationToken cancel) =>
         socket.SendAsync(Encoding.UTF8.GetBytes(message + "\u001e"), WebSocketMessageType.Text, true, cancel);
 
-    /// <summary>Everything said until the words were heard.</summary>
-    private static async Task<string> HearAsync(WebSocket socket, string words, CancellationToken cancel)
+    /// <summary>Returns all text received until the expected text arrives.</summary>
+    private static async Task<string> ReceiveUntilAsync(WebSocket socket, string expected, CancellationToken cancel)
     {
-        var heard = new StringBuilder();
-        var piece = new byte[16 * 1024];
-        while (!heard.ToString().Contains(words, StringComparison.Ordinal))
+        var received = new StringBuilder();
+        var buffer = new byte[16 * 1024];
+        while (!received.ToString().Contains(expected, StringComparison.Ordinal))
         {
-            var read = await socket.ReceiveAsync(piece, cancel);
-            heard.Append(Encoding.UTF8.GetString(piece, 0, read.Count));
+            var read = await socket.ReceiveAsync(buffer, cancel);
+            received.Append(Encoding.UTF8.GetString(buffer, 0, read.Count));
         }
-        return heard.ToString();
+        return received.ToString();
     }
 }

@@ -4,7 +4,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-/// <summary>What Elsa Studio makes of a drawing, and its pages as far as they need no browser.</summary>
+/// <summary>What Elsa Studio makes of a workflow, and its pages as far as they need no browser.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class StudioTests(AHost host)
 {
@@ -32,7 +32,7 @@ public sealed class StudioTests(AHost host)
     }
 
     [Fact]
-    public async Task A_procedure_or_case_that_is_not_there_is_not_found_in_words()
+    public async Task A_missing_procedure_or_case_shows_the_not_found_page()
     {
         var administrator = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
         foreach (
@@ -52,23 +52,23 @@ public sealed class StudioTests(AHost host)
     }
 
     [Fact]
-    public async Task What_its_JSON_editor_wraps_is_stored_as_the_format_has_it()
+    public async Task Values_wrapped_by_the_JSON_editor_are_stored_unwrapped()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing("wrapped-inputs");
-        var expected = drawing.Step("decide").DeepClone().AsObject();
-        var typed = drawing.Step("decide");
+        var definition = Editing.SmallDrawing("wrapped-inputs");
+        var expected = definition.Step("decide").DeepClone().AsObject();
+        var typed = definition.Step("decide");
         typed["who"] = Wrapped(expected["who"]!.ToJsonString());
         typed["deadline"] = Wrapped(expected["deadline"]!.ToJsonString());
         typed["checks"] = Wrapped("");
-        var saved = (await administrator.SaveAsync(drawing).SavedAsync()).Step("decide");
+        var saved = (await administrator.SaveAsync(definition).SavedAsync()).Step("decide");
         foreach (var property in new[] { "who", "deadline" })
             saved[property]!.ToJsonString().ShouldBe(expected[property]!.ToJsonString());
         saved.ContainsKey("checks").ShouldBeFalse();
-        // half a list, as an autosave meets it, is kept until it is typed to its end
+        // incomplete JSON from an autosave is kept as typed
         typed["who"] = Wrapped("[ { \"role\": \"cell-sec");
         (
-            (string?)(await administrator.SaveAsync(drawing, ifMatch: "\"1\"").SavedAsync()).Step("decide")["who"]
+            (string?)(await administrator.SaveAsync(definition, ifMatch: "\"1\"").SavedAsync()).Step("decide")["who"]
         ).ShouldBe("[ { \"role\": \"cell-sec");
     }
 
@@ -81,16 +81,14 @@ public sealed class StudioTests(AHost host)
         };
 
     [Fact]
-    public async Task The_outcomes_drawn_are_told_as_ports_and_stored_once()
+    public async Task Outcomes_are_returned_as_ports_but_the_ports_are_not_stored()
     {
         var administrator = await host.AdministratorAsync();
-        var answered = await administrator.SaveAsync(Editing.SmallDrawing("told-ports")).SavedAsync();
-        ((string?)answered.Step("decide")["ports"]!["expression"]!["value"]).ShouldBe(
-            """["agree","refuse","overdue"]"""
-        );
-        answered.Step("granted").ContainsKey("ports").ShouldBeFalse();
-        answered["description"] = "Lưu lại";
-        await administrator.SaveAsync(answered).SavedAsync();
+        var saved = await administrator.SaveAsync(Editing.SmallDrawing("told-ports")).SavedAsync();
+        ((string?)saved.Step("decide")["ports"]!["expression"]!["value"]).ShouldBe("""["agree","refuse","overdue"]""");
+        saved.Step("granted").ContainsKey("ports").ShouldBeFalse();
+        saved["description"] = "Lưu lại";
+        await administrator.SaveAsync(saved).SavedAsync();
         (await administrator.GetStringAsync("/elsa/api/workflow-definitions/told-ports/export")).ShouldNotContain(
             "\"ports\""
         );
@@ -106,7 +104,7 @@ public sealed class StudioTests(AHost host)
     }
 
     [Fact]
-    public async Task A_draft_that_was_not_published_for_its_errors_is_edited_on()
+    public async Task A_draft_can_still_be_edited_after_its_publication_is_refused()
     {
         var administrator = await host.AdministratorAsync();
         var published = await administrator.SaveAsync(Editing.SmallDrawing("edited-on"), publish: true).SavedAsync();

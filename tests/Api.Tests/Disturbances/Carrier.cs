@@ -9,10 +9,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Disturbances;
 
-/// <summary>Carries cases along their straight way, with their sub-cases, as people would who follow the examples.</summary>
+/// <summary>Processes cases and their sub-cases along the main path, with the forms' example values.</summary>
 internal sealed class Carrier(Desk desk)
 {
-    private const int MostRounds = 60;
+    private const int MaxRounds = 60;
 
     /// <summary>Work that was refused today, and is not tried again until its case changes or another one ends.</summary>
     private readonly HashSet<(CaseId Case, int Version, int Item, DateOnly Day, int OpenCases)> refused = [];
@@ -25,20 +25,20 @@ internal sealed class Carrier(Desk desk)
     public Turn At(CaseId id) => new(desk, new Dice(0), id);
 
     /// <summary>Works until the case is as wanted. False: it ended, or nobody could go on.</summary>
-    public async Task<bool> BringAsync(CaseId id, Func<Turn, bool> isThere, bool mayWait = false)
+    public async Task<bool> BringAsync(CaseId id, Func<Turn, bool> hasArrived, bool mayWait = false)
     {
-        for (var round = 0; round < MostRounds && !isThere(At(id)); round++)
+        for (var round = 0; round < MaxRounds && !hasArrived(At(id)); round++)
         {
             if (!await StepAsync(id) && !(mayWait && await WaitAsync([id])))
                 return false;
         }
-        return isThere(At(id));
+        return hasArrived(At(id));
     }
 
     /// <summary>Time passes only when nobody can do anything in any of the cases.</summary>
     public async Task FinishAsync(CaseId[] cases)
     {
-        for (var round = 0; round < MostRounds; round++)
+        for (var round = 0; round < MaxRounds; round++)
         {
             var open = desk.Cases.Open.Count();
             foreach (var id in cases)
@@ -133,7 +133,7 @@ internal sealed class Carrier(Desk desk)
         return false;
     }
 
-    /// <summary>Its sitting takes it.</summary>
+    /// <summary>A task on an agenda is completed by its sitting.</summary>
     private bool IsOnAgenda(CaseId id, WorkItem item) =>
         desk.Cases.Open.Any(sitting =>
             sitting.Agenda?.Any(row => row.Case == id && row.WorkItem == item.Id && row.Result is null) == true

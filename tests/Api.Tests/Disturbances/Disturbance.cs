@@ -28,10 +28,10 @@ internal sealed record Disturbance(string Name)
             IsActInCase = true,
             TakesDays = true,
         },
-        new("hand over and back") { HappenAsync = Each(HandOverAsync), IsActInCase = true },
-        new("a substitute comes and goes") { HappenAsync = Each(SubstituteAsync) },
+        new("hand over and back") { HappenAsync = ForEachCase(HandOverAsync), IsActInCase = true },
+        new("a substitute comes and goes") { HappenAsync = ForEachCase(SubstituteAsync) },
         new("a day off, taken back") { HappenAsync = DayOffAsync },
-        new("correct and correct back") { HappenAsync = Each(CorrectAsync), IsActInCase = true },
+        new("correct and correct back") { HappenAsync = ForEachCase(CorrectAsync), IsActInCase = true },
         new("close in bulk and undo") { HappenAsync = CloseAndUndoAsync, IsActInCase = true },
         new("restart") { HappenAsync = RestartAsync },
         new(Restore),
@@ -56,7 +56,9 @@ internal sealed record Disturbance(string Name)
 
     public bool PressesTwice { get; init; }
 
-    private static Func<Carrier, CaseId[], Task<Dictionary<CaseId, Reply>>> Each(Func<Turn, Task<Reply>> happenAsync) =>
+    private static Func<Carrier, CaseId[], Task<Dictionary<CaseId, Reply>>> ForEachCase(
+        Func<Turn, Task<Reply>> happenAsync
+    ) =>
         async (carrier, cases) =>
         {
             var replies = new Dictionary<CaseId, Reply>();
@@ -79,11 +81,11 @@ internal sealed record Disturbance(string Name)
             var turn = ofProcedure.First();
             var version = turn.Case.DefinitionVersion;
             Done(await AdministrationActs.PublishAsync(turn, ofProcedure.Key));
-            foreach (var left in ofProcedure.Where(other => other.Case.DefinitionVersion == version))
+            foreach (var skipped in ofProcedure.Where(candidate => candidate.Case.DefinitionVersion == version))
             {
-                // no administrator is in the circle of a restricted case
-                left.Case.Circle.ShouldNotBeNull($"{ofProcedure.Key} was not moved");
-                stayed[left.Case.Id] = await left.GetAsync(left.Staff.Administrator, left.CasePath);
+                // an administrator has no access to a restricted case
+                skipped.Case.Circle.ShouldNotBeNull($"{ofProcedure.Key} was not moved");
+                stayed[skipped.Case.Id] = await skipped.GetAsync(skipped.Staff.Administrator, skipped.CasePath);
             }
             if (!undoes)
                 continue;
@@ -95,7 +97,7 @@ internal sealed record Disturbance(string Name)
 
     private static async Task<Dictionary<CaseId, Reply>> SuspendAsync(Carrier carrier, CaseId[] cases, int days)
     {
-        var replies = await Each(turn => CaseActs.SteerAsync(turn, "suspend"))(carrier, cases);
+        var replies = await ForEachCase(turn => CaseActs.SteerAsync(turn, "suspend"))(carrier, cases);
         if (days > 0)
             await carrier.JumpToAsync(carrier.Desk.Office.Today.AddDays(days));
         foreach (var id in cases.Where(suspended => replies[suspended].IsDone))
@@ -124,13 +126,13 @@ internal sealed record Disturbance(string Name)
         var item = turn.Item();
         var holder = turn.Staff.HolderOf(item);
         var colleague = ColleagueOf(turn);
-        var lent = await turn.PostAsync(
+        var delegation = await turn.PostAsync(
             holder,
             $"{turn.PathOf(item)}/delegate",
             new { to = colleague.Value, reason = Turn.Reason }
         );
-        if (!lent.IsDone)
-            return lent;
+        if (!delegation.IsDone)
+            return delegation;
         await turn.PostAsync(colleague, $"{turn.PathOf(item)}/release");
         return Done(await turn.PostAsync(holder, $"{turn.PathOf(item)}/release"));
     }
@@ -165,7 +167,7 @@ internal sealed record Disturbance(string Name)
         return [];
     }
 
-    /// <summary>An officer above corrects at once. He takes the first text that he may change.</summary>
+    /// <summary>A higher-level officer needs no approval, and corrects the first text that can be changed.</summary>
     private static async Task<Reply> CorrectAsync(Turn turn)
     {
         var officer = CorrectingActs.OfficerAbove(turn);
@@ -179,10 +181,10 @@ internal sealed record Disturbance(string Name)
         Reply? reply = null;
         foreach (var (step, field) in texts.Where(text => !waiting.Contains(text.step)).ToArray())
         {
-            var right = turn.Case.Visits[step].Data.GetProperty(field).GetString();
-            reply = await CorrectingActs.CorrectAsync(turn, officer, step, new() { [field] = $"{right} (nhầm)" });
+            var original = turn.Case.Visits[step].Data.GetProperty(field).GetString();
+            reply = await CorrectingActs.CorrectAsync(turn, officer, step, new() { [field] = $"{original} (nhầm)" });
             if (reply.IsDone)
-                return Done(await CorrectingActs.CorrectAsync(turn, officer, step, new() { [field] = right }));
+                return Done(await CorrectingActs.CorrectAsync(turn, officer, step, new() { [field] = original }));
         }
         return reply ?? await CorrectingActs.CorrectAsync(turn, officer, turn.Case.Tokens.Values.First().Node, []);
     }
@@ -202,8 +204,11 @@ internal sealed record Disturbance(string Name)
         return closing
             .Rows("left")
             .ToDictionary(
-                left => new CaseId(Guid.Parse(left.Text("id"))),
-                left => new Reply(HttpStatusCode.Conflict, JsonSerializer.Serialize(new { detail = left.Text("why") }))
+                skipped => new CaseId(Guid.Parse(skipped.Text("id"))),
+                skipped => new Reply(
+                    HttpStatusCode.Conflict,
+                    JsonSerializer.Serialize(new { detail = skipped.Text("why") })
+                )
             );
     }
 

@@ -75,7 +75,7 @@ public sealed class DisturbanceTests(WaitingOffice waiting, PostgresServer postg
 
     [Theory]
     [MemberData(nameof(OnSqlite))]
-    public async Task No_waiting_case_is_changed_by(string disturbance)
+    public async Task A_harmless_disturbance_changes_no_waiting_case(string disturbance)
     {
         await using var office =
             disturbance == Disturbance.Restore

@@ -108,7 +108,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     }
 
     [Fact]
-    public async Task An_appointment_by_hand_is_to_the_openers_committee_shows_its_term_and_tells_of_a_holder_without_account()
+    public async Task A_manual_appointment_defaults_to_the_openers_committee_shows_its_term_and_reports_a_missing_account()
     {
         const int Member = 237;
         var admission = await AdmissionAsync("Vi Văn Mẫu Một", until: "submit-to-body");
@@ -212,7 +212,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     }
 
     [Fact]
-    public async Task The_clerk_who_convened_a_sitting_has_it_in_his_calendar_and_sees_it_move()
+    public async Task The_clerk_who_convened_a_sitting_has_it_in_their_calendar_and_sees_it_move()
     {
         var feed = await FeedOfAsync(await shared.UserAsync("vanthu.xa01"));
         var sitting = await shared.OpenAsync("vanthu.xa01", "committee-sitting", Commune);
@@ -236,7 +236,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     }
 
     [Fact]
-    public async Task A_deadline_that_has_rested_moves_in_the_calendar()
+    public async Task A_deadline_moves_in_the_calendar_after_a_suspension()
     {
         var admission = await shared.OpenAsync(
             "bithu.thon1",
@@ -276,7 +276,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     }
 
     [Fact]
-    public async Task A_suggestion_goes_as_soon_as_the_register_takes_its_ground_away()
+    public async Task A_suggestion_disappears_when_its_member_dies()
     {
         var (id, person, officer) = await SuggestedCommendationAsync();
         (await SuggestionsOfAsync(officer)).ShouldContain(id);
@@ -291,10 +291,16 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     {
         var (id, _, officer) = await SuggestedCommendationAsync();
         var store = shared.Office.Get<SuggestionStore>();
-        var like = (await store.FindAsync(id, default))!;
-        var removal = new Suggestion(like.Occasion, new("Bỏ sinh hoạt"), like.Role, like.Organisation, like.Data);
+        var sample = (await store.FindAsync(id, default))!;
+        var removal = new Suggestion(
+            sample.Occasion,
+            new("Bỏ sinh hoạt"),
+            sample.Role,
+            sample.Organisation,
+            sample.Data
+        );
         var ordinary = await SuggestionsOfAsync(officer);
-        await store.PutAsync("removal", [new([1], like.Person, like.Place, removal)], Today, default);
+        await store.PutAsync("removal", [new([1], sample.Person, sample.Place, removal)], Today, default);
         var restricted = (await SuggestionsOfAsync(officer)).Except(ordinary).ShouldHaveSingleItem();
         var work = shared.Office.Get<SuggestedWork>();
         var unconfirmed = shared.Turn.Staff.ViewerOf(officer) with { IsUnconfirmed = true };

@@ -11,7 +11,7 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
     [Theory]
     [InlineData(347, "deceased")]
     [InlineData(348, "expelled")]
-    public async Task Whoever_leaves_the_Party_leaves_his_seat_until_that_is_undone(int member, string state)
+    public async Task A_member_who_leaves_the_Party_loses_their_seat_until_that_is_undone(int member, string state)
     {
         var seated = await BaseAsync(await VoteAsync());
 
@@ -24,7 +24,7 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
         );
         (await SittingActs.AskAsync(vote)).ShouldBeDone();
         vote.Item()!
-            .InWriting!.Members.Select(asked => asked.Person.Value)
+            .InWriting!.Members.Select(voter => voter.Person.Value)
             .ShouldBe(seated.Except([member]), ignoreOrder: true);
 
         await UndoAsync(member);
@@ -32,7 +32,7 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
     }
 
     [Fact]
-    public async Task A_written_round_ends_without_the_last_silent_member_when_he_dies()
+    public async Task A_written_round_ends_when_the_only_member_yet_to_answer_dies()
     {
         var vote = await VoteAsync();
         (await SittingActs.AskAsync(vote)).ShouldBeDone();
@@ -69,37 +69,42 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
     [Theory]
     [InlineData("delegate", "vanthu.xa01")]
     [InlineData("reassign", "vanthu.trungtam")]
-    public async Task A_former_holder_opens_the_work_that_he_is_given_but_not_his_earlier_work(string verb, string user)
+    public async Task A_former_post_holder_can_open_a_task_assigned_to_them_but_not_their_earlier_tasks(
+        string verb,
+        string user
+    )
     {
         var person = await shared.UserAsync(user);
-        var given = await VoteAsync();
-        var holder = given.Item()!.Assignees[0];
+        var assignedCase = await VoteAsync();
+        var holder = assignedCase.Item()!.Assignees[0];
         var posts = $"/api/users/{person}/posts";
         var post = new
         {
             role = holder.Role,
             organisation = holder.Organisation.Value,
-            from = given.Today,
+            from = assignedCase.Today,
         };
-        (await given.AdministerAsync(posts, post)).ShouldBeDone();
+        (await assignedCase.AdministerAsync(posts, post)).ShouldBeDone();
         var earlier = await VoteAsync();
         earlier.Staff.HoldersOf(earlier.Item()!).ShouldContain(person);
-        var postId = given.Tree.AllPostsOf(person)[^1].Id;
-        (await given.AdministerAsync($"{posts}/{postId}/end", new { to = given.Today.AddDays(-1) })).ShouldBeDone();
+        var postId = assignedCase.Tree.AllPostsOf(person)[^1].Id;
+        (
+            await assignedCase.AdministerAsync($"{posts}/{postId}/end", new { to = assignedCase.Today.AddDays(-1) })
+        ).ShouldBeDone();
 
-        var item = given.Item()!;
-        var path = verb == "delegate" ? given.PathOf(item) : given.CasePath;
+        var item = assignedCase.Item()!;
+        var path = verb == "delegate" ? assignedCase.PathOf(item) : assignedCase.CasePath;
         var handOver = new
         {
             workItem = item.Id,
             to = person.Value,
             reason = Turn.Reason,
         };
-        (await given.PostAsync(holder.Person, $"{path}/{verb}", handOver)).ShouldBeDone();
+        (await assignedCase.PostAsync(holder.Person, $"{path}/{verb}", handOver)).ShouldBeDone();
 
-        (await given.GetAsync(person, given.PathOf(item))).ShouldBeDone();
-        var inbox = (await given.GetAsync(person, "/api/work-items")).Body;
-        inbox.ShouldContain(given.Case.Number);
+        (await assignedCase.GetAsync(person, assignedCase.PathOf(item))).ShouldBeDone();
+        var inbox = (await assignedCase.GetAsync(person, "/api/work-items")).Body;
+        inbox.ShouldContain(assignedCase.Case.Number);
         inbox.ShouldNotContain(earlier.Case.Number);
         (await earlier.GetAsync(person, earlier.CasePath)).IsDone.ShouldBeFalse();
     }
@@ -124,7 +129,7 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
     }
 
     [Fact]
-    public async Task Nobody_is_counted_before_his_admission_or_before_his_cell_was_founded()
+    public async Task Membership_cannot_start_before_admission_or_before_the_cell_was_founded()
     {
         var cell = (
             await shared.NoteAsync(

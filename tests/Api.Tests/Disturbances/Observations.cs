@@ -12,7 +12,7 @@ internal static partial class Observations
     public const string TakeBack = "may takeBack",
         Due = "is due";
 
-    /// <summary>All that the case's people can do, and all that its open forms hold.</summary>
+    /// <summary>Everything that the case's users may do, and the state of its open forms.</summary>
     public static async Task<List<string>> PossibleAsync(Turn turn)
     {
         var lines = new List<string>();
@@ -36,7 +36,7 @@ internal static partial class Observations
         {
             var holder = turn.Staff.HolderOf(item);
             var view = (await turn.GetAsync(holder, turn.PathOf(item))).Json;
-            string[] kept =
+            string[] comparedFields =
             [
                 "state",
                 "mine",
@@ -47,7 +47,7 @@ internal static partial class Observations
                 "returned",
                 "draftVersion",
             ];
-            lines.AddRange(kept.Select(name => $"{item.Step} {name}: {view.GetProperty(name)}"));
+            lines.AddRange(comparedFields.Select(name => $"{item.Step} {name}: {view.GetProperty(name)}"));
             lines.Add($"{item.Step} written answers: {JsonSerializer.Serialize(item.InWriting?.Members)}");
             lines.Add($"{item.Step} waits for its second person with: {item.Pending?.Data}");
             var papers = (await turn.GetAsync(holder, $"/api/papers/issue?case={turn.Case.Id}")).Rows();

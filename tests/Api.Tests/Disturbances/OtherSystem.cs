@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Disturbances;
 
-/// <summary>The archive that the drawing "filing" asks.</summary>
+/// <summary>The archive that the workflow "filing" asks.</summary>
 internal static class OtherSystem
 {
     public static Task ConnectAsync(Office office) =>

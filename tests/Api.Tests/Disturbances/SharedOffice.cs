@@ -6,7 +6,7 @@ using Procedures.Api.Tests.Storms;
 
 namespace Procedures.Api.Tests.Disturbances;
 
-/// <summary>One office for the tests of a class, with words for setting a scene.</summary>
+/// <summary>One office for the tests of a class, with helpers that prepare cases.</summary>
 public sealed class SharedOffice : IAsyncLifetime
 {
     private Carrier carrier = null!;

@@ -14,23 +14,26 @@ namespace Procedures.Api.Tests.Disturbances;
 internal sealed record Waiting(string Name, CaseId Case, CaseId? Beside = null);
 
 /// <summary>
-/// Brings one case into each state in which something can wait. It looks for the states in the drawings, smallest
-/// drawing first, so a new kind of step gets its row as soon as a drawing uses it.
+/// Brings one case into each state in which something can wait. It looks for the states in the workflows, smallest
+/// workflow first, so a new kind of step gets its row as soon as a workflow uses it.
 /// </summary>
 internal sealed class WaitingStates(Carrier carrier)
 {
     private readonly Desk desk = carrier.Desk;
     private int openings;
 
-    private IEnumerable<Definition> Drawings =>
+    private IEnumerable<Definition> Definitions =>
         desk
-            .Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(drawn => drawn.Nodes.Count)
-            .ThenBy(drawn => drawn.Id, StringComparer.Ordinal);
+            .Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(candidate => candidate.Nodes.Count)
+            .ThenBy(candidate => candidate.Id, StringComparer.Ordinal);
 
     public async Task<Waiting[]> PrepareAsync()
     {
         await OtherSystem.ConnectAsync(desk.Office);
-        var kinds = Drawings.SelectMany(drawn => drawn.Nodes.Values).DistinctBy(node => node.GetType()).ToArray();
+        var kinds = Definitions
+            .SelectMany(candidate => candidate.Nodes.Values)
+            .DistinctBy(node => node.GetType())
+            .ToArray();
         kinds.Length.ShouldBe(StepKinds.All.Length, "a kind of step is in no drawing, so the table has no row for it");
 
         // Some kinds come only after days. They go first, so that no time passes for the others.
@@ -59,30 +62,32 @@ internal sealed class WaitingStates(Carrier carrier)
 
     private static WorkItem ItemOf(Turn turn) => turn.Case.WorkItems.Values.First();
 
-    /// <param name="isRight">what else the case must allow there; it may act</param>
+    /// <param name="isRight">A further condition at that step. It may change the case.</param>
     private async Task<CaseId> AtStepAsync(
         Func<Node, bool> isWanted,
         bool mayWait = false,
-        Func<Turn, Task<bool>>? isRight = null
+        Func<Turn, Task<bool>>? isSuitable = null
     )
     {
         var tries = new List<string>();
-        // a drawing that launches other cases costs as much as all of them, and a restricted case bars others
-        var drawings = Drawings
-            .Where(drawn => drawn.Nodes.Values.Any(isWanted))
-            .OrderBy(drawn => (drawn.Nodes.Values.Any(node => node.Campaign is not null), drawn.Class.IsNeedToKnow()));
-        foreach (var drawing in drawings)
+        // a workflow that launches other cases costs as much as all of them, and a restricted case bars others
+        var definitions = Definitions
+            .Where(candidate => candidate.Nodes.Values.Any(isWanted))
+            .OrderBy(candidate =>
+                (candidate.Nodes.Values.Any(node => node.Campaign is not null), candidate.Class.IsNeedToKnow())
+            );
+        foreach (var definition in definitions)
         {
-            if (await OpeningActs.OpenAsync(new Turn(desk, new Dice(++openings)), drawing) is not { } id)
+            if (await OpeningActs.OpenAsync(new Turn(desk, new Dice(++openings)), definition) is not { } id)
                 continue;
-            var isThere = await carrier.BringAsync(
+            var hasArrived = await carrier.BringAsync(
                 id,
                 turn => turn.Case.Tokens.Values.Any(token => isWanted(turn.Drawing[token.Node])),
                 mayWait
             );
-            if (isThere && (isRight is null || await isRight(carrier.At(id))))
+            if (hasArrived && (isSuitable is null || await isSuitable(carrier.At(id))))
                 return id;
-            tries.Add($"{drawing.Id} stands at {carrier.At(id).Item()?.Step} after {desk.LastRefusal}");
+            tries.Add($"{definition.Id} stands at {carrier.At(id).Item()?.Step} after {desk.LastRefusal}");
 
             var opener = (await desk.Cases.ReadAsync(id)).Entries[0].Person!.Value;
             foreach (var verb in (string[])["discard", "withdraw"])
@@ -106,7 +111,7 @@ internal sealed class WaitingStates(Carrier carrier)
             "a pending confirmation",
             await AtStepAsync(
                 node => node is Vote,
-                isRight: async turn =>
+                isSuitable: async turn =>
                     (await carrier.SendAsync(turn, ItemOf(turn))).IsDone && turn.Item()?.Pending is not null
             )
         );
@@ -115,7 +120,7 @@ internal sealed class WaitingStates(Carrier carrier)
     {
         var id = await AtStepAsync(
             node => node is Vote,
-            isRight: async turn => (await SittingActs.AskAsync(turn)).IsDone
+            isSuitable: async turn => (await SittingActs.AskAsync(turn)).IsDone
         );
         (await SittingActs.AnswerAsync(carrier.At(id), count: 3, WrittenRound.Agree)).ShouldBeDone();
         return new("a written round", id);
@@ -125,7 +130,7 @@ internal sealed class WaitingStates(Carrier carrier)
     private async Task<Waiting> OnAgendaAsync()
     {
         CaseId sitting = default;
-        var vote = await AtStepAsync(node => node is Vote, isRight: PlaceAsync);
+        var vote = await AtStepAsync(node => node is Vote, isSuitable: PlaceAsync);
         return new("a place on an agenda", vote, sitting);
 
         async Task<bool> PlaceAsync(Turn turn)
@@ -157,12 +162,13 @@ internal sealed class WaitingStates(Carrier carrier)
             "a supplement",
             await AtStepAsync(
                 node => node is HumanStep step && step.Outcomes.Any(outcome => outcome.Supplement),
-                isRight: async turn =>
+                isSuitable: async turn =>
                 {
-                    var asking = turn
+                    var supplementOutcome = turn
                         .Drawing.Step(ItemOf(turn).Step)
                         .Outcomes.FirstOrDefault(outcome => outcome.Supplement);
-                    return asking is not null && (await carrier.SendAsync(turn, ItemOf(turn), asking.Id)).IsDone;
+                    return supplementOutcome is not null
+                        && (await carrier.SendAsync(turn, ItemOf(turn), supplementOutcome.Id)).IsDone;
                 }
             )
         );
@@ -171,7 +177,7 @@ internal sealed class WaitingStates(Carrier carrier)
     {
         var parent = await AtStepAsync(
             node => node is SubCases,
-            isRight: turn => Task.FromResult(ChildOf(turn.Case.Id) is not null)
+            isSuitable: turn => Task.FromResult(ChildOf(turn.Case.Id) is not null)
         );
         return new("a sub-case", ChildOf(parent)!.Id, parent);
 
@@ -180,7 +186,7 @@ internal sealed class WaitingStates(Carrier carrier)
 
     private async Task<Waiting> ApprovalAsync()
     {
-        return new("a paper's approval", await AtStepAsync(node => node is DocumentStep, isRight: SubmitAsync));
+        return new("a paper's approval", await AtStepAsync(node => node is DocumentStep, isSuitable: SubmitAsync));
 
         static async Task<bool> SubmitAsync(Turn turn)
         {
@@ -198,7 +204,7 @@ internal sealed class WaitingStates(Carrier carrier)
     /// <summary>A count has a second person, so its author only proposes the correction.</summary>
     private async Task<Waiting> ProposedCorrectionAsync()
     {
-        return new("a proposed correction", await AtStepAsync(node => node is Vote, isRight: ProposeAsync));
+        return new("a proposed correction", await AtStepAsync(node => node is Vote, isSuitable: ProposeAsync));
 
         async Task<bool> ProposeAsync(Turn turn)
         {

@@ -24,11 +24,14 @@ public sealed class ArchiveFormatTests
     [Theory]
     [InlineData("01-QĐ/ĐU Quyết định", "01-QĐ/ĐU Quyết định")]
     [InlineData(OddTitle, "Tổ chức ＆ cán bộ ＜1＞ 🌸")]
-    public async Task A_file_claims_the_format_in_metadata_that_its_title_cannot_break(string title, string kept)
+    public async Task A_file_claims_the_format_in_metadata_that_its_title_cannot_break(
+        string title,
+        string expectedTitle
+    )
     {
         var metadata = XDocument.Parse(await Poppler.RunAsync(FileOf("Chữ", title), "pdfinfo", "-meta", "-"));
 
-        (ValueOf("part"), ValueOf("conformance"), ValueOf("title")).ShouldBe(("2", "B", kept));
+        (ValueOf("part"), ValueOf("conformance"), ValueOf("title")).ShouldBe(("2", "B", expectedTitle));
 
         string ValueOf(string name) => metadata.Descendants().Single(element => element.Name.LocalName == name).Value;
     }

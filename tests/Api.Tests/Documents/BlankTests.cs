@@ -11,7 +11,7 @@ public sealed class BlankTests
         "meeting-1",
         "1-1",
         Entry: 1,
-        ToldPapers.All.SelectMany(drawing => drawing.Papers).First(paper => paper.Template == "meeting-minutes"),
+        ToldPapers.All.SelectMany(definition => definition.Papers).First(paper => paper.Template == "meeting-minutes"),
         Number: null,
         Date: default,
         Issuer: default,

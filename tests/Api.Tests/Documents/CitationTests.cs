@@ -12,8 +12,10 @@ public sealed class CitationTests
     [InlineData("2025-06-30", $"Quy định số 232-QĐ/TW, ngày 20/01/2025{ByCentre}, điểm 4.3")]
     [InlineData("2025-07-01", $"Quy định số 294-QĐ/TW, ngày 26/05/2025{ByCentre}")]
     [InlineData("2026-07-26", $"Quy định số 208-QĐ/TW, ngày 26/07/2026{ByCentre}")]
-    public void A_paper_cites_the_generation_of_its_day_and_no_article_of_another(string day, string cited) =>
-        Cited($"Quy định số 232-QĐ/TW, ngày 20-1-2025{ByCentre}, điểm 4.3", day).ShouldBe([cited]);
+    public void A_paper_cites_the_regulation_in_force_on_its_date_and_no_article_of_another_edition(
+        string day,
+        string cited
+    ) => Cited($"Quy định số 232-QĐ/TW, ngày 20-1-2025{ByCentre}, điểm 4.3", day).ShouldBe([cited]);
 
     [Theory]
     [InlineData("Điều lệ Đảng, điều 10.3: cấp trên quyết định", "Điều lệ Đảng, điều 10.3")]

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Papers of a congress, printed from the stories that come with its drawing.</summary>
+/// <summary>Papers of a congress, printed from the scenarios that come with its workflow.</summary>
 public sealed class CongressPaperTests
 {
     private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Afterwards = new(() =>
@@ -10,14 +10,14 @@ public sealed class CongressPaperTests
     );
 
     [Fact]
-    public void Scenario_16_the_decision_to_ratify_leaves_out_who_is_not_ratified() =>
+    public void The_decision_to_ratify_leaves_out_people_who_are_not_ratified() =>
         ToldPapers
             .Of("branch-congress/scenarios/16-not-ratified.json")
             .Last(paper => paper.Code == "QĐ-CY")
             .Html.ShouldContain("đến ngày 15/05/2032, trừ người không được chuẩn y nêu dưới danh sách:");
 
     [Fact]
-    public void A_congress_that_was_put_off_is_submitted_and_approved_for_its_new_day()
+    public void A_congress_that_was_postponed_is_submitted_and_approved_for_its_new_day()
     {
         Afterwards.Value.ShouldContain(paper =>
             paper.Code == "TTr-D" && paper.Html.Contains("dự kiến họp ngày 29/05/2027", StringComparison.Ordinal)
@@ -70,7 +70,7 @@ public sealed class CongressPaperTests
             .Html.ShouldContain("bí thư chi bộ – Chi bộ Mẫu 01, nhiệm kỳ 2027–2032");
 
     [Fact]
-    public void A_cell_without_a_committee_has_voted_on_no_seats_of_one() =>
+    public void The_minutes_of_a_cell_without_a_committee_mention_no_committee_seats() =>
         Afterwards
             .Value.Where(paper => paper.Code == "BB-ĐH")
             .Select(paper => paper.Html.Contains("Số lượng chi ủy viên: ", StringComparison.Ordinal))

@@ -210,24 +210,26 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
     [Fact]
     public async Task A_paper_is_marked_though_the_corrected_step_printed_nothing()
     {
-        var drawing = JsonNode.Parse(ThreePapers.Replace("three-papers", "later-papers").Replace("\"BA\"", "\"SAU\""))!;
-        drawing["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
+        var definition = JsonNode.Parse(
+            ThreePapers.Replace("three-papers", "later-papers").Replace("\"BA\"", "\"SAU\"")
+        )!;
+        definition["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
             """
             [ { "code": "A", "vi": "Biên bản", "en": "Minutes", "of": [ "second" ], "issuer": "grassroots", "template": "proposal-reply" },
               { "code": "C", "vi": "Phiếu gửi", "en": "Slip", "of": [ "second" ], "issuer": "grassroots", "template": "paper" } ]
             """
         );
 
-        var id = await CorrectedCaseAsync("later-papers", drawing.ToJsonString());
+        var id = await CorrectedCaseAsync("later-papers", definition.ToJsonString());
 
-        var stating = await Poppler.TextAsync(await DownloadAsync($"/api/cases/{id}/papers/second-1/pdf"));
-        stating.ShouldMatch($"(?s)ĐÃ ĐƯỢC SỬA TRONG HỒ SƠ.*05/01/2026.*{Wrong}");
-        var other = await Poppler.TextAsync(await DownloadAsync($"/api/cases/{id}/papers/second-2/pdf"));
-        other.ShouldNotContain("ĐÃ ĐƯỢC SỬA");
+        var affectedText = await Poppler.TextAsync(await DownloadAsync($"/api/cases/{id}/papers/second-1/pdf"));
+        affectedText.ShouldMatch($"(?s)ĐÃ ĐƯỢC SỬA TRONG HỒ SƠ.*05/01/2026.*{Wrong}");
+        var unaffectedText = await Poppler.TextAsync(await DownloadAsync($"/api/cases/{id}/papers/second-2/pdf"));
+        unaffectedText.ShouldNotContain("ĐÃ ĐƯỢC SỬA");
     }
 
     [Fact]
-    public async Task A_file_that_was_handed_out_for_signing_stays_and_is_taken_back_after_a_correction()
+    public async Task A_file_that_was_handed_out_for_signing_stays_and_is_accepted_back_after_a_correction()
     {
         await host.SwitchSigningAsync(on: true);
         var paper = await host.NoticeAsync(Wrong);
@@ -262,9 +264,9 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
         WebUtility.HtmlDecode(await phone.GetAsync(scanned.Headers.Location!.OriginalString)).ShouldContain(Notice);
     }
 
-    private async Task<string> OpenAsync(string procedure, string drawing)
+    private async Task<string> OpenAsync(string procedure, string definition)
     {
-        await host.Get<DefinitionStore>().ImportAsync(drawing, publish: true);
+        await host.Get<DefinitionStore>().ImportAsync(definition, publish: true);
         var subject = new
         {
             kind = "applicant",
@@ -285,9 +287,9 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
     }
 
     /// <returns>the id of a case whose first step was corrected after its second</returns>
-    private async Task<string> CorrectedCaseAsync(string procedure, string drawing)
+    private async Task<string> CorrectedCaseAsync(string procedure, string definition)
     {
-        var id = await OpenAsync(procedure, drawing);
+        var id = await OpenAsync(procedure, definition);
         await host.SendAsync(id, new { text = Wrong }).JsonAsync();
         await host.SendAsync(id, new { reply = "Đồng ý" }).JsonAsync();
 

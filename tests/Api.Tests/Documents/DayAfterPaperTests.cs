@@ -9,14 +9,14 @@ public sealed class DayAfterPaperTests
     public void The_day_of_a_step_that_follows_a_numbered_paper_has_a_lower_limit()
     {
         var unlimited =
-            from drawing in ToldPapers.All
-            from line in drawing.Lines
-            where drawing.Nodes[line.From] is DocumentStep
-            let next = drawing.Nodes[line.To] as HumanStep
+            from definition in ToldPapers.All
+            from line in definition.Lines
+            where definition.Nodes[line.From] is DocumentStep
+            let next = definition.Nodes[line.To] as HumanStep
             where next is not (null or Vote or GradedVote or Meeting or Hearing)
             from day in next.Fields
             where day.Id == next.EventDate && day.NotBefore.IsEmpty && next.Checks.All(check => check.Path != day.Id)
-            select $"{drawing.Id}/{next.Id}.{day.Id}";
+            select $"{definition.Id}/{next.Id}.{day.Id}";
 
         unlimited.Distinct().ShouldBeEmpty();
     }

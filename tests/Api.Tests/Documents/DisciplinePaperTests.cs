@@ -37,11 +37,17 @@ public sealed class DisciplinePaperTests
     )]
     [InlineData("discipline-appeal/scenarios/14-reduced.json", Commune, "receive-appeal KN-1", "hearing KL-2")]
     [InlineData("suspension/scenarios/15-ninety-days.json", Commune, "watch-end ĐC-1G")]
-    public void A_paper_bears_the_name_of_the_body_that_has_the_case(string story, int issuer, params string[] papers)
+    public void A_paper_bears_the_name_of_the_body_that_has_the_case(
+        string scenario,
+        int issuer,
+        params string[] papers
+    )
     {
-        var told = ToldPapers.Of(story).ToLookup(paper => $"{paper.Step} {paper.Code}", paper => paper.Issuer.Value);
+        var issuers = ToldPapers
+            .Of(scenario)
+            .ToLookup(paper => $"{paper.Step} {paper.Code}", paper => paper.Issuer.Value);
         foreach (var paper in papers)
-            told[paper].Distinct().ShouldBe([issuer], paper);
+            issuers[paper].Distinct().ShouldBe([issuer], paper);
     }
 
     [Theory]
@@ -134,15 +140,15 @@ public sealed class DisciplinePaperTests
             .Of(province, ToldPapers.Citations)
             .First(printed => printed.Paper.Definition.Code == "KL-8")
             .Paper;
-        var made = @case.Entries.Single(entry => entry.Number == paper.Entry);
+        var issuingEntry = @case.Entries.Single(entry => entry.Number == paper.Entry);
         var before = province.Organisations;
-        var post = before.PostsOf(made.Person!.Value, paper.Date).First();
+        var post = before.PostsOf(issuingEntry.Person!.Value, paper.Date).First();
         var successor = post with { Id = int.MaxValue, Person = new(int.MaxValue), From = paper.Date };
 
         var after = before.Replacing([], [post.EndedBefore(paper.Date), successor]);
 
-        new PaperSigner(paper, @case.State, before).WasReplacedAfter(made).ShouldBeFalse();
-        new PaperSigner(paper, @case.State, after).WasReplacedAfter(made).ShouldBeTrue();
+        new PaperSigner(paper, @case.State, before).WasReplacedAfter(issuingEntry).ShouldBeFalse();
+        new PaperSigner(paper, @case.State, after).WasReplacedAfter(issuingEntry).ShouldBeTrue();
     }
 
     [Fact]
@@ -151,7 +157,7 @@ public sealed class DisciplinePaperTests
         var province = ToldPapers.After("member-discipline/scenarios/10-expelled.json");
         var (_, decision, writer) = SimulatedPapers
             .Of(province, ToldPapers.Citations)
-            .Last(made => made.Paper.Definition.Code == "KL-8");
+            .Last(printed => printed.Paper.Definition.Code == "KL-8");
         var amendment = new PaperAmendment(decision.Number!, "200", "20", "Gõ nhầm");
         var correction = decision with { Correction = new(decision, amendment.Reason, Step: null, amendment) };
 
@@ -175,9 +181,9 @@ public sealed class DisciplinePaperTests
         "04-secretary-of-the-cell",
         "Giả định: cấp ủy không quyết định cách chức, khai trừ cấp ủy viên cùng cấp"
     )]
-    public void A_decision_stands_on_the_row_for_the_person_concerned(string story, string basis) =>
+    public void A_decision_uses_the_competence_rule_for_the_person_concerned(string scenario, string basis) =>
         ToldPapers
-            .Of($"member-discipline/scenarios/{story}.json")
+            .Of($"member-discipline/scenarios/{scenario}.json")
             .Where(paper => paper.Code == "KL-8")
             .SelectMany(paper => paper.Assumed)
             .ShouldContain(words => words.StartsWith(basis, StringComparison.Ordinal));

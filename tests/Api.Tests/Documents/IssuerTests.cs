@@ -113,17 +113,17 @@ public sealed class IssuerTests
     /// <summary>Null if the paper's organisation has no such body.</summary>
     private static Issuer? IssuerNamed(string name, ToldPapers.Told paper)
     {
-        var own = CommitteeNames.Of(paper.Tree.NameOf(paper.Issuer)).ToUpperInvariant();
+        var committeeName = CommitteeNames.Of(paper.Tree.NameOf(paper.Issuer)).ToUpperInvariant();
         var isProvince = paper.Issuer == paper.Tree.Root;
         if (name.StartsWith("ĐẠI HỘI", StringComparison.Ordinal))
             return new("ĐH", "ĐOÀN CHỦ TỊCH", "BAN KIỂM PHIẾU", "CHI BỘ", "BAN CHẤP HÀNH");
         if (OrganisationTypes.IsCell(paper.Tree.TypeAt(paper.Issuer, paper.Date)))
-            return name == own ? new("CB", "CHI BỘ", "CHI ỦY", "ĐOÀN CHỦ TỊCH") : null;
+            return name == committeeName ? new("CB", "CHI BỘ", "CHI ỦY", "ĐOÀN CHỦ TỊCH") : null;
         if (name == Commission)
             return new(isProvince ? "UBKTTU" : "UBKT", Commission);
         if (name == Board)
             return new(isProvince ? "BTCTU" : "BTC", "TRƯỞNG BAN");
-        if (name != own)
+        if (name != committeeName)
             return null;
 
         var hasStanding = !paper.Tree.HasFlag(paper.Issuer, OrganisationFlags.NoStandingCommittee, paper.Date);

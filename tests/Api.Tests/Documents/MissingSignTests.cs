@@ -16,7 +16,7 @@ public sealed class MissingSignTests(AHost host)
     [Theory]
     [InlineData("preview")]
     [InlineData("check")]
-    public async Task The_pages_before_the_issue_name_the_sign_until_it_is_replaced(string page)
+    public async Task The_pages_before_the_issue_name_an_unprintable_character_until_it_is_replaced(string page)
     {
         var paper = await host.NoticeAsync("Chúc mừng 🌸");
         var browser = await PortalSession.SignInAsync(host, Clerk);

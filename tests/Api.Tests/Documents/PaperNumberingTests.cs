@@ -7,7 +7,7 @@ using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Papers take their numbers from the books of an office, of which the program knows only what it was told.</summary>
+/// <summary>Papers are numbered from the office's registers, starting after the last number entered.</summary>
 public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
 {
     // each test has a book of its own: the host is shared
@@ -16,7 +16,7 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
 
     private string Procedure => $"notice-{series[2..^3]}";
 
-    private string Drawing =>
+    private string DefinitionJson =>
         $$"""
             { "id": "{{Procedure}}-1", "definitionId": "{{Procedure}}", "name": "Ra thông báo", "version": 1, "isLatest": true, "isPublished": true,
               "customProperties": { "procedure": { "en": { "name": "Notice" }, "prefix": "TB", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
@@ -36,7 +36,7 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
             """;
 
     public async ValueTask InitializeAsync() =>
-        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Drawing, publish: true);
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(DefinitionJson, publish: true);
 
     public ValueTask DisposeAsync()
     {
@@ -45,9 +45,9 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_office_says_its_last_number_and_the_papers_go_on_from_there()
+    public async Task Numbering_continues_from_the_last_number_that_the_office_enters()
     {
-        await SayAsync(27).JsonAsync();
+        await SetLastNumberAsync(27).JsonAsync();
         var first = await NoticeAsync();
         Number(first).ShouldBe($"28-{series}");
         (await IssueAsync(first, Number(first)).JsonAsync())
@@ -60,7 +60,7 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
         await IssueAsync(await NoticeAsync(), "30").JsonAsync();
         Number(await NoticeAsync()).ShouldBe($"31-{series}");
 
-        (await SayAsync(12).ProblemAsync(422, "invalid"))
+        (await SetLastNumberAsync(12).ProblemAsync(422, "invalid"))
             .GetProperty("errors")
             .GetProperty(series)[0]
             .GetString()
@@ -71,11 +71,11 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_cell_numbers_in_its_own_series_and_goes_on_from_the_book_of_the_drawn_one()
+    public async Task A_cell_numbers_in_its_own_series_and_continues_from_the_series_in_the_definition()
     {
-        var drawn = series.Replace("/CB", "/ĐU", StringComparison.Ordinal);
-        await RedrawAsync(series, drawn);
-        await SayAsync(27, drawn).JsonAsync();
+        var definedSeries = series.Replace("/CB", "/ĐU", StringComparison.Ordinal);
+        await PublishChangedAsync(series, definedSeries);
+        await SetLastNumberAsync(27, definedSeries).JsonAsync();
 
         Papers(await IssueAsync(await NoticeAsync(), "").JsonAsync()).ShouldBe([$"28-{series}"]);
 
@@ -86,15 +86,15 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     public async Task A_list_without_a_campaign_has_every_case_of_its_number_and_a_cell_reads_only_its_own_row()
     {
         const int OtherCell = 21;
-        await RedrawAsync(
+        await PublishChangedAsync(
             """ "issuer": "cell", "numberField": "number" """,
             """ "issuer": "province", "numberField": "number", "list": true, "template": "paper", "html": "<h1>Thông báo</h1>{{#each list}}<p>{{name}}</p>{{/each}}" """
         );
-        var own = await ListAsync(host.Secretary, host.Cell, "Người Một");
+        var ownCase = await ListAsync(host.Secretary, host.Cell, "Người Một");
         await ListAsync(TheRecords.SecretaryOf(OtherCell), OtherCell, "Người Hai");
 
-        var whole = await host.WordAsync(own, "notice-1", TheRecords.Province);
-        var extract = await host.WordAsync(own, "notice-1", host.Secretary);
+        var whole = await host.WordAsync(ownCase, "notice-1", TheRecords.Province);
+        var extract = await host.WordAsync(ownCase, "notice-1", host.Secretary);
 
         whole.ShouldContain("Người Một");
         whole.ShouldContain("Người Hai");
@@ -105,18 +105,18 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     [Fact]
     public async Task Two_officers_who_were_shown_the_same_number_do_not_both_get_it()
     {
-        var one = await NoticeAsync();
-        var other = await NoticeAsync();
-        Number(one).ShouldBe(Number(other));
-        await IssueAsync(one, Number(one)).JsonAsync();
-        var refused = await IssueAsync(other, Number(other)).ProblemAsync(422, "invalid");
+        var first = await NoticeAsync();
+        var second = await NoticeAsync();
+        Number(first).ShouldBe(Number(second));
+        await IssueAsync(first, Number(first)).JsonAsync();
+        var refused = await IssueAsync(second, Number(second)).ProblemAsync(422, "invalid");
         refused
             .GetProperty("errors")
             .GetProperty("number")[0]
             .GetString()
             .ShouldBe($"Số 01-{series} đã cấp cho văn bản khác. Số kế tiếp là 02-{series}.");
         // left empty, it is whatever comes next when it is sent
-        Papers(await IssueAsync(other, "").JsonAsync()).ShouldBe([$"02-{series}"]);
+        Papers(await IssueAsync(second, "").JsonAsync()).ShouldBe([$"02-{series}"]);
     }
 
     [Fact]
@@ -149,10 +149,10 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
             .ShouldBe([$"01-{series}", "5", $"06-{series}"]);
     }
 
-    /// <summary>Publishes a second version, with one piece of the drawing replaced.</summary>
-    private async Task RedrawAsync(string piece, string by)
+    /// <summary>Publishes a second version, with one piece of the workflow replaced.</summary>
+    private async Task PublishChangedAsync(string piece, string by)
     {
-        var second = Drawing
+        var second = DefinitionJson
             .Replace(piece, by, StringComparison.Ordinal)
             .Replace($"{Procedure}-1", $"{Procedure}-2", StringComparison.Ordinal)
             .Replace("\"version\": 1, \"isLatest\"", "\"version\": 2, \"isLatest\"", StringComparison.Ordinal);
@@ -191,7 +191,7 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     private static string Number(JsonElement item) =>
         item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "number").Text("value");
 
-    private async Task<HttpResponseMessage> SayAsync(int last, string? book = null) =>
+    private async Task<HttpResponseMessage> SetLastNumberAsync(int last, string? book = null) =>
         await (await host.AsAsync("quantri")).PostAsJsonAsync(
             $"/api/begin/paper-books/{host.Cell}",
             new { last = new Dictionary<string, int> { [book ?? series] = last } }

@@ -67,7 +67,7 @@ public sealed class PaperPartTests
     [Theory]
     [InlineData(""" "for": 20, "of": 20 """, true)]
     [InlineData(""" "form": "member-card", "for": 20, "against": 0, "noOpinion": 0 """, false)]
-    public void Whoever_confirms_a_vote_does_not_sign_as_its_teller(string vote, bool hasTeller)
+    public void The_person_who_confirms_a_vote_does_not_sign_as_its_teller(string vote, bool hasTeller)
     {
         var papers = Admission(
             $$"""{ "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "vote": { {{vote}} } }"""
@@ -103,7 +103,7 @@ public sealed class PaperPartTests
     }
 
     [Fact]
-    public void A_vote_in_writing_is_no_meeting_in_its_minutes_or_in_the_decision()
+    public void A_vote_in_writing_is_not_called_a_meeting_in_its_minutes_or_in_the_decision()
     {
         var papers = Admission(
             """
@@ -169,7 +169,7 @@ public sealed class PaperPartTests
         faults.ShouldBeEmpty();
     }
 
-    /// <summary>Every paper of the shipped drawings, with the text of its template.</summary>
+    /// <summary>Every paper of the shipped workflows, with the text of its template.</summary>
     private static IEnumerable<(Definition Definition, PrintedPaper Paper, string Text)> Uses() =>
         from definition in ToldPapers.All
         from paper in definition.Papers

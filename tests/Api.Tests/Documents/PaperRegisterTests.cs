@@ -11,14 +11,14 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>The register of issued papers as a clerk keeps it: what cases issue, what comes from elsewhere, and a word for every number.</summary>
+/// <summary>The register of issued papers, in which every number must be accounted for.</summary>
 public abstract class PaperRegisterTests(AHost host)
 {
     private static int books;
     private readonly ARegister register = new(host, $"QĐ/CB{Interlocked.Increment(ref books)}");
 
     [Fact]
-    public async Task Scenario_22_28_is_issued_30_comes_from_outside_29_needs_a_word_28_is_cancelled_and_31_is_next()
+    public async Task The_register_accounts_for_issued_external_unused_and_cancelled_numbers()
     {
         await register.BeginsAfterAsync(27);
         var issued = await register.IssueAsync("Trần Thị Mẫu 28");
@@ -32,7 +32,7 @@ public abstract class PaperRegisterTests(AHost host)
         (book.Text("nextNumber"), string.Join(',', book.Items("gaps").Select(gap => gap.GetString()))).ShouldBe(
             ($"31-{register.Series}", "29")
         );
-        var line = book.Items().Single(one => one.Text("number") == issued);
+        var line = book.Items().Single(row => row.Text("number") == issued);
         (line.Text("state"), line.Text("kind")).ShouldBe(("issued", "Thông báo"));
         line.Text("about").ShouldStartWith("Trần Thị Mẫu 28, ");
 
@@ -41,7 +41,7 @@ public abstract class PaperRegisterTests(AHost host)
 
         await register.ActAsync("cancel", issued, new { reason = "Ghi sai tên" }).JsonAsync();
         book = await register.ReadAsync();
-        (book.Text("nextNumber"), book.Items().Single(one => one.Text("number") == issued).Text("state")).ShouldBe(
+        (book.Text("nextNumber"), book.Items().Single(row => row.Text("number") == issued).Text("state")).ShouldBe(
             ($"31-{register.Series}", "cancelled")
         );
         book.Text("inAll").ShouldBe("Sổ này có 3 số, từ 28 đến 30; hủy 1 số: 28; không dùng 1 số: 29.");
@@ -132,13 +132,13 @@ public abstract class PaperRegisterTests(AHost host)
     }
 
     [Fact]
-    public async Task A_paper_of_which_only_a_circle_may_know_is_a_number_and_nothing_else()
+    public async Task A_restricted_paper_shows_only_its_number()
     {
         var secret = new ARegister(host, $"M{register.Series}", "C");
         await secret.IssueAsync("Người được xem xét");
         await secret.NoteAsync("2", "outside").JsonAsync();
         var book = await secret.ReadAsync();
-        var line = book.Items().Single(one => one.GetProperty("isRestricted").GetBoolean());
+        var line = book.Items().Single(row => row.GetProperty("isRestricted").GetBoolean());
         (
             line.Text("written"),
             line.Text("about"),
@@ -154,7 +154,7 @@ public abstract class PaperRegisterTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_who_keeps_the_register_reads_it()
+    public async Task Only_the_people_who_keep_the_register_can_read_it()
     {
         await register.NoteAsync("1", "outside").JsonAsync();
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell));
@@ -199,7 +199,7 @@ public abstract class PaperRegisterTests(AHost host)
     }
 
     [Fact]
-    public async Task The_printed_book_is_a_Word_file_too_for_who_keeps_it()
+    public async Task Only_the_people_who_keep_the_register_can_download_it_as_a_Word_file()
     {
         await register.NoteAsync("1–3", "outside").JsonAsync();
         var address = $"/papers/print/word?organisation={host.Cell}&series={Uri.EscapeDataString(register.Series)}";
@@ -307,11 +307,11 @@ public sealed class TwoHostsOnePaperBookTests(PostgresServer server)
     public async Task Clerks_and_cases_on_two_hosts_never_get_the_same_number()
     {
         var database = await server.NewDatabaseAsync();
-        await using var one = HostOn.Postgres(database);
-        await one.InitializeAsync();
-        await using var other = HostOn.Postgres(database);
-        await other.InitializeAsync();
-        var registers = new[] { new ARegister(one, "QĐ/CB"), new ARegister(other, "QĐ/CB") };
+        await using var firstHost = HostOn.Postgres(database);
+        await firstHost.InitializeAsync();
+        await using var secondHost = HostOn.Postgres(database);
+        await secondHost.InitializeAsync();
+        var registers = new[] { new ARegister(firstHost, "QĐ/CB"), new ARegister(secondHost, "QĐ/CB") };
         await registers[0].BeginsAfterAsync(27);
 
         var given = await Task.WhenAll(
@@ -326,7 +326,7 @@ public sealed class TwoHostsOnePaperBookTests(PostgresServer server)
                                     "hold",
                                     new
                                     {
-                                        organisation = one.Cell,
+                                        organisation = firstHost.Cell,
                                         series = "QĐ/CB",
                                         reason = "Chờ ký",
                                     }
@@ -343,10 +343,10 @@ public sealed class TwoHostsOnePaperBookTests(PostgresServer server)
 internal sealed class ARegister(AHost host, string series, string @class = "B")
 {
     private readonly string procedure = ProcedureOf(series);
-    private readonly Lazy<Task> drawn = new(() =>
+    private readonly Lazy<Task> publication = new(() =>
         host
             .Factory.Services.GetRequiredService<DefinitionStore>()
-            .ImportAsync(Drawing(ProcedureOf(series), series, @class), publish: true)
+            .ImportAsync(DefinitionJson(ProcedureOf(series), series, @class), publish: true)
     );
 
     public string Series => series;
@@ -354,7 +354,7 @@ internal sealed class ARegister(AHost host, string series, string @class = "B")
     private static string ProcedureOf(string series) =>
         $"told-{string.Concat(series.Where(char.IsAsciiLetterOrDigit)).ToLowerInvariant()}";
 
-    private static string Drawing(string procedure, string series, string @class) =>
+    private static string DefinitionJson(string procedure, string series, string @class) =>
         $$"""
             { "id": "{{procedure}}-1", "definitionId": "{{procedure}}", "name": "Ra thông báo", "version": 1, "isLatest": true, "isPublished": true,
               "customProperties": { "procedure": { "en": { "name": "Notice" }, "prefix": "TB", "subject": "applicant", "class": "{{@class}}", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
@@ -373,7 +373,7 @@ internal sealed class ARegister(AHost host, string series, string @class = "B")
 
     public async Task BeginsAfterAsync(int last)
     {
-        await drawn.Value;
+        await publication.Value;
         await (await host.AsAsync("quantri"))
             .PostAsJsonAsync(
                 $"/api/begin/paper-books/{host.Cell}",
@@ -382,10 +382,10 @@ internal sealed class ARegister(AHost host, string series, string @class = "B")
             .JsonAsync();
     }
 
-    /// <summary>A case issues a paper about somebody; its number, the next one where none is typed.</summary>
+    /// <summary>Issues a paper in a new case and returns its number. An empty number means the next one.</summary>
     public async Task<string> IssueAsync(string about, string number = "")
     {
-        await drawn.Value;
+        await publication.Value;
         var secretary = await host.AsAsync(host.Secretary);
         var @case = await secretary
             .PostAsJsonAsync(

@@ -12,38 +12,46 @@ public sealed class PaperTests
     private const string Probationer =
         """ "clock": "2026-01-05", "scene": { "sectional": true }, "subject": { "joinDate": "2025-04-01" } """;
 
-    /// <summary>Stories that between them issue every paper of both procedures.</summary>
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Every = new(() =>
+    /// <summary>Scenarios that between them issue every paper of both procedures.</summary>
+    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> AllPapers = new(() =>
         [
-            .. Admitted(
+            .. AdmissionPapers(
                 """{ "do": "go", "to": "admitted" }, { "at": "2027-12-31" }, { "do": "go", "to": "recognised" }""",
                 Sectional
             ),
-            .. Admitted(
+            .. AdmissionPapers(
                 """{ "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "vote": { "for": 13, "of": 20 } }, { "do": "complete", "step": "missed-threshold-report" }"""
             ),
-            .. Admitted(
+            .. AdmissionPapers(
                 """{ "do": "go", "to": "grassroots-vote" }, { "do": "complete", "step": "grassroots-vote", "vote": { "for": 9, "of": 15 } }, { "do": "complete", "step": "missed-threshold-report" }"""
             ),
-            .. Admitted(
+            .. AdmissionPapers(
                 """{ "do": "go", "to": "decision-vote" }, { "do": "complete", "step": "decision-vote", "vote": { "for": 4, "of": 9 } }, { "do": "complete", "step": "refusal" }"""
             ),
-            .. Admitted(
+            .. AdmissionPapers(
                 """{ "do": "go", "to": "dossier-appraisal" }, { "do": "complete", "step": "dossier-appraisal", "outcome": "redo-procedure", "comment": "Biên bản thiếu chữ ký." }"""
             ),
-            .. Admitted("""{ "do": "go", "to": "application" }, { "do": "move", "organisation": "other-cell" }"""),
-            .. Admitted(
+            .. AdmissionPapers(
+                """{ "do": "go", "to": "application" }, { "do": "move", "organisation": "other-cell" }"""
+            ),
+            .. AdmissionPapers(
                 """{ "do": "go", "to": "cell-committee-check" }, { "do": "move", "organisation": "other-commune" }"""
             ),
-            .. Admitted("""{ "do": "go", "to": "grassroots-check" }, { "do": "move", "organisation": "other-cell" }"""),
-            .. Admitted("""{ "do": "go", "to": "decision-vote" }, { "do": "move", "organisation": "other-commune" }"""),
-            .. Admitted("""{ "do": "go", "to": "ceremony" }, { "do": "move", "organisation": "other-cell" }"""),
-            .. Admitted("""{ "do": "go", "to": "ceremony" }, { "do": "move", "organisation": "other-commune" }"""),
+            .. AdmissionPapers(
+                """{ "do": "go", "to": "grassroots-check" }, { "do": "move", "organisation": "other-cell" }"""
+            ),
+            .. AdmissionPapers(
+                """{ "do": "go", "to": "decision-vote" }, { "do": "move", "organisation": "other-commune" }"""
+            ),
+            .. AdmissionPapers("""{ "do": "go", "to": "ceremony" }, { "do": "move", "organisation": "other-cell" }"""),
+            .. AdmissionPapers(
+                """{ "do": "go", "to": "ceremony" }, { "do": "move", "organisation": "other-commune" }"""
+            ),
             .. ToldPapers.Of("admission/scenarios/04-ceremony-over-tet.json"),
-            .. Recognised(
+            .. RecognitionPapers(
                 """{ "at": "2026-04-02", "do": "go", "to": "dossier-appraisal" }, { "do": "complete", "step": "dossier-appraisal", "outcome": "redo-procedure", "comment": "Họp khi chưa hết 12 tháng." }"""
             ),
-            .. Recognised(
+            .. RecognitionPapers(
                 """
                 { "at": "2026-04-02", "do": "go", "to": "removal-vote", "with": { "cell-committee-check": { "question": "remove" } } }, { "do": "complete", "step": "removal-vote", "data": { "grounds": "Không đủ tư cách" } },
                 { "do": "go", "to": "struck-off", "with": { "dossier-appraisal": { "proposal": "remove" }, "removal-decision-vote": { "grounds": "Không đủ tư cách" } } }
@@ -53,23 +61,23 @@ public sealed class PaperTests
         ]
     );
 
-    private static IReadOnlyList<ToldPapers.Told> Admitted(string steps, string given = Winter) =>
+    private static IReadOnlyList<ToldPapers.Told> AdmissionPapers(string steps, string given = Winter) =>
         ToldPapers.Of("admission", given, """{ "do": "open" }, """ + steps);
 
-    private static IReadOnlyList<ToldPapers.Told> Recognised(string steps) =>
+    private static IReadOnlyList<ToldPapers.Told> RecognitionPapers(string steps) =>
         ToldPapers.Of("recognition", Probationer, """{ "at": "2026-01-06" }, """ + steps);
 
-    public static TheoryData<string, string> Drawn() =>
+    public static TheoryData<string, string> DefinedPapers() =>
         [
             .. ToldPapers.Definitions.SelectMany(definition =>
                 definition.Papers.Select(paper => (definition.Id, paper.Code)).Distinct()
             ),
         ];
 
-    [Theory, MemberData(nameof(Drawn))]
+    [Theory, MemberData(nameof(DefinedPapers))]
     public void Every_paper_of_both_procedures_is_printed_with_nothing_left_to_fill_in(string procedure, string code)
     {
-        var printed = Every.Value.Where(paper => paper.Procedure == procedure && paper.Code == code).ToArray();
+        var printed = AllPapers.Value.Where(paper => paper.Procedure == procedure && paper.Code == code).ToArray();
         printed.ShouldNotBeEmpty();
         foreach (var paper in printed)
         {
@@ -90,10 +98,10 @@ public sealed class PaperTests
         var texts = Directory
             .EnumerateFiles(folder, "*.html")
             .ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText);
-        var drawn = Directory
+        var definitions = Directory
             .EnumerateFiles(Path.GetDirectoryName(folder)!, "workflow.json", SearchOption.AllDirectories)
             .Select(file => WorkflowDocument.Parse(File.ReadAllText(file)).ToDefinition());
-        var used = drawn
+        var used = definitions
             .SelectMany(definition => definition.Papers)
             .Select(paper => paper.Template)
             .OfType<string>()
@@ -108,11 +116,11 @@ public sealed class PaperTests
     }
 
     [Fact]
-    public void A_resolution_says_how_many_voted_how_many_were_needed_and_on_which_text_it_stands()
+    public void A_resolution_says_how_many_voted_how_many_were_needed_and_its_legal_basis()
     {
-        var paper = Told(
+        var paper = HtmlOf(
             "6-KNĐ",
-            Admitted(
+            AdmissionPapers(
                 """{ "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "vote": { "for": 14, "of": 20 } }, { "do": "complete", "step": "cell-resolution" }"""
             )
         );
@@ -127,9 +135,9 @@ public sealed class PaperTests
     [Fact]
     public void The_minutes_carry_the_tellers_sheet_with_who_was_not_counted_and_why()
     {
-        var paper = Told(
+        var paper = HtmlOf(
             "BB-CB",
-            Admitted(
+            AdmissionPapers(
                 """{ "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "data": { "present": 20, "issued": 20, "collected": 19, "valid": 17, "for": 14, "against": 3, "dissent": "Một đồng chí đề nghị xem lại" } }"""
             )
         );
@@ -151,7 +159,10 @@ public sealed class PaperTests
     public void A_decision_cites_the_text_in_force_on_its_own_date()
     {
         string Decision(string clock) =>
-            Told("9-KNĐ", Admitted("""{ "do": "go", "to": "decision-received" }""", $""" "clock": "{clock}" """));
+            HtmlOf(
+                "9-KNĐ",
+                AdmissionPapers("""{ "do": "go", "to": "decision-received" }""", $""" "clock": "{clock}" """)
+            );
         var before = Decision("2026-07-20");
         before.ShouldContain("số 20-QĐ/TW");
         before.ShouldNotContain("208-QĐ/TW");
@@ -160,7 +171,7 @@ public sealed class PaperTests
 
     [Fact]
     public void The_papers_of_one_day_cite_one_generation_of_the_regulation() =>
-        Admitted("""{ "do": "go", "to": "decision-received" }""")
+        AdmissionPapers("""{ "do": "go", "to": "decision-received" }""")
             .SelectMany(paper => Regex.Matches(paper.Html, @"\d+-QĐ/TW"))
             .Select(number => number.Value)
             .Distinct()
@@ -169,7 +180,7 @@ public sealed class PaperTests
     [Fact]
     public void Of_two_rounds_each_resolution_keeps_the_count_of_its_own_and_the_replaced_one_has_lapsed()
     {
-        var papers = Admitted(
+        var papers = AdmissionPapers(
                 """
                 { "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "vote": { "for": 15, "of": 20 } }, { "do": "go", "to": "dossier-appraisal" },
                 { "do": "complete", "step": "dossier-appraisal", "outcome": "meet-again", "comment": "Họp lại" }, { "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "vote": { "for": 16, "of": 20 } }, { "do": "complete", "step": "cell-resolution" }
@@ -185,7 +196,7 @@ public sealed class PaperTests
     [Fact]
     public void A_step_that_is_done_anew_voids_its_papers_but_not_the_letter_that_demands_it()
     {
-        var papers = Admitted(
+        var papers = AdmissionPapers(
                 """{ "do": "go", "to": "dossier-appraisal" }, { "do": "complete", "step": "dossier-appraisal", "outcome": "redo-procedure", "comment": "Biên bản thiếu chữ ký." }"""
             )
             .ToLookup(paper => paper.Code, paper => paper.Lapsed);
@@ -197,20 +208,20 @@ public sealed class PaperTests
     [Fact]
     public void The_committee_issues_and_its_standing_committee_decides()
     {
-        var paper = Told("9-KNĐ", Admitted("""{ "do": "go", "to": "decision-received" }"""));
+        var paper = HtmlOf("9-KNĐ", AdmissionPapers("""{ "do": "go", "to": "decision-received" }"""));
         var issuer = Regex.Match(paper, "<strong>(ĐẢNG ỦY [^<]+)</strong>").Groups[1].Value;
         issuer.ShouldNotBeEmpty();
         paper.ShouldContain($"{issuer} quyết định", Case.Insensitive);
         paper.ShouldContain("Ban thường vụ Đảng ủy ");
-        Told("8-KNĐ", Admitted("""{ "do": "go", "to": "dossier-appraisal" }""")).ShouldContain("2. Đảng ủy ");
+        HtmlOf("8-KNĐ", AdmissionPapers("""{ "do": "go", "to": "dossier-appraisal" }""")).ShouldContain("2. Đảng ủy ");
     }
 
     [Theory, InlineData("NGUYỄN VĂN AN"), InlineData("nguyễn văn an"), InlineData("Nguyễn Văn An")]
-    public void A_name_stands_in_proper_letters_however_it_was_typed(string typed)
+    public void A_name_is_capitalised_correctly_however_it_was_typed(string typed)
     {
-        var paper = Told(
+        var paper = HtmlOf(
             "9-KNĐ",
-            Admitted(
+            AdmissionPapers(
                 """{ "do": "go", "to": "decision-received" }""",
                 $$""" "clock": "2026-01-05", "subject": { "name": "{{typed}}" } """
             )
@@ -220,29 +231,30 @@ public sealed class PaperTests
     }
 
     [Fact]
-    public void What_is_only_assumed_is_told_to_who_issues_the_paper_and_never_on_it()
+    public void Assumed_rules_are_shown_to_the_issuer_but_never_printed()
     {
-        var resolution = Admitted("""{ "do": "go", "to": "decision-received" }""").Last(paper => paper.Code == "8-KNĐ");
+        var resolution = AdmissionPapers("""{ "do": "go", "to": "decision-received" }""")
+            .Last(paper => paper.Code == "8-KNĐ");
         resolution.Assumed.ShouldBe([
             "Đảng ủy cơ sở đề nghị: ít nhất 2/3 tổng số ủy viên tán thành",
             "Cấp ủy họp khi có mặt trên 1/2 tổng số ủy viên",
         ]);
-        Every.Value.ShouldAllBe(paper => !paper.Html.Contains("giả định", StringComparison.OrdinalIgnoreCase));
+        AllPapers.Value.ShouldAllBe(paper => !paper.Html.Contains("giả định", StringComparison.OrdinalIgnoreCase));
     }
 
     [Fact]
-    public void A_text_is_cited_once()
+    public void A_regulation_is_cited_once()
     {
-        var paper = Told(
+        var paper = HtmlOf(
             "9-KNĐ",
-            Admitted("""{ "do": "go", "to": "decision-received" }""", """ "clock": "2026-08-03" """)
+            AdmissionPapers("""{ "do": "go", "to": "decision-received" }""", """ "clock": "2026-08-03" """)
         );
         Regex.Count(paper, "Căn cứ Quy định số 208-QĐ/TW").ShouldBe(1, paper);
     }
 
     [Fact]
-    public void What_was_taken_back_leaves_no_paper() =>
-        Admitted(
+    public void An_undone_step_leaves_no_paper() =>
+        AdmissionPapers(
                 """{ "do": "go", "to": "submit-to-body" }, { "do": "complete", "step": "submit-to-body" }, { "do": "take-back", "step": "submit-to-body" }"""
             )
             .ShouldNotContain(paper => paper.Code == "TTr");
@@ -250,9 +262,9 @@ public sealed class PaperTests
     [Fact]
     public void Hostile_text_is_printed_as_text()
     {
-        var paper = Told(
+        var paper = HtmlOf(
             "CV-KKN",
-            Admitted(
+            AdmissionPapers(
                 """
                 { "do": "go", "to": "decision-vote" }, { "do": "complete", "step": "decision-vote", "vote": { "for": 4, "of": 9 } },
                 { "do": "complete", "step": "refusal", "data": { "reasons": "<script>alert(1)</script> {{subject.name}} \"'&" } }
@@ -268,7 +280,7 @@ public sealed class PaperTests
 
     /// <summary>A template names any step's remark and any path of what a step has found: "count.good", "motions.budget.for".</summary>
     [Fact]
-    public void What_a_template_may_name_is_never_empty_because_of_where_it_stands()
+    public void Merge_fields_include_nested_results_and_step_comments()
     {
         var words = new Dictionary<string, object?> { ["for"] = "14" };
         MergeFieldBuilder.Put(words, "count.good", "3");
@@ -287,6 +299,6 @@ public sealed class PaperTests
             .ShouldContainKeyAndValue("dossier-appraisal", "Thiếu chữ ký.");
     }
 
-    private static string Told(string code, IReadOnlyList<ToldPapers.Told> papers) =>
+    private static string HtmlOf(string code, IReadOnlyList<ToldPapers.Told> papers) =>
         papers.Last(paper => paper.Code == code).Html;
 }

@@ -8,7 +8,7 @@ using Procedures.Api.Tests.Infrastructure;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>A paper leaves the program as a page or a Word file, is signed, and comes back by its code and as a photo.</summary>
+/// <summary>Downloading a paper, opening it by its QR code, and attaching a signed scan.</summary>
 [Collection<WithOwnCases>]
 public sealed class PaperWayTests(AHost host, SharedScenes scenes) : IClassFixture<SharedScenes>
 {
@@ -47,7 +47,7 @@ public sealed class PaperWayTests(AHost host, SharedScenes scenes) : IClassFixtu
     }
 
     [Fact]
-    public async Task A_paper_is_taken_as_a_Word_file_by_who_may_read_it()
+    public async Task Only_people_who_may_read_a_paper_can_download_it_as_a_Word_file()
     {
         var (@case, _, userName) = await VotedAsync();
         var answer = await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/papers/{Minutes}/word");
@@ -61,7 +61,7 @@ public sealed class PaperWayTests(AHost host, SharedScenes scenes) : IClassFixtu
     }
 
     [Fact]
-    public async Task A_paper_is_taken_as_a_PDF_file_with_its_code()
+    public async Task A_paper_is_downloaded_as_a_PDF_file_with_its_code()
     {
         var (@case, _, userName) = await VotedAsync();
 
@@ -107,7 +107,7 @@ public sealed class PaperWayTests(AHost host, SharedScenes scenes) : IClassFixtu
     }
 
     [Fact]
-    public async Task A_photo_of_the_signed_sheet_lies_on_the_papers_own_line()
+    public async Task A_scan_of_a_signed_paper_can_be_attached_to_it_and_removed()
     {
         var (@case, _, userName) = await VotedAsync();
         var client = await host.AsAsync(userName);
@@ -136,13 +136,13 @@ public sealed class PaperWayTests(AHost host, SharedScenes scenes) : IClassFixtu
                 Minutes
             )
             .ShouldBeEmpty();
-        var told = (await client.GetAsync($"/api/cases/{@case}/history").JsonAsync()).GetRawText();
-        told.ShouldContain("Thêm 1 ảnh, bản quét của Biên bản họp, kiểm phiếu của chi bộ.");
-        told.ShouldContain("Chụp nhầm");
+        var history = (await client.GetAsync($"/api/cases/{@case}/history").JsonAsync()).GetRawText();
+        history.ShouldContain("Thêm 1 ảnh, bản quét của Biên bản họp, kiểm phiếu của chi bộ.");
+        history.ShouldContain("Chụp nhầm");
     }
 
     private static string[] Scans(JsonElement @case, string paper) =>
-        @case.Items("papers").Single(one => one.Text("id") == paper).TryGetProperty("scans", out var scans)
+        @case.Items("papers").Single(row => row.Text("id") == paper).TryGetProperty("scans", out var scans)
             ? [.. scans.EnumerateArray().Select(scan => scan.Text("id"))]
             : [];
 }

@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Documents;
 [Collection<WithOwnProcedures>]
 public sealed class PaperWordingTests(AHost host)
 {
-    private static JsonNode Drawing(string text, string pattern = "decision") =>
+    private static JsonNode DefinitionWith(string text, string pattern = "decision") =>
         JsonNode.Parse(
             $$"""
             { "id": "worded-1", "definitionId": "worded", "name": "Soạn tại bước", "version": 1,
@@ -32,7 +32,7 @@ public sealed class PaperWordingTests(AHost host)
             """
         )!;
 
-    private async Task<JsonElement> AskAsync(string address, object request) =>
+    private async Task<JsonElement> PostAsync(string address, object request) =>
         await (await host.AdministratorAsync()).PostAsJsonAsync(address, request).JsonAsync();
 
     private async Task<IElement> PrintAsync(JsonNode definition)
@@ -40,15 +40,17 @@ public sealed class PaperWordingTests(AHost host)
         var scenario = JsonNode.Parse(
             """{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" }, { "do": "go", "to": "issue" }, { "do": "complete", "step": "issue" } ] }"""
         );
-        var told = await AskAsync("/api/procedures/worded/simulate", new { definition, scenario });
-        return new HtmlParser().ParseDocument(told.GetProperty("papers")[0].GetProperty("html").GetString()!).Body!;
+        var simulation = await PostAsync("/api/procedures/worded/simulate", new { definition, scenario });
+        return new HtmlParser()
+            .ParseDocument(simulation.GetProperty("papers")[0].GetProperty("html").GetString()!)
+            .Body!;
     }
 
     [Fact]
     public async Task A_decision_has_its_grounds_before_its_articles_and_a_line_for_each_row()
     {
         var paper = await PrintAsync(
-            Drawing("Căn cứ Điều lệ Đảng;\r\n\r\n- Xét đề nghị,\nĐiều 1. Gồm: {ask.rows}\nXét lại sau một năm.")
+            DefinitionWith("Căn cứ Điều lệ Đảng;\r\n\r\n- Xét đề nghị,\nĐiều 1. Gồm: {ask.rows}\nXét lại sau một năm.")
         );
         paper
             .QuerySelectorAll(".basis")
@@ -62,7 +64,7 @@ public sealed class PaperWordingTests(AHost host)
     [Theory, InlineData("letter", "Công văn", "T/M CHI BỘ"), InlineData("minutes", "Biên bản", "NGƯỜI GHI BIÊN BẢN")]
     public async Task Each_pattern_has_its_title_and_signature(string pattern, string title, string signature)
     {
-        var paper = await PrintAsync(Drawing("Nội dung.", pattern));
+        var paper = await PrintAsync(DefinitionWith("Nội dung.", pattern));
         paper.QuerySelector("h1")!.TextContent.ShouldBe(title);
         paper.QuerySelector(".sign")!.TextContent.ShouldStartWith(signature);
     }
@@ -91,7 +93,7 @@ public sealed class PaperWordingTests(AHost host)
         ];
         var random = new Random(36);
         var lines = Enumerable.Range(0, 200).Select(_ => string.Concat(random.GetItems(pieces, 6))).ToArray();
-        var paper = await PrintAsync(Drawing(string.Join('\n', lines), "letter"));
+        var paper = await PrintAsync(DefinitionWith(string.Join('\n', lines), "letter"));
         paper
             .QuerySelectorAll("body > p")
             .Select(line => line.TextContent)
@@ -103,16 +105,16 @@ public sealed class PaperWordingTests(AHost host)
     [InlineData("{vet.finding}", 1, "không in được trường {vet.finding}")]
     [InlineData(" ", 1, "không có nội dung")]
     [InlineData("dài ", 3000, "dài quá 10.000 ký tự")]
-    public async Task The_checks_say_what_cannot_be_printed(string text, int times, string said)
+    public async Task The_checks_say_what_cannot_be_printed(string text, int times, string expectedProblem)
     {
-        var answer = await AskAsync(
+        var answer = await PostAsync(
             "/api/designer/checks",
-            new { definition = Drawing(string.Concat(Enumerable.Repeat(text, times))) }
+            new { definition = DefinitionWith(string.Concat(Enumerable.Repeat(text, times))) }
         );
         answer
             .GetProperty("problems")
             .EnumerateArray()
             .Select(problem => problem.GetProperty("text").Sentence())
-            .ShouldContain(sentence => sentence.Contains(said));
+            .ShouldContain(sentence => sentence.Contains(expectedProblem));
     }
 }

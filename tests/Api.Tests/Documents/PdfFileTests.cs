@@ -56,8 +56,8 @@ public sealed class PdfFileTests
         "<table><tr><td>Một</td><td><table><tr><td>Hai</td><td>Ba</td></tr></table></td></tr></table>",
         "Một Hai Ba"
     )]
-    public async Task The_page_says_what_the_markup_means(string html, string read) =>
-        (await PagesAsync(html)).ShouldBe([read]);
+    public async Task Markup_is_rendered_as_the_expected_text(string html, string expectedText) =>
+        (await PagesAsync(html)).ShouldBe([expectedText]);
 
     [Theory]
     [InlineData("<thead><tr><th>Họ và tên</th></tr></thead>")]
@@ -114,7 +114,7 @@ public sealed class PdfFileTests
     [Theory]
     [InlineData(7, "595.3 x 841.9")]
     [InlineData(8, "841.9 x 595.3")]
-    public async Task A_paper_with_a_wide_table_lies_across(int columns, string size)
+    public async Task A_paper_with_a_wide_table_is_landscape(int columns, string size)
     {
         var file = FileOf($"<table><tr>{Times(columns, column => $"<td>{column}</td>")}</tr></table>");
 

@@ -39,8 +39,8 @@ public sealed class PrintedLetterTests
     [InlineData("\uF0B7 Một \uF0D8 Hai \uF0FCBa \uF0B3 50%", "• Một ➢ Hai ✓Ba ≥ 50%")]
     [InlineData("<b>☑ Đồng ý</b> ✔\uFE0F ① ⇒ Ⅳ ℃", "☑ Đồng ý ✔ ① ⇒ Ⅳ ℃")]
     [InlineData("阮 \uF001 \uF0C9 سلام", "□ □ □ □□□□")]
-    public async Task A_search_finds_the_words_as_they_looked(string html, string read) =>
-        (await Poppler.TextAsync(FileOf(html))).ShouldBe(read);
+    public async Task A_search_finds_the_words_as_they_looked(string html, string expectedText) =>
+        (await Poppler.TextAsync(FileOf(html))).ShouldBe(expectedText);
 
     [Fact]
     public void Every_sign_that_we_know_from_Word_has_a_font()

@@ -5,7 +5,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Papers of the ratings, printed from the stories that come with their drawings.</summary>
+/// <summary>Papers of the ratings, printed from the scenarios that come with their workflows.</summary>
 public sealed class RatingPaperTests
 {
     private static readonly string ByTheCell = Path.Combine(
@@ -42,14 +42,15 @@ public sealed class RatingPaperTests
         "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>",
         "lên cấp ủy cấp trên trực tiếp của Ban thường vụ Đảng ủy xã Mẫu 01 đến hết ngày 25/01/2027"
     )]
-    public void A_members_rating_is_printed(string code, params string[] words) => Carries(Member.Value, code, words);
+    public void A_members_rating_is_printed(string code, params string[] words) =>
+        ShouldPrint(Member.Value, code, words);
 
     [Theory]
     [InlineData("BC-XL", "<em>Kính gửi:</em> Đảng ủy xã Mẫu 01", "quyết định xếp loại đảng viên theo thẩm quyền")]
     [InlineData("QĐ-XL", "Số 01-QĐ/CB", "Chi bộ Mẫu 01 ngày 05/01/2026 (có mặt 20/20 đồng chí)", "<td>20/20</td>")]
     [InlineData("TB-XL", "<strong>Hoàn thành xuất sắc nhiệm vụ</strong>", "khiếu nại lên Đảng ủy xã Mẫu 01 đến")]
     public void A_cell_that_decides_by_itself_prints_its_own_ballot(string code, params string[] words) =>
-        Carries([ToldPapers.ToTheEnd(ByTheCell).First(paper => paper.Code == code)], code, words);
+        ShouldPrint([ToldPapers.ToTheEnd(ByTheCell).First(paper => paper.Code == code)], code, words);
 
     [Fact]
     public void The_cell_on_the_list_of_its_members_is_not_counted_as_one_of_them()
@@ -66,7 +67,7 @@ public sealed class RatingPaperTests
     }
 
     [Fact]
-    public void A_member_does_not_stand_on_the_list_of_another_issuer_with_the_same_number_and_day()
+    public void A_member_is_not_on_the_list_of_another_issuer_with_the_same_number_and_day()
     {
         var province = ToldPapers.After("member-rating/scenarios/01-typed-three-days-later.json");
         var rated = province.Cases.Single(@case => @case.Definition.Id == "member-rating");
@@ -91,7 +92,7 @@ public sealed class RatingPaperTests
 
     [Fact]
     public void The_guidance_of_a_campaign_names_its_days_and_is_signed_by_the_board_of_its_number() =>
-        Carries(
+        ShouldPrint(
             ToldPapers.Of("rating-campaign/scenarios/17-milestones.json"),
             "HD-XL",
             "<strong>BAN TỔ CHỨC</strong>",
@@ -102,7 +103,7 @@ public sealed class RatingPaperTests
 
     [Fact]
     public void A_ballot_names_nobody_who_votes_and_has_a_box_for_each_grade() =>
-        Carries(Member.Value, "PXL", "Phiếu xếp loại", "<td></td><td></td><td></td><td></td>");
+        ShouldPrint(Member.Value, "PXL", "Phiếu xếp loại", "<td></td><td></td><td></td><td></td>");
 
     [Fact]
     public void A_box_of_a_grade_that_is_not_open_is_grey_with_a_reason_that_names_no_sanction()
@@ -117,8 +118,8 @@ public sealed class RatingPaperTests
     }
 
     [Fact]
-    public void Scenario_9_the_report_of_the_cell_says_that_a_residence_was_asked_and_has_not_answered() =>
-        Carries(
+    public void The_report_of_the_cell_says_that_a_residence_was_asked_and_has_not_answered() =>
+        ShouldPrint(
             [
                 .. ToldPapers
                     .Of("member-rating/scenarios/09-opinion-of-the-residence.json")
@@ -129,8 +130,8 @@ public sealed class RatingPaperTests
         );
 
     [Fact]
-    public void Who_was_right_to_complain_gets_a_new_rating_that_names_the_old_one() =>
-        Carries(
+    public void An_upheld_complaint_gives_a_new_rating_that_names_the_old_one() =>
+        ShouldPrint(
             ToldPapers.Of("rating-complaint/scenarios/11-from-good-to-excellent.json"),
             "M03",
             "từ <strong>Hoàn thành tốt nhiệm vụ</strong> thành <strong>Hoàn thành xuất sắc nhiệm vụ</strong>",
@@ -138,7 +139,7 @@ public sealed class RatingPaperTests
         );
 
     [Fact]
-    public void Scenario_14_a_decision_cites_the_text_that_holds_for_its_rating_year_whenever_it_is_signed()
+    public void A_decision_cites_the_text_that_holds_for_its_rating_year_whenever_it_is_signed()
     {
         // the first was signed on 5 January 2027, when 227-QĐ/TW had replaced 366-QĐ/TW
         var signed = ToldPapers
@@ -157,8 +158,8 @@ public sealed class RatingPaperTests
     }
 
     [Fact]
-    public void An_organisation_is_told_its_grade_and_that_of_its_committee() =>
-        Carries(
+    public void An_organisation_is_notified_of_its_grade_and_that_of_its_committee() =>
+        ShouldPrint(
             ToldPapers.Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json"),
             "TB-XL",
             "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>; tập thể lãnh đạo được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>."
@@ -166,7 +167,7 @@ public sealed class RatingPaperTests
 
     [Fact]
     public void An_exemplary_cell_is_commended_as_an_organisation() =>
-        Carries(
+        ShouldPrint(
             ToldPapers.Of("organisation-commendation/scenarios/18-exemplary-cell.json"),
             "QĐ-KT",
             "<td>Giấy khen</td>",
@@ -181,23 +182,23 @@ public sealed class RatingPaperTests
         InlineData("commendation/scenarios/12-five-years-running.json"),
         InlineData("organisation-commendation/scenarios/18-exemplary-cell.json")
     ]
-    public void Every_paper_of_the_story_is_printed(string story)
+    public void Every_paper_of_the_scenario_is_printed(string scenario)
     {
-        var papers = ToldPapers.Of(story);
+        var papers = ToldPapers.Of(scenario);
         papers.ShouldNotBeEmpty();
         foreach (var paper in papers)
-            IsPrinted(paper);
+            ShouldBeComplete(paper);
     }
 
-    private static void Carries(IReadOnlyList<ToldPapers.Told> papers, string code, params string[] words)
+    private static void ShouldPrint(IReadOnlyList<ToldPapers.Told> papers, string code, params string[] words)
     {
-        var paper = papers.Last(one => one.Code == code);
-        IsPrinted(paper);
+        var paper = papers.Last(candidate => candidate.Code == code);
+        ShouldBeComplete(paper);
         foreach (var word in words)
             paper.Html.ShouldContain(word);
     }
 
-    private static void IsPrinted(ToldPapers.Told paper)
+    private static void ShouldBeComplete(ToldPapers.Told paper)
     {
         paper.Html.ShouldNotContain("{{");
         Regex.IsMatch(paper.Html, @"#\d").ShouldBeFalse("a member is named, not numbered: " + paper.Html);

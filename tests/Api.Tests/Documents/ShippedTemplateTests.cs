@@ -59,7 +59,7 @@ public sealed class ShippedTemplateTests
     }
 
     [Theory, MemberData(nameof(Templates)), Trait("part", "ways")]
-    public void A_clerk_finds_no_fault_in_its_papers(string template)
+    public void A_clerk_finds_no_fault_in_the_papers_of_a_template(string template)
     {
         var papers = Printed.Value[template].ToList();
         papers.ShouldNotBeEmpty(
@@ -93,7 +93,7 @@ public sealed class ShippedTemplateTests
         "<div class='sign'><p>THƯ KÝ</p><p class='room'></p><p>An</p></div><div class='sign'><p>CHỦ TRÌ</p><p class='room'></p><p>An</p></div>",
         "one person signs"
     )]
-    public void The_proofreader_sees(string html, string fault) =>
+    public void The_proofreader_detects_each_kind_of_fault(string html, string fault) =>
         FaultsIn(html).ShouldHaveSingleItem().ShouldStartWith(fault);
 
     [Fact, Trait("part", "ways")]
@@ -110,7 +110,7 @@ public sealed class ShippedTemplateTests
         var alone = new Regex($@"^\d+ ({string.Join('|', beginnings)})");
 
         var file = PdfFileTests.FileOf(longest);
-        KeepToLookAt(longest, file);
+        SaveArtifacts(longest, file);
 
         var pages = await Poppler.PagesAsync(file);
         pages.Length.ShouldBeGreaterThan(longest.Count, "some papers have a second page");
@@ -129,12 +129,12 @@ public sealed class ShippedTemplateTests
             .ToList();
 
         // the plain template prints any paper that has none of its own
-        var any = papers.First(paper => paper.Number is not null);
+        var numberedPaper = papers.First(paper => paper.Number is not null);
         papers.Add(
-            any with
+            numberedPaper with
             {
                 Template = TemplateTexts.Plain,
-                Html = ToldPapers.Press.Print(null, any.Writer.Build()),
+                Html = ToldPapers.Press.Print(null, numberedPaper.Writer.Build()),
             }
         );
         return papers.ToLookup(paper => paper.Template);
@@ -144,11 +144,11 @@ public sealed class ShippedTemplateTests
     private static string FilledIn(ToldPapers.Told paper)
     {
         var printed = ToldPapers.Press.PrintMarked(paper.Template, paper.Writer.Build());
-        var asked = BlankMarks
+        var blanks = BlankMarks
             .In(printed)
             .Where(place => place.IsBlank && paper.HasCheckPage)
             .Where(place => place.IsLiteral || MayBeAsked.IsMatch(place.Name));
-        foreach (var place in asked.Reverse())
+        foreach (var place in blanks.Reverse())
             printed = $"{printed[..place.Start]}lời điền thêm{printed[place.End..]}";
         return BlankMarks.RemoveFrom(printed);
     }
@@ -161,8 +161,8 @@ public sealed class ShippedTemplateTests
         foreach (var fault in new PaperForm(html).Faults)
             yield return fault;
         var text = LinesOf(html);
-        foreach (var (fault, shows) in Rules)
-        foreach (Match found in shows.Matches(text))
+        foreach (var (fault, pattern) in Rules)
+        foreach (Match found in pattern.Matches(text))
             yield return $"{fault}: {text[Math.Max(0, found.Index - Context)..found.Index]}{found}".Replace('\n', '|');
     }
 
@@ -185,7 +185,7 @@ public sealed class ShippedTemplateTests
         return body.InnerHtml;
     }
 
-    private static void KeepToLookAt(List<string> papers, byte[] pdf)
+    private static void SaveArtifacts(List<string> papers, byte[] pdf)
     {
         var folder = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests")).FullName;
         File.WriteAllBytes(Path.Combine(folder, "papers.pdf"), pdf);

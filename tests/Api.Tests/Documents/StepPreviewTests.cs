@@ -12,7 +12,7 @@ using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Somebody sees a step's paper before he sends it, and words its free passages.</summary>
+/// <summary>A user previews a step's paper before submitting it, and edits its free passages.</summary>
 public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncLifetime
 {
     private const string Standard = "Lời sẵn có của mẫu.";
@@ -72,7 +72,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task Own_words_stay_text_and_outlast_a_taking_back_and_a_correction()
+    public async Task An_edited_passage_stays_plain_text_and_survives_an_undo_and_a_correction()
     {
         const string Words = "<b>Đảng viên</b> nhất trí {{case.number}}.";
         var (meeting, item) = await MeetingAsync(24);
@@ -172,7 +172,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task Without_script_he_rewords_a_passage_and_finds_his_form_as_he_left_it()
+    public async Task Without_JavaScript_editing_a_passage_keeps_the_values_in_the_form()
     {
         var paper = await host.NoticeAsync(text: null);
         var step = $"/work-items/{paper.Item}";
@@ -197,7 +197,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task A_signer_approves_the_own_words_too()
+    public async Task Editing_a_passage_needs_a_new_approval_by_the_signer()
     {
         await host.SwitchSigningAsync(on: true);
         var paper = await host.NoticeAsync();
@@ -214,7 +214,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task The_words_of_who_enters_a_vote_outlast_a_dispute_and_are_not_the_confirmers_to_change()
+    public async Task A_passage_entered_with_a_vote_survives_a_dispute_and_the_confirmer_cannot_change_it()
     {
         var robot = new Robot.Robot(host);
         var id = (await host.OpenAdmissionAsync("Người xin vào Đảng 701")).Text("id");
@@ -226,14 +226,14 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         PrintedText((await host.GetAsync(host.Secretary, $"{item}/preview")).Items("papers")[0]).ShouldContain("20/20");
 
         await robot.DoAsync(vote);
-        await host.DoAsync(await HolderAsync(), $"{item}/complete", new { outcome = "dispute", comment = "Đếm lại" });
+        await host.DoAsync(await AssigneeAsync(), $"{item}/complete", new { outcome = "dispute", comment = "Đếm lại" });
         await robot.DoAsync(vote);
         var confirmation = new { outcome = "confirm", passages = Passage(OfVote, "Lời của người khác.") };
-        await host.DoAsync(await HolderAsync(), $"{item}/complete", confirmation);
+        await host.DoAsync(await AssigneeAsync(), $"{item}/complete", confirmation);
 
         (await host.WordAsync(id, "cell-vote-1", host.Secretary)).ShouldContain("Lời của bí thư.");
 
-        async Task<string> HolderAsync() =>
+        async Task<string> AssigneeAsync() =>
             (await host.CaseAsync(id, host.Secretary)).Items("openWorkItems")[0].Items("assignees")[0].Text("userName");
     }
 
@@ -257,9 +257,9 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task The_unfinished_minutes_of_a_body_that_the_drawing_names_have_its_letterhead()
+    public async Task The_unfinished_minutes_of_a_body_that_the_workflow_names_have_its_letterhead()
     {
-        const string Drawing = """
+        const string DefinitionJson = """
             { "id": "opinion-1", "definitionId": "opinion", "name": "Cho ý kiến", "version": 1, "isLatest": true, "isPublished": true,
               "customProperties": { "procedure": { "en": { "name": "Opinion" }, "prefix": "YK", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] },
                 "papers": [ { "code": "BB", "vi": "Biên bản", "en": "Minutes", "of": ["vote"], "template": "vote-minutes", "issuer": "body", "series": "BB/CB" } ] } },
@@ -274,7 +274,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
                 { "source": { "activity": "vote", "port": "not-reached" }, "target": { "activity": "end", "port": "In" } },
                 { "source": { "activity": "vote", "port": "no-meeting" }, "target": { "activity": "end", "port": "In" } } ] } }
             """;
-        await host.Get<DefinitionStore>().ImportAsync(Drawing, publish: true);
+        await host.Get<DefinitionStore>().ImportAsync(DefinitionJson, publish: true);
         var subject = new
         {
             kind = "applicant",

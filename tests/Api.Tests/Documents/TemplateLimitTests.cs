@@ -20,7 +20,7 @@ public sealed class TemplateLimitTests(AHost host)
 {
     private const string Decision = "/api/rules/template/admission-decision";
 
-    private static readonly (string Text, string Said)[] Wrong =
+    private static readonly (string Text, string Said)[] InvalidTemplates =
     [
         ("<p>{{paper.issuerName}}}</p>", "đúng hai dấu ngoặc"),
         (@"<p>\{{! {{{subject.name}}}</p>", "đúng hai dấu ngoặc"),
@@ -33,13 +33,13 @@ public sealed class TemplateLimitTests(AHost host)
     ];
 
     [Fact]
-    public async Task They_are_refused_when_saved_or_tried_and_the_refusal_says_why()
+    public async Task An_invalid_template_is_refused_with_the_reason_when_saved_or_previewed()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
-        foreach (var (html, said) in Wrong)
+        foreach (var (html, expectedError) in InvalidTemplates)
         {
-            var tried = await administrator.PostAsJsonAsync($"{Decision}/try", new { text = html }).JsonAsync();
-            tried.GetProperty("faults").GetRawText().ShouldContain(said, customMessage: html);
+            var preview = await administrator.PostAsJsonAsync($"{Decision}/try", new { text = html }).JsonAsync();
+            preview.GetProperty("faults").GetRawText().ShouldContain(expectedError, customMessage: html);
             var entry = new
             {
                 from = "2027-01-01",
@@ -47,26 +47,30 @@ public sealed class TemplateLimitTests(AHost host)
                 reason = "Thử",
             };
             var refused = await administrator.PostAsJsonAsync(Decision, entry).ProblemAsync(422, "invalid");
-            refused.GetRawText().ShouldContain(said, customMessage: html);
+            refused.GetRawText().ShouldContain(expectedError, customMessage: html);
         }
     }
 
     [Theory]
     [InlineData(4, 0, "100,000 rounds")]
     [InlineData(2, 2_000, "10,000,000 characters")]
-    public void Printing_ends_at_its_budget_and_the_shipped_template_takes_over(int depth, int letters, string said)
+    public void Printing_ends_at_its_budget_and_the_shipped_template_takes_over(
+        int depth,
+        int letters,
+        string expectedError
+    )
     {
         var shipped = new TemplateTexts(
             new Dictionary<string, string> { ["list"] = "<p>Bản chung</p>" },
             ImmutableDictionary<string, string>.Empty
         );
-        var own = shipped
+        var custom = shipped
             .With("list", "{{> _rows}}")
             .With("_rows", Nested(depth, "each", "@root.rows", new string('x', letters)));
         var words = new { rows = Enumerable.Range(0, 100).ToList() };
 
-        new TemplateEngine(own).Print("list", words).Fault.ShouldNotBeNull().En.ShouldContain(said);
-        new TemplateSet(own, new TemplateSet(shipped, null)).Print("list", words).ShouldBe("<p>Bản chung</p>");
+        new TemplateEngine(custom).Print("list", words).Fault.ShouldNotBeNull().En.ShouldContain(expectedError);
+        new TemplateSet(custom, new TemplateSet(shipped, null)).Print("list", words).ShouldBe("<p>Bản chung</p>");
     }
 
     [Fact]
@@ -79,7 +83,7 @@ public sealed class TemplateLimitTests(AHost host)
     }
 
     [Fact]
-    public async Task Those_that_an_earlier_release_has_stored_stop_neither_the_start_nor_any_paper()
+    public async Task Invalid_templates_stored_by_an_earlier_release_stop_neither_startup_nor_printing()
     {
         using var folder = new TemporaryFolder();
         var settings = new Dictionary<string, string?>
@@ -96,7 +100,10 @@ public sealed class TemplateLimitTests(AHost host)
             (await earlier.PrintAllAsync(stored: false)).ShouldBe(papers, "counting the rounds changes no paper");
 
             var names = earlier.Get<ReferenceDataCache>().Current.Shipped.Templates.Keys;
-            await StoreAsync(earlier, names.Select((name, index) => (name, Wrong[index % Wrong.Length].Text)));
+            await StoreAsync(
+                earlier,
+                names.Select((name, index) => (name, InvalidTemplates[index % InvalidTemplates.Length].Text))
+            );
         }
 
         await using var upgraded = await AHostWith.StartAsync(settings);
@@ -130,12 +137,12 @@ public sealed class TemplateLimitTests(AHost host)
     /// <summary>As the start of a later release does.</summary>
     private static async Task ShipNewAdmissionAsync(AHost host, TemporaryFolder folder)
     {
-        var drawing = JsonNode.Parse(
+        var definition = JsonNode.Parse(
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", "admission", "workflow.json"))
         )!;
-        drawing["id"] = "admission-99";
-        drawing["version"] = 99;
-        await File.WriteAllTextAsync(folder.File("workflow.json"), drawing.ToJsonString());
+        definition["id"] = "admission-99";
+        definition["version"] = 99;
+        await File.WriteAllTextAsync(folder.File("workflow.json"), definition.ToJsonString());
         await host.Get<DefinitionStore>().ImportFilesAsync(folder.Path, default);
         host.Get<ReferenceDataCache>().Current.Definitions.Latest("admission")!.Version.ShouldBe(99);
     }

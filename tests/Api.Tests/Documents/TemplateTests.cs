@@ -8,7 +8,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>An administrator words papers and mails anew, over the same routes as every other rule.</summary>
+/// <summary>An administrator rewords papers and emails through the same routes as other rules.</summary>
 [Collection<WithSampleOffice>]
 public sealed class TemplateTests(AnOffice office)
 {
@@ -26,13 +26,13 @@ public sealed class TemplateTests(AnOffice office)
             reason = "Theo hướng dẫn mới",
         };
 
-    private async Task<JsonElement> FilledAsync(string thing) =>
-        (await office.Administrator.GetAsync($"{thing}/form").JsonAsync()).GetProperty("filled");
+    private async Task<JsonElement> FilledAsync(string address) =>
+        (await office.Administrator.GetAsync($"{address}/form").JsonAsync()).GetProperty("filled");
 
     [Fact]
     public async Task A_template_is_tried_on_an_example_before_anything_is_saved()
     {
-        var tried = await office
+        var preview = await office
             .Administrator.PostAsJsonAsync(
                 $"{Decision}/try",
                 new
@@ -41,10 +41,10 @@ public sealed class TemplateTests(AnOffice office)
                 }
             )
             .JsonAsync();
-        var html = tried.Text("html");
+        var html = preview.Text("html");
         html.ShouldContain("<p>Số 01-NQ/CB: kết nạp Người xin vào Đảng 001 &lt;b&gt;</p>");
         html.ShouldContain("ĐẢNG CỘNG SẢN VIỆT NAM");
-        var number = tried.Items("fields").Single(field => field.Text("path") == "cell-resolution.paper.number");
+        var number = preview.Items("fields").Single(field => field.Text("path") == "cell-resolution.paper.number");
         (number.Text("name"), number.Text("example")).ShouldBe(
             ("Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên", "01-NQ/CB")
         );
@@ -86,16 +86,16 @@ public sealed class TemplateTests(AnOffice office)
                 }
             )
             .JsonAsync();
-        var press = office.Services.GetRequiredService<TemplateCatalogue>();
+        var catalogue = office.Services.GetRequiredService<TemplateCatalogue>();
         var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
-        string On(DateOnly day) => press.On(register.Overrides, day).TextOf("redo-letter");
+        string On(DateOnly day) => catalogue.On(register.Overrides, day).TextOf("redo-letter");
         On(NextMonth.AddDays(-1)).ShouldBe(register.Shipped.Templates["redo-letter"]);
         On(NextMonth).ShouldBe("<h1>Thư của xã</h1>\n");
         On(NextMonth.AddMonths(5)).ShouldBe(register.Shipped.Templates["redo-letter"]);
     }
 
     [Fact]
-    public async Task A_mail_is_worded_anew_from_a_day_and_restricted_mails_are_not_among_them()
+    public async Task An_email_can_be_reworded_from_a_date_unless_it_is_restricted()
     {
         var typed = await FilledAsync(Morning);
         var changed = typed

@@ -13,7 +13,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Papers of cases told as scenarios: run by the real engine over the shipped drawings, printed by the real press.</summary>
+/// <summary>Runs scenarios on the shipped workflows, and prints their papers with the real templates.</summary>
 internal static class ToldPapers
 {
     public static readonly string Folder = Repository.Workflows;
@@ -45,18 +45,18 @@ internal static class ToldPapers
     )
     {
         /// <summary>False for the letter of an interrupt: nobody is asked for its blanks.</summary>
-        public bool HasCheckPage => All.First(drawing => drawing.Id == Procedure).Nodes.ContainsKey(Step);
+        public bool HasCheckPage => All.First(definition => definition.Id == Procedure).Nodes.ContainsKey(Step);
     }
 
-    /// <summary>Every paper of every case of the story.</summary>
+    /// <summary>Every paper of every case of the scenario.</summary>
     public static IReadOnlyList<Told> Of(string procedure, string given, string steps) =>
         Printed(Run(procedure, given, steps).Province);
 
-    /// <summary>The remarks that papers of the case know in the end.</summary>
+    /// <summary>The step comments that templates can print at the end of the scenario.</summary>
     public static IReadOnlyDictionary<string, string> Comments(string procedure, string given, string steps) =>
         MergeFieldBuilder.CommentsIn(Run(procedure, given, steps).Case!.Entries, int.MaxValue);
 
-    /// <summary>The province at the end of the first story in a file.</summary>
+    /// <summary>The province at the end of the first scenario in a file.</summary>
     public static SimulatedProvince After(string file)
     {
         var scenario = Scenario.Read(File.ReadAllText(Path.Combine(Folder, file)));
@@ -73,14 +73,14 @@ internal static class ToldPapers
         return run;
     }
 
-    public static IReadOnlyList<Told> Of(string file) =>
-        [
-            .. Scenario.Read(File.ReadAllText(Path.Combine(Folder, file))) is var scenario
-                ? scenario.Cases.SelectMany(variant => Printed(ScenarioRun.Of(scenario, variant, Tables, All).Province))
-                : [],
-        ];
+    public static IReadOnlyList<Told> Of(string file)
+    {
+        var scenario = Scenario.Read(File.ReadAllText(Path.Combine(Folder, file)));
+        var runs = scenario.Cases.Select(variant => ScenarioRun.Of(scenario, variant, Tables, All));
+        return [.. runs.SelectMany(run => Printed(run.Province))];
+    }
 
-    /// <summary>The papers of a scenario file. A case that its story leaves open goes on with the examples of its forms.</summary>
+    /// <summary>The papers of a scenario file. A case that its scenario leaves open goes on with the examples of its forms.</summary>
     public static IEnumerable<Told> ToTheEnd(string file)
     {
         var scenario = Scenario.Read(File.ReadAllText(file));
@@ -90,16 +90,16 @@ internal static class ToldPapers
             var run = ScenarioRun.Of(scenario, variant, ground, All, checksReplay: false);
             run.Failures.ShouldBeEmpty($"{file}: {variant.Name}");
             if (run.Case is { } open)
-                CarryOn(run.Province, open);
+                CompleteWithExamples(run.Province, open);
             foreach (var paper in Printed(run.Province))
                 yield return paper;
         }
     }
 
-    private static void CarryOn(SimulatedProvince province, SimulatedCase @case)
+    private static void CompleteWithExamples(SimulatedProvince province, SimulatedCase @case)
     {
-        const int MostSteps = 40;
-        for (var done = 0; done < MostSteps; done++)
+        const int MaxSteps = 40;
+        for (var done = 0; done < MaxSteps; done++)
         {
             var next = @case.State.WorkItems.Values.FirstOrDefault(item => !item.Assignees.IsEmpty);
             if (next is null || province.Complete(@case, next.Step) is not Accepted)
@@ -120,23 +120,23 @@ internal static class ToldPapers
         [
             .. SimulatedPapers
                 .Of(province, Citations)
-                .Select(one => new Told(
-                    one.Procedure,
-                    one.Paper.Definition.Code,
-                    one.Paper.Number,
-                    one.Paper.LapsedOn is not null,
-                    one.Paper.Step,
-                    Press.Print(one.Paper.Definition.Template, one.Writer.Build()),
+                .Select(printed => new Told(
+                    printed.Procedure,
+                    printed.Paper.Definition.Code,
+                    printed.Paper.Number,
+                    printed.Paper.LapsedOn is not null,
+                    printed.Paper.Step,
+                    Press.Print(printed.Paper.Definition.Template, printed.Writer.Build()),
                     [
-                        .. one
-                            .Writer.Assumed(Press.TextOf(one.Paper.Definition.Template))
+                        .. printed
+                            .Writer.Assumed(Press.TextOf(printed.Paper.Definition.Template))
                             .Select(value => value.Words.Vi)
                             .Distinct(),
                     ],
-                    one.Paper.Issuer,
-                    one.Paper.Definition.Template ?? TemplateTexts.Plain,
-                    one.Writer,
-                    one.Paper.Date,
+                    printed.Paper.Issuer,
+                    printed.Paper.Definition.Template ?? TemplateTexts.Plain,
+                    printed.Writer,
+                    printed.Paper.Date,
                     province.Organisations
                 )),
         ];

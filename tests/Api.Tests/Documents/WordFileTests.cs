@@ -18,7 +18,7 @@ public sealed class WordFileTests
         )
     );
 
-    /// <summary>What is read of a file is what a reader of such files says, not what was put in.</summary>
+    /// <summary>Writes and validates a file, then reads it back with the Open XML SDK.</summary>
     private static T Read<T>(Func<WordprocessingDocument, T> read, params IReadOnlyList<WordPaper> papers)
     {
         using var stream = new MemoryStream();
@@ -34,7 +34,7 @@ public sealed class WordFileTests
 
     private static Body BodyOf(WordprocessingDocument file) => file.MainDocumentPart!.Document!.Body!;
 
-    /// <summary>Where lines end is the business of the page and of Word; the letters are the same.</summary>
+    /// <summary>Removes white space, because the page and Word break lines differently.</summary>
     private static string Letters(string text) => string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
 
     private static string Printed(string html)
@@ -67,7 +67,7 @@ public sealed class WordFileTests
     }
 
     [Fact]
-    public void Scenario_23_the_decision_of_an_admission_has_the_margins_of_the_Party_and_the_words_of_the_page()
+    public void The_decision_of_an_admission_has_the_margins_of_the_Party_and_the_words_of_the_page()
     {
         var decision = Admission.Value.Last(paper => paper.Code == "9-KNĐ").Html;
         var (words, margins, size) = Read(
@@ -92,7 +92,7 @@ public sealed class WordFileTests
     [Theory]
     [InlineData("<ul><li>12<ul><li>34</li><li>56</li></ul></li></ul>")]
     [InlineData("<ol><li>12<table><tr><td>34</td><td>56</td></tr></table></li></ol>")]
-    public void What_stands_inside_an_item_of_a_list_has_lines_of_its_own(string html)
+    public void Content_nested_in_a_list_item_gets_its_own_lines(string html)
     {
         var lines = Read(
             file => BodyOf(file).Descendants<Paragraph>().Select(line => line.InnerText).ToArray(),
@@ -116,7 +116,7 @@ public sealed class WordFileTests
     [InlineData("PaperTitle", "Times New Roman", "32", "440", "0", "0")]
     [InlineData("Letter", "Times New Roman", "24", "300", "0", "240")]
     [InlineData("Recipient", "Times New Roman", "24", "300", "0", "0")]
-    public void Letters_and_lines_are_as_the_rules_of_layout_say(
+    public void Fonts_and_spacing_follow_the_layout_rules(
         string id,
         string letters,
         string size,
@@ -133,7 +133,7 @@ public sealed class WordFileTests
                 return (
                     letter.RunFonts!.Ascii!.Value,
                     letter.FontSize!.Val!.Value,
-                    styles.Elements<Style>().Single(one => one.StyleId == id)
+                    styles.Elements<Style>().Single(candidate => candidate.StyleId == id)
                 );
             },
             new WordPaper("<p>Chữ</p>")
@@ -150,12 +150,12 @@ public sealed class WordFileTests
     }
 
     [Fact]
-    public void A_very_long_table_has_its_head_on_every_page_and_no_torn_row()
+    public void A_very_long_table_has_its_head_on_every_page_and_no_split_row()
     {
         const int Rows = 5_000;
         var html =
             $"<table><thead><tr><th>TT</th><th>Họ và tên</th></tr></thead><tbody>{string.Concat(Enumerable.Range(1, Rows).Select(number => $"<tr><td>{number}</td><td>Đảng viên {number}</td></tr>"))}</tbody></table>";
-        var (rows, heads, torn) = Read(
+        var (rows, heads, splittableRows) = Read(
             file =>
                 BodyOf(file).Descendants<TableRow>().ToArray() is var all
                     ? (
@@ -166,7 +166,7 @@ public sealed class WordFileTests
                     : default,
             new WordPaper(html)
         );
-        (rows, heads, torn).ShouldBe((Rows + 1, 1, 0));
+        (rows, heads, splittableRows).ShouldBe((Rows + 1, 1, 0));
     }
 
     [Theory]
@@ -181,7 +181,7 @@ public sealed class WordFileTests
         Read(file => BodyOf(file).InnerText, new WordPaper("<p>Nguyễn Văn 🌸 An</p>")).ShouldBe("Nguyễn Văn 🌸 An");
 
     [Fact]
-    public void A_book_lies_across_and_its_table_has_the_whole_width()
+    public void A_table_on_a_landscape_page_uses_the_full_width()
     {
         var (size, width) = Read(
             file =>
@@ -230,7 +230,7 @@ public sealed class WordFileTests
             .ShouldBe(3);
 
     [Fact]
-    public void Cells_that_reach_over_others_do_so_in_Word() =>
+    public void Merged_cells_are_merged_in_Word() =>
         Read(
                 file =>
                     string.Join(

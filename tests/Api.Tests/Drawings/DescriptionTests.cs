@@ -19,7 +19,7 @@ public sealed class DescriptionTests(AHost host)
         await Poppler.TextAsync(await reader.GetByteArrayAsync($"/api/procedures/{address}"));
 
     [Fact]
-    public async Task An_official_reads_grounds_steps_and_drawing_but_no_restricted_step()
+    public async Task An_official_reads_grounds_steps_and_diagram_but_no_restricted_step()
     {
         var administrator = await host.AdministratorAsync();
         var secret = (string)
@@ -45,9 +45,9 @@ public sealed class DescriptionTests(AHost host)
     public async Task A_draft_says_what_changed_and_only_an_administrator_reads_it()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = await administrator.SaveAsync(Editing.SmallDrawing("described"), publish: true).SavedAsync();
-        drawing.Step("decide")["metadata"]!["displayText"] = "Xét <b>lại</b> & ký";
-        await administrator.SaveAsync(drawing).SavedAsync();
+        var definition = await administrator.SaveAsync(Editing.SmallDrawing("described"), publish: true).SavedAsync();
+        definition.Step("decide")["metadata"]!["displayText"] = "Xét <b>lại</b> & ký";
+        await administrator.SaveAsync(definition).SavedAsync();
 
         var draft = await TextAsync(administrator, "described/pdf?draft=true");
         draft.ShouldContain("Thay đổi so với phiên bản 1");
@@ -64,18 +64,18 @@ public sealed class DescriptionTests(AHost host)
     public async Task A_draft_without_lines_is_described()
     {
         var administrator = await host.AdministratorAsync();
-        var drawing = Editing.SmallDrawing("loose");
-        drawing["root"]!["connections"]!.AsArray().Clear();
-        drawing.Step("decide").Remove("who");
-        await administrator.SaveAsync(drawing).SavedAsync();
+        var definition = Editing.SmallDrawing("loose");
+        definition["root"]!["connections"]!.AsArray().Clear();
+        definition.Step("decide").Remove("who");
+        await administrator.SaveAsync(definition).SavedAsync();
         (await TextAsync(administrator, "loose/pdf?draft=true")).ShouldContain("II. Trường hợp khác");
     }
 
     [Fact]
-    public Task A_large_procedure_gives_whole_files() => CheckFilesAsync("member-discipline");
+    public Task A_large_procedure_exports_complete_Word_and_PDF_files() => CheckFilesAsync("member-discipline");
 
     [Fact, Trait("part", "ways")]
-    public async Task Every_procedure_gives_whole_files()
+    public async Task Every_procedure_exports_complete_Word_and_PDF_files()
     {
         foreach (var folder in new DirectoryInfo(Repository.Workflows).GetDirectories())
             if (folder.GetFiles("workflow.json").Length > 0)

@@ -47,7 +47,7 @@ internal static class ACase
         return data;
     }
 
-    /// <summary>Every line of the step's dossier checked, its paper dated as told.</summary>
+    /// <summary>Marks every item of the step's dossier as checked, with the given date.</summary>
     public static JsonObject Dossier(JsonElement item, string paperDate)
     {
         var dossier = new JsonObject();
@@ -88,8 +88,8 @@ internal static class ACase
         await host.GoOnAsync((await host.OpenAdmissionAsync()).Text("id"), step, outcomeOf)
         ?? throw new InvalidOperationException($"{step} was never reached.");
 
-    /// <summary>Does what waits by examples until the step waits; null when the case has come to its end.</summary>
-    /// <param name="sent">told of each form that was sent</param>
+    /// <summary>Completes tasks with example values until the step is open. Null if the case ends first.</summary>
+    /// <param name="sent">Called for each submitted form.</param>
     public static async Task<(string UserName, HttpClient Client, JsonElement Item)?> GoOnAsync(
         this AHost host,
         string @case,
@@ -105,7 +105,7 @@ internal static class ACase
             if (view.Text("state") == "finished")
                 return null;
             var open = view.Items("openWorkItems");
-            // what a secretary does not see waits with those who do
+            // the secretary cannot see restricted tasks, so ask the heads of the organisation boards
             foreach (var head in host.Accounts.Where(account => account.Text("role") == "organisation-head"))
                 if (
                     open.Length == 0
@@ -113,11 +113,11 @@ internal static class ACase
                         is { IsSuccessStatusCode: true } seen
                 )
                     open = (await seen.JsonAsync()).Items("openWorkItems");
-            var next = open.FirstOrDefault(each => each.GetProperty("step").Text("id") == step);
+            var next = open.FirstOrDefault(task => task.GetProperty("step").Text("id") == step);
             if (next.ValueKind != JsonValueKind.Object)
                 next = open[0];
             var userName = next.Items("assignees")
-                .Select(one => one.GetProperty("userName").GetString())
+                .Select(assignee => assignee.GetProperty("userName").GetString())
                 .First(name => name is not null)!;
             var client = await host.AsAsync(userName);
             var item = await client.GetAsync($"/api/work-items/{next.Text("id")}").JsonAsync();

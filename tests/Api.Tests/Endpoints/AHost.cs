@@ -5,7 +5,9 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>The real application in demo mode on a SQLite file of its own, spoken to over HTTP. Its clock starts on 5-1-2026 and moves only when told.</summary>
+/// <summary>
+/// The real application in demo mode, on its own SQLite file. Its clock starts on 5-1-2026 and only the test moves it.
+/// </summary>
 public class AHost : IAsyncLifetime
 {
     private readonly TemporaryFolder folder = new();
@@ -18,7 +20,7 @@ public class AHost : IAsyncLifetime
 
     protected virtual IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?>();
 
-    /// <summary>Whether launches and mails go on by themselves. Only a test of that says yes.</summary>
+    /// <summary>Whether launches and emails run in the background. Only tests of that need it.</summary>
     protected virtual bool Ticks => false;
 
     protected virtual void AddServices(IServiceCollection services) { }
@@ -75,7 +77,7 @@ public class AHost : IAsyncLifetime
             .GetProperty("userName")
             .GetString()!;
 
-    /// <summary>The main scene's cell secretary and his cell.</summary>
+    /// <summary>The user name of the main cell's secretary.</summary>
     public string Secretary => Accounts[0].GetProperty("userName").GetString()!;
     public int Cell => Accounts[0].GetProperty("organisation").GetProperty("id").GetInt32();
 

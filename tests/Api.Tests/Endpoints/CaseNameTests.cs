@@ -15,7 +15,7 @@ public sealed class CaseNameTests
     [InlineData("Ban thường vụ họp ngày 08/01/2026", "Standing committee meets on 08/01/2026")]
     [InlineData("Sửa đường trong năm 9999", "Sửa đường trong năm 9999")]
     [InlineData("", "")]
-    public void A_stored_name_is_put_into_English_but_for_people_and_typed_words(string stored, string english)
+    public void A_stored_case_name_is_translated_except_for_personal_names_and_typed_text(string stored, string english)
     {
         var directory = DemoProvince.Small().Directory();
 

@@ -3,11 +3,11 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>The names of the contract, one by one.</summary>
+/// <summary>The JSON fields that the API promises.</summary>
 [Collection<WithShippedProcedures>]
 public sealed class CaseShapeTests(AHost host)
 {
-    private static void Has(JsonElement json, params string[] names)
+    private static void ShouldHave(JsonElement json, params string[] names)
     {
         foreach (var name in names)
             json.TryGetProperty(name, out _).ShouldBeTrue($"{name} is missing in {json}");
@@ -16,11 +16,11 @@ public sealed class CaseShapeTests(AHost host)
     [Fact]
     public async Task The_demo_accounts_begin_with_the_cell_secretary_of_the_main_scene()
     {
-        Has(host.Accounts[0], "userName", "name", "role", "post", "organisation");
-        Has(host.Accounts[0].GetProperty("organisation"), "id", "name", "type");
+        ShouldHave(host.Accounts[0], "userName", "name", "role", "post", "organisation");
+        ShouldHave(host.Accounts[0].GetProperty("organisation"), "id", "name", "type");
         host.Accounts[0].Text("role").ShouldBe("cell-secretary");
         var me = await (await host.AsAsync(host.Secretary)).GetAsync("/api/me").JsonAsync();
-        Has(me, "userName", "name", "posts", "now");
+        ShouldHave(me, "userName", "name", "posts", "now");
         me.Text("now").ShouldStartWith("2026-01-05T08:");
         me.Text("now").ShouldEndWith("+07:00");
     }
@@ -31,7 +31,7 @@ public sealed class CaseShapeTests(AHost host)
         var client = await host.AsAsync(host.Secretary);
         (await client.GetAsync("/api/procedures").JsonAsync())
             .Items()
-            .Select(each => each.Text("id"))
+            .Select(procedure => procedure.Text("id"))
             .ShouldBe(
                 Directory
                     .EnumerateFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories)
@@ -40,7 +40,7 @@ public sealed class CaseShapeTests(AHost host)
                 ignoreOrder: true
             );
         var start = (await client.GetAsync("/api/procedures/admission").JsonAsync()).GetProperty("start");
-        Has(start, "roles", "subjectKind", "mayStart", "form");
+        ShouldHave(start, "roles", "subjectKind", "mayStart", "form");
         start.Text("subjectKind").ShouldBe("applicant");
         start.GetProperty("mayStart").GetBoolean().ShouldBeTrue();
         start.GetProperty("form").Items("fields").ShouldNotBeEmpty();
@@ -63,7 +63,7 @@ public sealed class CaseShapeTests(AHost host)
         InlineData("committee-congress"),
         InlineData("committee-supplement")
     ]
-    public async Task The_officer_of_the_committee_that_decides_is_offered_what_he_may_start(string procedure)
+    public async Task The_officer_of_the_committee_that_decides_is_offered_what_they_may_start(string procedure)
     {
         var offered = new List<bool>();
         foreach (
@@ -92,7 +92,7 @@ public sealed class CaseShapeTests(AHost host)
         answer.StatusCode.ShouldBe(System.Net.HttpStatusCode.Created);
         var @case = await answer.JsonAsync();
         answer.Headers.Location!.ToString().ShouldEndWith(@case.Text("id"));
-        Has(
+        ShouldHave(
             @case,
             "id",
             "number",
@@ -109,16 +109,16 @@ public sealed class CaseShapeTests(AHost host)
             "data",
             "rulesUsed"
         );
-        Has(@case.GetProperty("procedure"), "id", "version", "name");
-        Has(@case.GetProperty("subject"), "kind", "id", "name");
+        ShouldHave(@case.GetProperty("procedure"), "id", "version", "name");
+        ShouldHave(@case.GetProperty("subject"), "kind", "id", "name");
         @case.Text("state").ShouldBe("running");
         @case.Text("number").ShouldStartWith("KN 2026/");
         var row = (await client.GetAsync("/api/cases?q=501").JsonAsync())
             .Items()
-            .Single(each => each.Text("id") == @case.Text("id"));
+            .Single(listed => listed.Text("id") == @case.Text("id"));
         row.Text("waits").ShouldBe("Lập hồ sơ đề nghị xét kết nạp");
         var open = @case.Items("openWorkItems").ShouldHaveSingleItem();
-        Has(open, "id", "step", "assignees", "deadline");
+        ShouldHave(open, "id", "step", "assignees", "deadline");
         open.GetProperty("step").Text("kind").ShouldBe("intake");
         open.Items("assignees")[0].Text("userName").ShouldBe(host.Secretary);
     }
@@ -129,7 +129,7 @@ public sealed class CaseShapeTests(AHost host)
         var @case = await host.OpenAdmissionAsync("Người xin vào Đảng 502");
         var client = await host.AsAsync(host.Secretary);
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
-        Has(
+        ShouldHave(
             item,
             "id",
             "version",
@@ -144,16 +144,16 @@ public sealed class CaseShapeTests(AHost host)
             "deadline",
             "vote"
         );
-        Has(item.GetProperty("case"), "id", "number", "title", "procedure");
+        ShouldHave(item.GetProperty("case"), "id", "number", "title", "procedure");
         item.Text("why").ShouldBe("vì đồng chí là bí thư chi bộ");
         item.GetProperty("vote").ValueKind.ShouldBe(JsonValueKind.Null);
         foreach (var field in item.GetProperty("form").Items("fields"))
-            Has(field, "id", "type", "label", "required");
+            ShouldHave(field, "id", "type", "label", "required");
         var name = item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "fullName");
         name.Text("value").ShouldBe("Người xin vào Đảng 502");
         foreach (var outcome in item.Items("outcomes"))
         {
-            Has(outcome, "id", "label", "consequence", "commentRequired", "returnsTo");
+            ShouldHave(outcome, "id", "label", "consequence", "commentRequired", "returnsTo");
             outcome.Text("consequence").ShouldNotBeEmpty();
         }
         item.Items("outcomes")[0].Text("id").ShouldBe("accept");
@@ -166,7 +166,7 @@ public sealed class CaseShapeTests(AHost host)
         var client = await host.AsAsync(host.Secretary);
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
         var answer = await client.CompleteAsync(item, ACase.Examples(item), "accept").JsonAsync();
-        Has(answer, "outcome", "explanation", "case");
+        ShouldHave(answer, "outcome", "explanation", "case");
         answer.Text("outcome").ShouldBe("accept");
         answer
             .GetProperty("case")
@@ -186,15 +186,15 @@ public sealed class CaseShapeTests(AHost host)
         sentences.ShouldContain("2 giấy tờ (CN-NTVĐ, NQ-PC): Đã kiểm tra, ngày 05/01/2026.");
         var events = await client.GetAsync($"/api/cases/{@case.Text("id")}/events").JsonAsync();
         events.Items()[0].GetProperty("number").GetInt32().ShouldBe(1);
-        var drawing = await client.GetAsync($"/api/cases/{@case.Text("id")}/flowchart").JsonAsync();
-        drawing.Items("lines").ShouldContain(line => line.GetProperty("taken").GetBoolean());
-        drawing.Items("nodes").ShouldContain(node => node.GetProperty("told").Text("state") == "waiting");
+        var diagram = await client.GetAsync($"/api/cases/{@case.Text("id")}/flowchart").JsonAsync();
+        diagram.Items("lines").ShouldContain(line => line.GetProperty("taken").GetBoolean());
+        diagram.Items("nodes").ShouldContain(node => node.GetProperty("told").Text("state") == "waiting");
         var verified = await client.PostAsync($"/api/cases/{@case.Text("id")}/verify", null).JsonAsync();
         verified.GetProperty("whole").GetBoolean().ShouldBeTrue();
     }
 
     [Fact]
-    public async Task English_is_answered_to_who_asks_for_it()
+    public async Task The_API_answers_in_English_when_asked_to()
     {
         var @case = await host.OpenAdmissionAsync("Người xin vào Đảng 504");
         var client = await host.AsAsync(host.Secretary);
@@ -243,7 +243,7 @@ public sealed class CaseShapeTests(AHost host)
                 "/api/demo/accounts",
             }
         )
-            Has(await client.GetAsync(address).JsonAsync(), "items", "next");
+            ShouldHave(await client.GetAsync(address).JsonAsync(), "items", "next");
         (await client.GetAsync("/api/cases?q=nguyen+thi+mau+505&procedure=admission").JsonAsync())
             .Items()
             .ShouldHaveSingleItem()

@@ -15,13 +15,13 @@ public sealed class ClockTargetTests
     [InlineData(null, "2027-01-05", "2027-01-05T08:00")]
     [InlineData(null, "2027-01-05T09:15", "2027-01-05T09:15")]
     [InlineData(null, "2026-01-31", "2026-01-31T08:00")]
-    public void A_period_or_a_day_says_where_the_clock_goes(string? advance, string? to, string there) =>
+    public void A_period_or_a_day_says_where_the_clock_goes(string? advance, string? to, string expected) =>
         ClockEndpoints
             .Target(advance, to, Now)
             .ShouldBe(
                 Instant.From(
                     new DateTimeOffset(
-                        DateTime.Parse(there, System.Globalization.CultureInfo.InvariantCulture),
+                        DateTime.Parse(expected, System.Globalization.CultureInfo.InvariantCulture),
                         Instant.VietnamOffset
                     )
                 )
@@ -36,6 +36,6 @@ public sealed class ClockTargetTests
     [InlineData("P99999D", null)]
     [InlineData("P1D", "2027-01-05")]
     [InlineData(null, "someday")]
-    public void Anything_else_is_refused(string? advance, string? to) =>
+    public void An_invalid_clock_target_is_refused(string? advance, string? to) =>
         ClockEndpoints.Target(advance, to, Now).ShouldBeNull();
 }

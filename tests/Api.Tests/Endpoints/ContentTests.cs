@@ -3,11 +3,11 @@ using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>What was typed into a case can be read by who may know it, and by nobody else.</summary>
+/// <summary>Only people with access can read what was entered in a case.</summary>
 [Collection<WithOwnCases>]
 public sealed class ContentTests(AHost host)
 {
-    private static JsonElement[] Told(JsonElement content) =>
+    private static JsonElement[] StepsOf(JsonElement content) =>
         [
             .. content.Items("steps"),
             .. content.GetProperty("subject").GetProperty("opening") is { ValueKind: JsonValueKind.Object } opening
@@ -24,7 +24,7 @@ public sealed class ContentTests(AHost host)
         );
 
     [Fact]
-    public async Task Every_field_of_an_admission_told_to_its_end_can_be_read()
+    public async Task Every_field_of_a_finished_admission_can_be_read()
     {
         var id = (await host.OpenAdmissionAsync()).Text("id");
         var sent = new List<(string Step, string Field)>();
@@ -35,19 +35,19 @@ public sealed class ContentTests(AHost host)
         ).ShouldBeNull();
 
         var content = await ContentAsync(host.Secretary, id);
-        var told = Told(content)
+        var shownFields = StepsOf(content)
             .SelectMany(step =>
                 step.Items("fields").Select(field => (step.GetProperty("step").Text("id"), field.Text("id")))
             )
             .ToHashSet();
         sent.Count.ShouldBeGreaterThan(60);
-        sent.Where(field => !told.Contains(field)).ShouldBeEmpty();
+        sent.Where(field => !shownFields.Contains(field)).ShouldBeEmpty();
 
         var page = await PageAsync(host.Secretary, $"/cases/{id}?tab=content");
-        foreach (var field in Told(content).SelectMany(step => step.Items("fields")))
+        foreach (var field in StepsOf(content).SelectMany(step => step.Items("fields")))
             page.ShouldContain(field.Text("label"));
         foreach (
-            var value in Told(content)
+            var value in StepsOf(content)
                 .SelectMany(step => step.Items("fields"))
                 .Select(field => field.GetProperty("value"))
                 .Where(value => value.ValueKind == JsonValueKind.Object)
@@ -56,7 +56,7 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task An_identity_number_is_told_to_who_recorded_it_and_to_who_has_work_in_the_case()
+    public async Task An_identity_number_is_shown_only_to_its_author_and_to_assignees()
     {
         const string Number = "052096001234";
         var (_, secretary, opening) = await host.UntilAsync("open-dossier");
@@ -68,7 +68,7 @@ public sealed class ContentTests(AHost host)
 
         var (leader, _, _) = (await host.GoOnAsync(id, "certify-cv"))!.Value;
         (await PageAsync(leader, $"/cases/{id}?tab=content")).ShouldContain(Number);
-        // he sees the case, and nothing in it waits for him
+        // the administrator can see the case but has no task in it
         var onlooker = await host.AsAsync("quantri");
         foreach (
             var address in new[]
@@ -90,7 +90,7 @@ public sealed class ContentTests(AHost host)
     public async Task A_decision_asks_a_leader_for_no_paper_that_it_makes_itself_or_that_others_have_checked()
     {
         var (_, leader, certify) = await host.UntilAsync("certify-cv");
-        // the day of a decision is today unless he says otherwise
+        // the date of a decision defaults to today
         certify
             .GetProperty("form")
             .Items("fields")
@@ -109,12 +109,12 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task A_key_fact_of_a_secret_step_is_shown_to_its_circle_alone()
+    public async Task A_key_fact_of_a_secret_step_is_shown_only_to_people_with_access()
     {
-        var (_, circle, review) = await host.UntilAsync("political-review", item =>
+        var (_, reviewerClient, review) = await host.UntilAsync("political-review", item =>
             item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
         );
-        await circle.CompleteAsync(review, ACase.Examples(review), "eligible").JsonAsync();
+        await reviewerClient.CompleteAsync(review, ACase.Examples(review), "eligible").JsonAsync();
         var (leader, _, item) = (await host.GoOnAsync(review.GetProperty("case").Text("id"), "certify-cv"))!.Value;
         var page = await PageAsync(leader, $"/work-items/{item.Text("id")}");
         page.ShouldContain("class=\"key\"");
@@ -180,7 +180,7 @@ public sealed class ContentTests(AHost host)
         await again.CompleteAsync(second, (System.Text.Json.Nodes.JsonObject)data.DeepClone(), "complete").JsonAsync();
 
         var content = await ContentAsync(host.Secretary, id);
-        var father = Told(content)
+        var father = StepsOf(content)
             .Single(step => step.Text("id") == "cv")
             .Items("fields")
             .Single(field => field.Text("id") == "family")
@@ -202,19 +202,24 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task A_political_review_and_what_led_to_it_are_told_to_its_circle_alone()
+    public async Task A_political_review_and_what_led_to_it_are_shown_only_to_people_with_access()
     {
-        var (reviewer, circle, review) = await host.UntilAsync("political-review", item =>
+        var (reviewer, reviewerClient, review) = await host.UntilAsync("political-review", item =>
             item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
         );
         var id = review.GetProperty("case").Text("id");
-        await circle
+        await reviewerClient
             .CompleteAsync(review, ACase.Examples(review), "eligible", comment: "Đã xem kỹ kết luận.")
             .JsonAsync();
-        var known = await ContentAsync(reviewer, id);
-        known.Items("steps").Select(step => step.Text("id")).ShouldContain("political-review");
-        known.Items("attention").ShouldContain(item => item.GetProperty("quote").GetString() == "Đã xem kỹ kết luận.");
-        Told(known).Single(step => step.Text("id") == "verification-results").Items("fields").ShouldNotBeEmpty();
+        var reviewerContent = await ContentAsync(reviewer, id);
+        reviewerContent.Items("steps").Select(step => step.Text("id")).ShouldContain("political-review");
+        reviewerContent
+            .Items("attention")
+            .ShouldContain(item => item.GetProperty("quote").GetString() == "Đã xem kỹ kết luận.");
+        StepsOf(reviewerContent)
+            .Single(step => step.Text("id") == "verification-results")
+            .Items("fields")
+            .ShouldNotBeEmpty();
 
         foreach (
             var outsider in new[]
@@ -250,7 +255,7 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_certifies_a_CV_reads_on_his_page_what_decides_and_what_others_said()
+    public async Task The_page_for_certifying_a_CV_shows_the_key_facts_and_earlier_opinions()
     {
         var (leader, _, item) = await host.UntilAsync("certify-cv");
         var page = await PageAsync(leader, $"/work-items/{item.Text("id")}");
@@ -297,7 +302,7 @@ public sealed class ContentTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_does_not_see_the_case_finds_no_content()
+    public async Task The_content_of_a_case_is_not_found_without_access_to_the_case()
     {
         var id = (await host.OpenAdmissionAsync()).Text("id");
         await (await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell)))

@@ -7,7 +7,7 @@ namespace Procedures.Api.Tests.Endpoints;
 public sealed class DeadlineListTests(AHost host)
 {
     [Fact]
-    public async Task A_time_that_runs_over_several_steps_names_whoever_has_the_case_now()
+    public async Task A_deadline_over_several_steps_names_the_current_assignees()
     {
         var rows = (await (await host.AsAsync(host.Secretary)).GetAsync("/api/deadlines?size=200").JsonAsync()).Items();
         rows.ShouldContain(
@@ -18,7 +18,7 @@ public sealed class DeadlineListTests(AHost host)
     }
 
     [Fact]
-    public async Task The_end_of_a_probation_comes_by_itself_and_is_never_late()
+    public async Task The_end_of_a_probation_is_never_overdue()
     {
         var queries = host.Factory.Services.GetRequiredService<DeadlineStore>();
         async Task<string[]> LateAsync(DateOnly today) =>

@@ -5,7 +5,7 @@ namespace Procedures.Api.Tests.Endpoints;
 [Collection<WithShippedProcedures>]
 public sealed class EndpointAccessTests(AHost host)
 {
-    /// <summary>The framework's own, which cannot say it: the fallback policy asks for a sign-in.</summary>
+    /// <summary>Framework endpoints declare no policy. The fallback policy requires a sign-in for them.</summary>
     private static readonly string[] OfTheFramework = ["Fallback {**path:file}", "Blazor Opaque Redirection"];
 
     [Fact]
@@ -17,14 +17,14 @@ public sealed class EndpointAccessTests(AHost host)
             .OfType<RouteEndpoint>()
             .ToArray();
         endpoints.Length.ShouldBeGreaterThan(30);
-        var silent = endpoints
+        var withoutPolicy = endpoints
             .Where(endpoint =>
                 endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null
                 && endpoint.Metadata.GetMetadata<IAuthorizeData>() is null
             )
             .Select(endpoint => endpoint.DisplayName)
             .Except(OfTheFramework);
-        silent.ShouldBeEmpty();
+        withoutPolicy.ShouldBeEmpty();
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class EndpointAccessTests(AHost host)
     }
 
     [Fact]
-    public async Task A_leader_reads_and_switches_his_own_digest()
+    public async Task A_leader_reads_and_switches_their_own_digest()
     {
         var secretary = await host.AsAsync(host.Secretary);
         (await secretary.GetAsync("/api/digest").JsonAsync()).GetProperty("leader").GetBoolean().ShouldBeTrue();

@@ -48,7 +48,7 @@ public sealed class FigureEndpointTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_leads_others_begins_at_his_overview_and_a_cell_secretary_at_his_cell()
+    public async Task A_leader_starts_at_the_dashboard_and_a_cell_secretary_at_their_cell()
     {
         var leader = await PortalSession.SignInAsync(host, Officer);
         WebUtility.HtmlDecode(await leader.GetAsync("/")).ShouldContain("<h1>Bảng tình hình</h1>");
@@ -63,7 +63,7 @@ public sealed class FigureEndpointTests(AHost host)
     }
 
     [Fact]
-    public async Task Figures_of_others_and_what_is_no_figure_are_not_found_and_a_number_is_one_or_nothing_is_written()
+    public async Task Unknown_figures_and_those_of_other_units_are_not_found_and_invalid_entries_are_refused()
     {
         var secretary = await host.AsAsync(host.Secretary);
         var province = 1;

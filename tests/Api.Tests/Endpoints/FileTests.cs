@@ -6,12 +6,12 @@ namespace Procedures.Api.Tests.Endpoints;
 
 public sealed class FileTests(FileTests.SmallFiles host) : IClassFixture<FileTests.SmallFiles>
 {
-    private const int Most = 600_000;
+    private const int MaxBytes = 600_000;
 
     public sealed class SmallFiles : AHost
     {
         protected override IReadOnlyDictionary<string, string?> Settings =>
-            new Dictionary<string, string?> { ["Files:MaxBytes"] = $"{Most}" };
+            new Dictionary<string, string?> { ["Files:MaxBytes"] = $"{MaxBytes}" };
     }
 
     private static ByteArrayContent Pdf(int size)
@@ -37,9 +37,9 @@ public sealed class FileTests(FileTests.SmallFiles host) : IClassFixture<FileTes
         file.Text("name").ShouldBe("Đơn xin vào Đảng.pdf");
         file.GetProperty("size").GetInt64().ShouldBe(300_000);
         file.Text("sha256").Length.ShouldBe(64);
-        var back = await client.GetAsync($"/api/files/{file.Text("id")}");
-        back.Content.Headers.ContentDisposition!.DispositionType.ShouldBe("attachment");
-        (await back.Content.ReadAsByteArrayAsync()).Length.ShouldBe(300_000);
+        var download = await client.GetAsync($"/api/files/{file.Text("id")}");
+        download.Content.Headers.ContentDisposition!.DispositionType.ShouldBe("attachment");
+        (await download.Content.ReadAsByteArrayAsync()).Length.ShouldBe(300_000);
     }
 
     [Theory]
@@ -51,8 +51,8 @@ public sealed class FileTests(FileTests.SmallFiles host) : IClassFixture<FileTes
     {
         var client = await host.AsAsync(host.Secretary);
         var file = await client.PostAsync("/api/files?name=" + Uri.EscapeDataString(sent), Pdf(100)).JsonAsync();
-        var back = await client.GetAsync($"/api/files/{file.Text("id")}");
-        back.Content.Headers.ContentDisposition!.FileNameStar.ShouldBe(stored);
+        var download = await client.GetAsync($"/api/files/{file.Text("id")}");
+        download.Content.Headers.ContentDisposition!.FileNameStar.ShouldBe(stored);
     }
 
     [Fact]
@@ -68,10 +68,10 @@ public sealed class FileTests(FileTests.SmallFiles host) : IClassFixture<FileTes
     public async Task A_file_that_is_too_large_is_refused_with_and_without_a_length()
     {
         var client = await host.AsAsync(host.Secretary);
-        await client.PostAsync("/api/files?name=a.pdf", Pdf(Most + 1)).ProblemAsync(413, "too-large");
+        await client.PostAsync("/api/files?name=a.pdf", Pdf(MaxBytes + 1)).ProblemAsync(413, "too-large");
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/files?name=a.pdf")
         {
-            Content = new StreamContent(new MemoryStream(await Pdf(Most + 1).ReadAsByteArrayAsync())),
+            Content = new StreamContent(new MemoryStream(await Pdf(MaxBytes + 1).ReadAsByteArrayAsync())),
         };
         request.Headers.TransferEncodingChunked = true;
         await client.SendAsync(request).ProblemAsync(413, "too-large");
@@ -83,7 +83,7 @@ public sealed class FileTests(FileTests.SmallFiles host) : IClassFixture<FileTes
         "PK\u0003\u0004\u0014\0\0\0\0\0\0\0!\\^\u00C62\f'\0\0\0'\0\0\0\b\0\0\0mimetypeapplication/vnd.oasis.opendocument.textPK",
         "application/vnd.oasis.opendocument.text"
     )]
-    public async Task Files_are_taken_as_people_have_them(string content, string type)
+    public async Task A_PDF_with_a_leading_blank_line_and_an_OpenDocument_file_are_accepted(string content, string type)
     {
         var file = await (await host.AsAsync(host.Secretary))
             .PostAsync("/api/files?name=don", new ByteArrayContent(Encoding.Latin1.GetBytes(content)))

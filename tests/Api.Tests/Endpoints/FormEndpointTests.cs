@@ -1,11 +1,11 @@
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>The forms of the level above over HTTP: who sees which, who locks them, and what is said to who may not.</summary>
+/// <summary>Permissions to read and lock the statistical forms, over HTTP.</summary>
 [Collection<WithShippedProcedures>]
 public sealed class FormEndpointTests(AHost host)
 {
     [Fact]
-    public async Task Each_sees_the_forms_of_his_own_organisation_and_below_and_who_keeps_no_members_locks_nothing()
+    public async Task Forms_of_a_higher_unit_are_not_found_and_a_running_period_cannot_be_locked()
     {
         var officer = await host.AsAsync(host.UserWith("provincial-organisation-officer"));
         var province = await officer.GetAsync("/api/figures/forms?period=2026-H1").JsonAsync();

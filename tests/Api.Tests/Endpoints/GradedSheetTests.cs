@@ -58,9 +58,13 @@ public sealed class GradedSheetTests : IAsyncLifetime
         );
         var page = WebUtility.HtmlDecode(await secretary.GetAsync(Address("sitting")));
         page.ShouldContain("title=\"còn nhiệm vụ chậm hạn\"");
-        var (head, came) = await HeadAsync("cell-vote");
-        (string, string)[] votes = [.. await VotesAsync(0, came - 1, 1, 0), .. await VotesAsync(1, null, 1, came - 2)];
-        await OneTapGivesAllVotesAsync(secretary, head, came);
+        var (head, present) = await HeadAsync("cell-vote");
+        (string, string)[] votes =
+        [
+            .. await VotesAsync(0, present - 1, 1, 0),
+            .. await VotesAsync(1, null, 1, present - 2),
+        ];
+        await OneTapGivesAllVotesAsync(secretary, head, present);
         var withoutTellers = head.Where(input => !input.Item1.StartsWith("f.tellers", StringComparison.Ordinal));
 
         var refused = await SendAsync(secretary, "sitting", [.. withoutTellers, .. votes]);
@@ -70,7 +74,7 @@ public sealed class GradedSheetTests : IAsyncLifetime
         sheet.QuerySelectorAll("#rows .wrong .name").Select(name => name.TextContent).ShouldBe(["Lê Thị Dung"]);
         sheet.QuerySelectorAll("#rows details[open]").ShouldBeEmpty();
         var after = await SendAsync(secretary, "sitting", [.. head, .. votes]);
-        after.ShouldContain($"cộng các mức được {came - 1}, phải bằng {came} phiếu hợp lệ; đồng chí đếm lại.");
+        after.ShouldContain($"cộng các mức được {present - 1}, phải bằng {present} phiếu hợp lệ; đồng chí đếm lại.");
         await ConfirmAsync("sitting", 0);
         (await CaseAsync(0))
             .GetProperty("data")
@@ -80,7 +84,7 @@ public sealed class GradedSheetTests : IAsyncLifetime
             .First()
             .GetProperty("count")
             .GetInt32()
-            .ShouldBe(came - 1);
+            .ShouldBe(present - 1);
     }
 
     [Fact]
@@ -95,25 +99,27 @@ public sealed class GradedSheetTests : IAsyncLifetime
                 .. (
                     await Task.WhenAll(
                         names.Select(
-                            (_, at) =>
+                            (_, index) =>
                                 RowAsync(
-                                    at,
+                                    index,
                                     ("tasks", "all"),
-                                    ("points", $"{91 + at}"),
-                                    ("grade", at == 0 ? "good" : "excellent")
+                                    ("points", $"{91 + index}"),
+                                    ("grade", index == 0 ? "good" : "excellent")
                                 )
                         )
                     )
                 ).SelectMany(row => row),
             ]
         );
-        var (head, came) = await HeadAsync("cell-vote");
+        var (head, present) = await HeadAsync("cell-vote");
         await SendAsync(
             secretary,
             "sitting",
             [
                 .. head,
-                .. (await Task.WhenAll(names.Select((_, at) => VotesAsync(at, came, 0, 0)))).SelectMany(row => row),
+                .. (await Task.WhenAll(names.Select((_, index) => VotesAsync(index, present, 0, 0)))).SelectMany(row =>
+                    row
+                ),
             ]
         );
         await ConfirmAsync("sitting", 0, 1, 2, 3, 4);
@@ -125,13 +131,13 @@ public sealed class GradedSheetTests : IAsyncLifetime
         (head, _) = await HeadAsync("decide");
         (string, string)[] rows =
         [
-            .. (await Task.WhenAll(names.Select((_, at) => RowAsync(at)))).SelectMany(row => row),
+            .. (await Task.WhenAll(names.Select((_, index) => RowAsync(index)))).SelectMany(row => row),
         ];
         var refused = await secretary.PostAsync(
             Address("list"),
             page,
             "together",
-            [("act", "send"), .. head, ("f.listFor", $"{came}"), .. rows]
+            [("act", "send"), .. head, ("f.listFor", $"{present}"), .. rows]
         );
         WebUtility
             .HtmlDecode(await refused.Content.ReadAsStringAsync())
@@ -144,29 +150,34 @@ public sealed class GradedSheetTests : IAsyncLifetime
                 secretary,
                 Address("list"),
                 page,
-                [("act", "down:0"), .. head, ("f.listFor", $"{came}"), .. rows]
+                [("act", "down:0"), .. head, ("f.listFor", $"{present}"), .. rows]
             )
         ).ShouldContain("5 đồng chí từ Tốt trở lên", Case.Sensitive, "who is moved down still counts among the good");
         var after = await SendAsync(
             secretary,
             "list",
-            [.. head, ("f.listFor", $"{came}"), .. rows, .. items.Take(4).Select(item => ($"f.{item}.down", "true"))]
+            [.. head, ("f.listFor", $"{present}"), .. rows, .. items.Take(4).Select(item => ($"f.{item}.down", "true"))]
         );
         after.ShouldNotContain("chưa ghi được");
         await ConfirmAsync("list", 0, 1, 2, 3, 4);
-        var closed = await Task.WhenAll(names.Select((_, at) => CaseAsync(at)));
-        closed.ShouldAllBe(one => one.Text("state") == "finished");
+        var closed = await Task.WhenAll(names.Select((_, index) => CaseAsync(index)));
+        closed.ShouldAllBe(@case => @case.Text("state") == "finished");
         var client = await host.AsAsync(host.Secretary);
-        var told = await Task.WhenAll(cases.Select(one => client.GetStringAsync($"/api/cases/{one}/events")));
-        told.Select(events => events.Contains("\"quota\"", StringComparison.Ordinal))
+        var histories = await Task.WhenAll(
+            cases.Select(caseId => client.GetStringAsync($"/api/cases/{caseId}/events"))
+        );
+        histories
+            .Select(events => events.Contains("\"quota\"", StringComparison.Ordinal))
             .ShouldBe([true, true, true, true, false]);
     }
 
-    /// <summary>The button refuses more present than count. It puts a unanimous row right, and leaves a split one.</summary>
-    private async Task OneTapGivesAllVotesAsync(PortalSession secretary, (string, string)[] head, int came)
+    /// <summary>
+    /// The button refuses more attendees than voters. It fixes a unanimous row and leaves a split one.
+    /// </summary>
+    private async Task OneTapGivesAllVotesAsync(PortalSession secretary, (string, string)[] head, int present)
     {
-        (string, string)[] rows = [.. await VotesAsync(0, came + 1, 0, 0), .. await VotesAsync(1, null, 2, 1)];
-        var tooMany = head.Select(input => input.Item1 == "f.present" ? (input.Item1, $"{came + 1}") : input);
+        (string, string)[] rows = [.. await VotesAsync(0, present + 1, 0, 0), .. await VotesAsync(1, null, 2, 1)];
+        var tooMany = head.Select(input => input.Item1 == "f.present" ? (input.Item1, $"{present + 1}") : input);
         var page = await secretary.GetAsync(Address("sitting"));
 
         var refused = await secretary.PostAsync(
@@ -184,9 +195,9 @@ public sealed class GradedSheetTests : IAsyncLifetime
 
         WebUtility
             .HtmlDecode(await refused.Content.ReadAsStringAsync())
-            .ShouldContain($"Chỉ {came} đồng chí được tính");
+            .ShouldContain($"Chỉ {present} đồng chí được tính");
         var sheet = new AngleSharp.Html.Parser.HtmlParser().ParseDocument(filled);
-        sheet.QuerySelector($"[name='f.{items[0]}.votes.excellent']")!.GetAttribute("value").ShouldBe($"{came}");
+        sheet.QuerySelector($"[name='f.{items[0]}.votes.excellent']")!.GetAttribute("value").ShouldBe($"{present}");
         sheet.QuerySelector($"[name='f.{items[1]}.votes.good']")!.GetAttribute("value").ShouldBe("2");
     }
 
@@ -222,24 +233,24 @@ public sealed class GradedSheetTests : IAsyncLifetime
         return await PortalSession.SignInAsync(host, host.Secretary);
     }
 
-    private async Task<JsonElement> CaseAsync(int at) =>
-        await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{cases[at]}").JsonAsync();
+    private async Task<JsonElement> CaseAsync(int index) =>
+        await (await host.AsAsync(host.Secretary)).GetAsync($"/api/cases/{cases[index]}").JsonAsync();
 
     /// <summary>The row of a case as the page sends it.</summary>
-    private async Task<(string, string)[]> RowAsync(int at, params (string Field, string Value)[] typed)
+    private async Task<(string, string)[]> RowAsync(int index, params (string Field, string Value)[] typed)
     {
-        var open = (await CaseAsync(at)).Items("openWorkItems")[0];
+        var open = (await CaseAsync(index)).Items("openWorkItems")[0];
         var item = open.Text("id");
         var version = await VersionAsync(open.Text("id"));
         lock (items)
-            while (items.Count <= at)
+            while (items.Count <= index)
                 items.Add("");
-        items[at] = item;
+        items[index] = item;
         return
         [
             ($"version.{item}", version),
             ($"take.{item}", "true"),
-            .. typed.Select(one => ($"f.{item}.{one.Field}", one.Value)),
+            .. typed.Select(input => ($"f.{item}.{input.Field}", input.Value)),
         ];
     }
 
@@ -248,9 +259,9 @@ public sealed class GradedSheetTests : IAsyncLifetime
             .GetProperty("version")
             .ToString();
 
-    private Task<(string, string)[]> VotesAsync(int at, int? excellent, int good, int completed) =>
+    private Task<(string, string)[]> VotesAsync(int index, int? excellent, int good, int completed) =>
         RowAsync(
-            at,
+            index,
             [
                 .. excellent is { } best ? [("votes.excellent", $"{best}")] : Array.Empty<(string, string)>(),
                 ("votes.good", $"{good}"),
@@ -267,11 +278,11 @@ public sealed class GradedSheetTests : IAsyncLifetime
         var example = ACase.Examples(
             await (await host.AsAsync(host.Secretary)).GetAsync($"/api/work-items/{open.Text("id")}").JsonAsync()
         );
-        string[] once = ["chair", "minutesTaker", "present", "issued", "collected", "secondPerson"];
+        string[] headerFields = ["chair", "minutesTaker", "present", "issued", "collected", "secondPerson"];
         return (
             [
                 ("f.meetingDate", "05/01/2026"),
-                .. once.Where(example.ContainsKey).Select(field => ($"f.{field}", example[field]!.ToString())),
+                .. headerFields.Where(example.ContainsKey).Select(field => ($"f.{field}", example[field]!.ToString())),
                 ("rows.tellers", "1"),
                 ("f.tellers[0].member", example["tellers"]![0]!["member"]!.ToString()),
             ],
@@ -312,9 +323,9 @@ public sealed class GradedSheetTests : IAsyncLifetime
         page.ShouldContain("đã nhập");
         var typed = (
             await Task.WhenAll(
-                rows.Select(async at =>
+                rows.Select(async index =>
                 {
-                    var item = (await CaseAsync(at)).Items("openWorkItems")[0].Text("id");
+                    var item = (await CaseAsync(index)).Items("openWorkItems")[0].Text("id");
                     return new[]
                     {
                         ($"version.{item}", await VersionAsync(item)),

@@ -64,7 +64,7 @@ public abstract partial class InboxTests
     }
 
     [Fact]
-    public async Task Identical_steps_are_completed_together_the_bad_row_stays_and_says_why_and_sent_twice_it_is_written_once()
+    public async Task Bulk_completion_explains_the_invalid_row_and_writes_a_repeated_request_once()
     {
         var client = await host.AsAsync(host.Secretary);
         var cases = await OpenAsync(client, "Làm Cùng", 3);
@@ -76,18 +76,18 @@ public abstract partial class InboxTests
         var rows = (await SearchAsync(client, new { q = "lam cung", step = "admission/application" })).Items();
         rows.Length.ShouldBe(3);
         var first = await client.GetAsync($"/api/work-items/{rows[0].Text("id")}").JsonAsync();
-        object Body(int good) =>
+        object Body(int validRows) =>
             new
             {
                 outcome = "accept",
                 data = ACase.Examples(first),
                 items = rows.Select(
-                    (row, at) =>
+                    (row, index) =>
                         new
                         {
                             id = row.Text("id"),
                             version = row.GetProperty("version").GetInt32(),
-                            dossier = at < good ? ACase.Dossier(first, "2026-01-05") : new JsonObject(),
+                            dossier = index < validRows ? ACase.Dossier(first, "2026-01-05") : new JsonObject(),
                         }
                 ),
             };
@@ -101,34 +101,34 @@ public abstract partial class InboxTests
             return (await client.SendAsync(request).JsonAsync()).Items();
         }
 
-        var sent = await SendAsync(Body(good: 2), "cùng lúc 1".Length + "-" + cases[0]);
+        var sent = await SendAsync(Body(validRows: 2), "cùng lúc 1".Length + "-" + cases[0]);
         sent.Select(row => row.GetProperty("done").GetBoolean()).ShouldBe([true, true, false]);
         sent[2].GetProperty("errors").TryGetProperty("dossier.1-KNĐ", out _).ShouldBeTrue(sent[2].ToString());
-        var again = await SendAsync(Body(good: 2), "cùng lúc 1".Length + "-" + cases[0]);
+        var again = await SendAsync(Body(validRows: 2), "cùng lúc 1".Length + "-" + cases[0]);
         again.Select(row => row.GetProperty("done").GetBoolean()).ShouldBe([true, true, false]);
-        var rest = await SendAsync(Body(good: 3), "rest-" + cases[0]);
+        var rest = await SendAsync(Body(validRows: 3), "rest-" + cases[0]);
         rest.Select(row => row.GetProperty("done").GetBoolean()).ShouldBe([false, false, true]);
         foreach (var id in cases)
             (await client.GetAsync($"/api/cases/{id}/events").JsonAsync())
                 .Items()
                 .SelectMany(entry => entry.Items("events"))
-                .Count(told => told.Text("kind") == "work-item-completed" && told.Text("step") == "application")
+                .Count(@event => @event.Text("kind") == "work-item-completed" && @event.Text("step") == "application")
                 .ShouldBe(1);
     }
 
     [Fact]
-    public async Task What_one_of_two_has_taken_goes_back_to_their_queue_and_the_history_says_who_did_it()
+    public async Task A_released_task_returns_to_the_shared_queue_and_the_history_records_it()
     {
-        // a cell of its own, with two secretaries: what comes is for whoever is first
-        var mine = host.UserWith("cell-secretary", notAt: host.Cell);
+        // a separate cell with two secretaries, so either can claim a new task
+        var secretary = host.UserWith("cell-secretary", notAt: host.Cell);
         var cell = host
-            .Accounts.First(account => account.Text("userName") == mine)
+            .Accounts.First(account => account.Text("userName") == secretary)
             .GetProperty("organisation")
             .GetProperty("id")
             .GetInt32();
-        var other = host.UserWith("cell-deputy", cell);
-        var client = await host.AsAsync(mine);
-        var second = await host.AsAsync(other);
+        var deputy = host.UserWith("cell-deputy", cell);
+        var client = await host.AsAsync(secretary);
+        var second = await host.AsAsync(deputy);
         var admin = await host.AsAsync(host.UserWith("administrator"));
         await OpenAsync(client, cell, "Hàng Đợi", 3);
         var person = (await second.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
@@ -147,8 +147,8 @@ public abstract partial class InboxTests
         var queued = new { box = "queue", q = "hang doi" };
         var ids = (await SearchAsync(client, queued)).Items().Select(row => row.Text("id")).ToArray();
         ids.Length.ShouldBe(3);
-        var taken = await client.PostAsJsonAsync("/api/work-items/claim", new { items = ids }).JsonAsync();
-        taken.Items().ShouldAllBe(row => row.GetProperty("done").GetBoolean());
+        var claims = await client.PostAsJsonAsync("/api/work-items/claim", new { items = ids }).JsonAsync();
+        claims.Items().ShouldAllBe(row => row.GetProperty("done").GetBoolean());
         (await SearchAsync(second, queued)).Items().ShouldBeEmpty("what is taken waits for nobody else");
         (await second.PostAsJsonAsync("/api/work-items/release", new { items = ids }).JsonAsync())
             .Items()

@@ -15,13 +15,13 @@ public abstract partial class InboxTests(AHost host)
         foreach (var sort in new[] { "due", "new", "name" })
         {
             var opened = await OpenAsync(client, $"Lật trang {sort}", 7);
-            var asked = new
+            var query = new
             {
                 q = $"Lật trang {sort}",
                 sort,
                 size = 3,
             };
-            var first = await SearchAsync(client, asked);
+            var first = await SearchAsync(client, query);
             first.Items().Length.ShouldBe(3);
             foreach (var done in first.Items().Take(2))
             {
@@ -36,7 +36,7 @@ public abstract partial class InboxTests(AHost host)
                     client,
                     new
                     {
-                        asked.q,
+                        query.q,
                         sort,
                         size = 3,
                         step = "admission/open-dossier",
@@ -92,7 +92,7 @@ public abstract partial class InboxTests(AHost host)
     }
 
     [Fact]
-    public async Task What_is_done_is_paged_and_searched_too()
+    public async Task Completed_tasks_can_be_paged_and_searched()
     {
         var client = await host.AsAsync(host.Secretary);
         var opened = await OpenAsync(client, "Xong Việc", 3);
@@ -149,12 +149,12 @@ public abstract partial class InboxTests(AHost host)
                 next = page.Text("next");
             } while (next is not null);
             seen.ShouldNotBeEmpty();
-            seen.Where(one => one.Length > 0).ShouldBeUnique();
+            seen.Where(value => value.Length > 0).ShouldBeUnique();
         }
     }
 
     [Fact]
-    public async Task Secret_work_shows_in_no_group_count_or_search_of_who_may_not_know_of_it()
+    public async Task A_restricted_task_is_in_no_group_count_or_search_for_people_without_access()
     {
         await host
             .Factory.Services.GetRequiredService<DefinitionStore>()
@@ -192,7 +192,7 @@ public abstract partial class InboxTests(AHost host)
             )
             .JsonAsync();
 
-        // two steps of his case wait for others; he knows of one
+        // two tasks of the case are assigned to others, and the secretary may see only one
         (await WaitingAsync()).ShouldBe(before + 1);
         var waiting = await SearchAsync(
             client,
@@ -206,7 +206,10 @@ public abstract partial class InboxTests(AHost host)
         (
             waiting.GetProperty("total").GetInt32(),
             waiting.Items("groups").Select(group => group.Text("key"))
-        ).ShouldSatisfyAllConditions(told => told.Item1.ShouldBe(1), told => told.Item2.ShouldBe(["leave/decide"]));
+        ).ShouldSatisfyAllConditions(
+            result => result.Item1.ShouldBe(1),
+            result => result.Item2.ShouldBe(["leave/decide"])
+        );
         waiting.GetProperty("only").GetProperty("late").GetInt32().ShouldBe(0);
         foreach (
             var hidden in new object[]
@@ -219,7 +222,7 @@ public abstract partial class InboxTests(AHost host)
             (await SearchAsync(client, hidden)).GetProperty("total").GetInt32().ShouldBe(0, hidden.ToString());
 
         // it is with the one officer whose work it is, and with no other official
-        var knows = new List<string>();
+        var rolesWithAccess = new List<string>();
         foreach (
             var role in new[]
             {
@@ -244,8 +247,8 @@ public abstract partial class InboxTests(AHost host)
                         }
                     )
                 ).Items("groups").Any(group => group.Text("key") == "leave/background"))
-                knows.Add(role);
-        knows.ShouldBe(["organisation-officer"]);
+                rolesWithAccess.Add(role);
+        rolesWithAccess.ShouldBe(["organisation-officer"]);
     }
 
     private static string CaseOf(JsonElement row) => row.GetProperty("case").Text("id");

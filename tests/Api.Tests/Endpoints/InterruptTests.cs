@@ -1,11 +1,11 @@
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>Withdrawals, moves and events ask for what was drawn for them, and take it.</summary>
+/// <summary>Withdrawals and moves use the fields and papers that the workflow defines for them.</summary>
 [Collection<WithOwnCases>]
 public sealed class InterruptTests(AHost host)
 {
     [Fact]
-    public async Task A_withdrawal_says_what_it_asks_for_refuses_what_does_not_fit_and_takes_what_does()
+    public async Task A_withdrawal_lists_its_fields_and_validates_them()
     {
         var @case = await host.OpenAdmissionAsync();
         var client = await host.AsAsync(host.Secretary);
@@ -40,7 +40,7 @@ public sealed class InterruptTests(AHost host)
     {
         var @case = await host.OpenAdmissionAsync();
         var client = await host.AsAsync(host.Secretary);
-        var other = (await (await host.AsAsync("quantri")).GetAsync("/api/organisations?q=thon 3").JsonAsync())
+        var targetCell = (await (await host.AsAsync("quantri")).GetAsync("/api/organisations?q=thon 3").JsonAsync())
             .Items()[0]
             .GetProperty("id")
             .GetInt32();
@@ -48,10 +48,10 @@ public sealed class InterruptTests(AHost host)
         var moved = await client
             .PostAsJsonAsync(
                 $"/api/cases/{@case.Text("id")}/move",
-                new { organisation = other, reason = "Chuyển nơi cư trú" }
+                new { organisation = targetCell, reason = "Chuyển nơi cư trú" }
             )
             .JsonAsync();
-        moved.GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(other);
+        moved.GetProperty("organisation").GetProperty("id").GetInt32().ShouldBe(targetCell);
         moved.Items("papers").Select(paper => paper.Text("code")).ShouldBe(["53"]);
     }
 }

@@ -6,7 +6,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>Bodies that are large, or many at once: the real server answers in words, and its memory goes by their size.</summary>
+/// <summary>Large or concurrent request bodies get a clear response and use limited memory.</summary>
 [Trait("speed", "slow")]
 public sealed partial class LargeBodyTests
 {
@@ -61,7 +61,7 @@ public sealed partial class LargeBodyTests
         refused.Text("title").ShouldContain("tối đa 2 MB");
     }
 
-    /// <summary>Without turns the forty take some hundred megabytes for each kind of body; the runtime ends the program that wants more than it may have.</summary>
+    /// <summary>If read all at once, the forty bodies would exceed the heap limit and end the process.</summary>
     [Fact, Trait("part", "operation")]
     public async Task Forty_bodies_of_a_megabyte_at_once_are_answered_within_little_memory()
     {

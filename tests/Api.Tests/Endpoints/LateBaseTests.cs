@@ -2,12 +2,12 @@ using System.Text.Json;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>A vote stands on the base that was counted; who reads it is told when the register has come to say otherwise.</summary>
+/// <summary>A vote keeps the base that was counted. Readers are warned if the register changes later.</summary>
 [Collection<WithChangingRegister>]
 public sealed class LateBaseTests(AHost host)
 {
     [Fact]
-    public async Task A_departure_that_is_typed_after_the_meeting_is_told_beside_the_vote_and_changes_nothing_of_it()
+    public async Task A_departure_recorded_after_the_meeting_is_flagged_beside_the_vote_without_changing_it()
     {
         JsonElement? counted = null;
         var (_, client, item) = await host.UntilAsync("cell-resolution", work =>
@@ -21,9 +21,9 @@ public sealed class LateBaseTests(AHost host)
         before.TryGetProperty("baseChanged", out _).ShouldBeFalse();
 
         var officer = await host.AsAsync(host.UserWith("provincial-organisation-officer"));
-        var somebody = counted!.Value.EnumerateArray().Last().GetProperty("member").GetInt32();
+        var voter = counted!.Value.EnumerateArray().Last().GetProperty("member").GetInt32();
         await officer
-            .PostAsJsonAsync($"/api/members/{somebody}/end", new { state = "deceased", from = before.Text("on") })
+            .PostAsJsonAsync($"/api/members/{voter}/end", new { state = "deceased", from = before.Text("on") })
             .JsonAsync();
 
         var after = (await client.GetAsync(@case).JsonAsync()).Items("votes")[^1];

@@ -19,14 +19,14 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>The demo with everything counted that it says to its database.</summary>
+/// <summary>A demo host that counts its database commands.</summary>
 public sealed class ACountedHost : IAsyncLifetime
 {
     private readonly TemporaryFolder folder = new();
 
     internal CountedCommands Counted { get; } = new();
     internal FaultHost Host { get; private set; } = null!;
-    internal Viewer Secretary => Holding(Roles.CellSecretary, DemoProvince.MainCell);
+    internal Viewer Secretary => ViewerWith(Roles.CellSecretary, DemoProvince.MainCell);
 
     public async ValueTask InitializeAsync()
     {
@@ -41,7 +41,7 @@ public sealed class ACountedHost : IAsyncLifetime
         folder.Dispose();
     }
 
-    internal Viewer Holding(string role, OrganisationId organisation)
+    internal Viewer ViewerWith(string role, OrganisationId organisation)
     {
         var directory = Host.Get<ReferenceDataCache>().Current.Directory;
         var today = Host.Get<CaseClock>().Today;
@@ -88,11 +88,11 @@ public sealed class ACountedHost : IAsyncLifetime
         """;
 }
 
-/// <summary>A page of many rows asks the database as often as one of a single row.</summary>
+/// <summary>A page of many rows needs no more database commands than a page of one.</summary>
 public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACountedHost>
 {
     [Fact]
-    public async Task A_page_of_the_inbox()
+    public async Task The_inbox_needs_no_more_commands_for_many_rows_than_for_one()
     {
         await host.OpenAsync(20);
         Task<(InboxView Page, int Commands)> ReadAsync(int size) =>
@@ -101,16 +101,16 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
                     .Host.Get<InboxQueries>()
                     .InboxAsync(host.Secretary, new InboxQuery(Size: size), Language.Vietnamese)
             );
-        var one = await ReadAsync(1);
+        var single = await ReadAsync(1);
         var many = await ReadAsync(50);
-        one.Page.Items.Count.ShouldBe(1);
+        single.Page.Items.Count.ShouldBe(1);
         many.Page.Items.Count.ShouldBeGreaterThan(20);
         many.Page.Items.ShouldAllBe(row => row.Assignees.Count > 0);
-        many.Commands.ShouldBe(one.Commands);
+        many.Commands.ShouldBe(single.Commands);
     }
 
     [Fact]
-    public async Task A_page_of_deadlines()
+    public async Task The_deadline_list_needs_no_more_commands_for_many_rows_than_for_one()
     {
         var queries = host.Host.Get<CaseQueries>();
         async Task<(int Rows, int Cases, int Commands)> ListAsync(int size)
@@ -122,21 +122,21 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
             return (page.Items.Count, page.Items.Select(row => row.Case.Id).Distinct().Count(), commands);
         }
         await ListAsync(50);
-        var one = await ListAsync(1);
+        var single = await ListAsync(1);
         var many = await ListAsync(50);
-        one.Rows.ShouldBe(1);
+        single.Rows.ShouldBe(1);
         many.Rows.ShouldBeGreaterThan(
             1,
             "the demo begins with a recognition open for each probationer whose time is near"
         );
         many.Cases.ShouldBeGreaterThan(3);
-        many.Commands.ShouldBe(one.Commands);
+        many.Commands.ShouldBe(single.Commands);
     }
 
     [Fact]
-    public async Task A_page_of_cases()
+    public async Task The_case_list_needs_no_command_per_row()
     {
-        var province = host.Holding(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
+        var province = host.ViewerWith(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
         await host.OpenAsync(20);
         Task<(Page<CaseRowView> Page, int Commands)> ReadAsync(int size, string? procedure) =>
             host.Counted.OfAsync(() =>
@@ -144,21 +144,21 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
                     .Host.Get<CaseQueries>()
                     .ListAsync(province, new CaseQuery(procedure, Size: size, State: "running"), Language.Vietnamese)
             );
-        var one = await ReadAsync(1, "gifts");
+        var single = await ReadAsync(1, "gifts");
         var many = await ReadAsync(20, "gifts");
         var mixed = await ReadAsync(100, procedure: null);
-        one.Page.Items.Count.ShouldBe(1);
+        single.Page.Items.Count.ShouldBe(1);
         many.Page.Items.Count.ShouldBe(20);
-        many.Commands.ShouldBe(one.Commands);
+        many.Commands.ShouldBe(single.Commands);
         // one more command reads the limits over several steps, for all rows whose procedure has such limits
         mixed.Page.Items.Count.ShouldBeGreaterThan(50);
-        mixed.Commands.ShouldBeInRange(one.Commands, one.Commands + 1);
+        mixed.Commands.ShouldBeInRange(single.Commands, single.Commands + 1);
     }
 
     [Fact]
-    public async Task Who_is_due_for_an_award_in_many_cells_or_in_one()
+    public async Task The_list_of_due_awards_needs_no_more_commands_for_many_cells_than_for_one()
     {
-        var province = host.Holding(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
+        var province = host.ViewerWith(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
         var lists = host.Host.Get<RatingLists>();
         Task<(Page<DueAwardView>? Page, int Commands)> ReadAsync(int? unit) =>
             host.Counted.OfAsync(() =>
@@ -167,18 +167,18 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
         // the year is counted once for everybody
         var all = (await ReadAsync(null)).Page.ShouldNotBeNull().Items;
         all.Select(due => due.Cell.Id).Distinct().Count().ShouldBeGreaterThan(1);
-        var one = await ReadAsync(all[0].Cell.Id);
+        var single = await ReadAsync(all[0].Cell.Id);
         var many = await ReadAsync(null);
-        one.Page.ShouldNotBeNull().Items.Count.ShouldBeLessThan(all.Count);
-        many.Commands.ShouldBe(one.Commands);
+        single.Page.ShouldNotBeNull().Items.Count.ShouldBeLessThan(all.Count);
+        many.Commands.ShouldBe(single.Commands);
     }
 }
 
-/// <summary>The same of a meeting, in an office of its own: its agenda names no more than twenty, and the others open that many.</summary>
+/// <summary>Needs its own host: an agenda lists at most twenty items, and the other tests open that many.</summary>
 public sealed class AgendaCommandsTests(ACountedHost host) : IClassFixture<ACountedHost>
 {
     [Fact]
-    public async Task A_meeting_with_much_on_its_agenda()
+    public async Task A_meeting_needs_no_more_commands_for_a_longer_agenda()
     {
         var meeting = (
             await host

@@ -30,7 +30,7 @@ public sealed class LongRemarkTests(AHost host)
     }
 
     [Fact]
-    public async Task The_same_holds_in_the_register()
+    public async Task A_reason_in_the_register_has_the_same_length_limit()
     {
         var officer = await host.AsAsync(TheRecords.Province);
         var correction = new { name = "Tên Mới", reason = TooLong };

@@ -21,7 +21,7 @@ public sealed class LongSheetTests(AHost host)
                 $$"""{ "id": "n{{number}}", "type": "number", "vi": "Số {{number}}", "en": "Number {{number}}", "required": true }"""
             )
             .ToArray();
-        await DrawAsync(
+        await PublishAsync(
             "wide",
             $$"""
             "type": "Procedures.Task", "fields": [ { "id": "heldOn", "type": "date", "vi": "Ngày", "en": "Day", "required": true }, {{string.Join(
@@ -45,22 +45,22 @@ public sealed class LongSheetTests(AHost host)
                 Enumerable
                     .Range(1, Fields)
                     .Select(number => ($"f.{item}.n{number}", row == 199 && number == Fields ? "" : $"{row + number}"))
-                    .Concat(Taken(item))
+                    .Concat(SelectedRow(item))
         );
         var saved = await browser
             .TypeAsync($"/api/work-items/sheets/wide.{host.Cell}/draft", page, [("draft", "0"), .. typed])
             .JsonAsync();
         saved.GetProperty("version").GetInt32().ShouldBe(1);
-        var after = await AfterAsync(browser, address, page, [("act", "send"), ("f.heldOn", "05/01/2026"), .. typed]);
+        var after = await SubmitAsync(browser, address, page, [("act", "send"), ("f.heldOn", "05/01/2026"), .. typed]);
         after.ShouldContain("Đã ghi 199 hồ sơ.");
         after.ShouldContain("1 hồ sơ chưa ghi được");
         after.ShouldContain("value=\"213\"", Case.Sensitive, "what was typed into the row that stays is kept");
     }
 
     [Fact]
-    public async Task One_decision_holds_for_a_list_of_hundreds_but_for_those_taken_out_of_it()
+    public async Task One_decision_applies_to_hundreds_of_rows_except_the_unselected_ones()
     {
-        await DrawAsync(
+        await PublishAsync(
             "grants",
             """
             "type": "Procedures.Task", "fields": [ { "id": "heldOn", "type": "date", "vi": "Ngày xét", "en": "Day", "required": true } ], "eventDate": "heldOn", "together": { "sheet": "grants", "header": [ "heldOn" ], "list": true },
@@ -72,7 +72,7 @@ public sealed class LongSheetTests(AHost host)
         await OpenAsync("grants", 260);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var address = $"/work/sheets/grants.{host.Cell}";
-        var after = await AfterAsync(
+        var after = await SubmitAsync(
             browser,
             address,
             await browser.GetAsync(address),
@@ -80,7 +80,7 @@ public sealed class LongSheetTests(AHost host)
                 ("act", "send"),
                 ("f.heldOn", "05/01/2026"),
                 ("outcome", "granted"),
-                .. items.Skip(1).SelectMany(Taken),
+                .. items.Skip(1).SelectMany(SelectedRow),
                 ($"version.{items[0]}", "1"),
             ]
         );
@@ -93,9 +93,9 @@ public sealed class LongSheetTests(AHost host)
     }
 
     [Fact]
-    public async Task What_should_be_known_of_a_long_list_is_said_before_it_is_decided()
+    public async Task Warnings_about_a_long_list_are_shown_once_before_it_is_decided()
     {
-        await DrawAsync(
+        await PublishAsync(
             "lists",
             """
             "type": "Procedures.Task", "fields": [ { "id": "signedOn", "type": "date", "vi": "Ngày ký", "en": "Signed on", "required": true } ], "eventDate": "signedOn", "together": { "sheet": "lists", "header": [ "signedOn" ], "list": true },
@@ -112,14 +112,16 @@ public sealed class LongSheetTests(AHost host)
             ("act", "send"),
             ("f.signedOn", "05/01/2026"),
             ("outcome", "issued"),
-            .. items.SelectMany(Taken),
+            .. items.SelectMany(SelectedRow),
         ];
-        var said = await AfterAsync(browser, address, await browser.GetAsync(address), typed);
-        said.ShouldContain("110 dòng có điều cần lưu ý");
-        said.Split("Ký sau ngày quy định mới có hiệu lực.").Length.ShouldBe(2, "it is said once, not in every row");
-        said.ShouldNotContain("Đã ghi 110");
+        var warningPage = await SubmitAsync(browser, address, await browser.GetAsync(address), typed);
+        warningPage.ShouldContain("110 dòng có điều cần lưu ý");
+        warningPage
+            .Split("Ký sau ngày quy định mới có hiệu lực.")
+            .Length.ShouldBe(2, "it is said once, not in every row");
+        warningPage.ShouldNotContain("Đã ghi 110");
         (
-            await AfterAsync(
+            await SubmitAsync(
                 browser,
                 address,
                 browser.Page,
@@ -131,7 +133,7 @@ public sealed class LongSheetTests(AHost host)
     [Fact]
     public async Task A_number_that_a_row_has_taken_is_not_free_for_the_rows_below_it()
     {
-        await DrawAsync(
+        await PublishAsync(
             "letters",
             """
             "type": "Procedures.Document", "document": { "code": "CV", "vi": "Công văn", "en": "Letter", "series": "CV/CB", "issuer": "cell", "numberField": "number", "dateField": "signedOn" },
@@ -142,7 +144,7 @@ public sealed class LongSheetTests(AHost host)
         await OpenAsync("letters", 3);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var address = $"/work/sheets/letters.{host.Cell}";
-        var after = await AfterAsync(
+        var after = await SubmitAsync(
             browser,
             address,
             await browser.GetAsync(address),
@@ -150,7 +152,7 @@ public sealed class LongSheetTests(AHost host)
                 ("act", "send"),
                 ("f.signedOn", "05/01/2026"),
                 .. items.SelectMany(
-                    (item, row) => Taken(item).Append(($"f.{item}.number", row == 2 ? "78-CV/CB" : "77-CV/CB"))
+                    (item, row) => SelectedRow(item).Append(($"f.{item}.number", row == 2 ? "78-CV/CB" : "77-CV/CB"))
                 ),
             ]
         );
@@ -161,7 +163,7 @@ public sealed class LongSheetTests(AHost host)
     [Fact]
     public async Task One_tap_answers_for_all_rows_and_leaves_what_somebody_has_typed()
     {
-        await DrawAsync(
+        await PublishAsync(
             "tasks",
             """
             "type": "Procedures.Task", "fields": [ { "id": "done", "type": "choice", "vi": "Nhiệm vụ", "en": "Tasks", "required": true, "options": [ { "id": "all", "vi": "Xong hết", "en": "All" }, { "id": "late", "vi": "Chậm", "en": "Late" } ] } ],
@@ -174,20 +176,20 @@ public sealed class LongSheetTests(AHost host)
         var address = $"/work/sheets/tasks.{host.Cell}";
         var page = await browser.GetAsync(address);
         WebUtility.HtmlDecode(page).ShouldContain("Tất cả xong đúng hạn");
-        await AfterAsync(
+        await SubmitAsync(
             browser,
             address,
             page,
-            [("act", "same:0"), .. items.SelectMany(Taken), ($"f.{items[1]}.done", "late")]
+            [("act", "same:0"), .. items.SelectMany(SelectedRow), ($"f.{items[1]}.done", "late")]
         );
         var client = await host.AsAsync(host.Secretary);
-        await AfterAsync(
+        await SubmitAsync(
             browser,
             address,
             browser.Page,
             [
                 ("act", "send"),
-                .. items.SelectMany(Taken),
+                .. items.SelectMany(SelectedRow),
                 .. items.Select(item => ($"f.{item}.done", Chosen(browser.Page, item))),
             ]
         );
@@ -206,9 +208,9 @@ public sealed class LongSheetTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_types_into_a_sheet_sees_who_else_does()
+    public async Task A_user_editing_a_sheet_sees_who_else_is_editing_it()
     {
-        await DrawAsync(
+        await PublishAsync(
             "gifts",
             """
             "type": "Procedures.Task", "fields": [ { "id": "note", "type": "text", "vi": "Quà", "en": "Gift" } ], "together": { "sheet": "gifts", "columns": [ "note" ] }, "outcomes": [ { "id": "done", "vi": "Xong", "en": "Done" } ]
@@ -245,7 +247,7 @@ public sealed class LongSheetTests(AHost host)
     [Fact]
     public async Task Two_people_who_send_the_same_sheet_at_once_write_each_row_once()
     {
-        await DrawAsync(
+        await PublishAsync(
             "flowers",
             """
             "type": "Procedures.Task", "fields": [ { "id": "note", "type": "text", "vi": "Hoa", "en": "Flowers", "required": true } ], "together": { "sheet": "flowers", "columns": [ "note" ] }, "outcomes": [ { "id": "done", "vi": "Xong", "en": "Done" } ]
@@ -260,19 +262,19 @@ public sealed class LongSheetTests(AHost host)
             await PortalSession.SignInAsync(host, host.Secretary),
             await PortalSession.SignInAsync(host, host.UserWith("cell-deputy", host.Cell)),
         ];
-        foreach (var one in people)
-            await one.GetAsync(address);
+        foreach (var session in people)
+            await session.GetAsync(address);
         var answers = await Task.WhenAll(
             people.Select(
-                (one, at) =>
+                (session, at) =>
                     Task.Run(() =>
-                        one.PostAsync(
+                        session.PostAsync(
                             address,
-                            one.Page,
+                            session.Page,
                             "together",
                             [
                                 ("act", "send"),
-                                .. items.SelectMany(Taken),
+                                .. items.SelectMany(SelectedRow),
                                 .. items.Select(item => ($"f.{item}.note", at == 0 ? "Hồng" : "Cúc")),
                             ]
                         )
@@ -286,14 +288,14 @@ public sealed class LongSheetTests(AHost host)
             (await client.GetAsync($"/api/cases/{item.Split('-')[0]}/events").JsonAsync())
                 .Items()
                 .SelectMany(entry => entry.Items("events"))
-                .Count(told => told.Text("kind") == "work-item-completed")
+                .Count(@event => @event.Text("kind") == "work-item-completed")
                 .ShouldBe(1);
     }
 
     [Fact]
     public async Task A_sheet_that_breaks_off_while_it_is_sent_writes_nothing_and_what_was_typed_is_still_there()
     {
-        await DrawAsync(
+        await PublishAsync(
             "songs",
             """
             "type": "Procedures.Task", "fields": [ { "id": "note", "type": "text", "vi": "Bài hát", "en": "Song", "required": true } ], "together": { "sheet": "songs", "columns": [ "note" ] }, "outcomes": [ { "id": "done", "vi": "Xong", "en": "Done" } ]
@@ -305,7 +307,7 @@ public sealed class LongSheetTests(AHost host)
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         (string, string)[] typed =
         [
-            .. items.SelectMany((item, row) => Taken(item).Append(($"f.{item}.note", $"Bài {row}"))),
+            .. items.SelectMany((item, row) => SelectedRow(item).Append(($"f.{item}.note", $"Bài {row}"))),
         ];
         await browser
             .TypeAsync(
@@ -328,7 +330,8 @@ public sealed class LongSheetTests(AHost host)
             {
                 (await browser.Client.PostAsync(address, half)).StatusCode.ShouldNotBe(HttpStatusCode.Found);
             }
-            catch (Exception gone) when (gone is IOException or HttpRequestException or OperationCanceledException) { }
+            catch (Exception exception)
+                when (exception is IOException or HttpRequestException or OperationCanceledException) { }
         }
         var page = await browser.GetAsync(address);
         foreach (var (item, row) in items.Select((item, row) => (item, row)))
@@ -336,7 +339,7 @@ public sealed class LongSheetTests(AHost host)
             page.ShouldContain($"name=\"version.{item}\"", Case.Sensitive, "nothing was written");
             WebUtility.HtmlDecode(page).ShouldContain($"value=\"Bài {row}\"");
         }
-        (await AfterAsync(browser, address, page, [("act", "send"), .. typed])).ShouldContain("Đã ghi 30 hồ sơ.");
+        (await SubmitAsync(browser, address, page, [("act", "send"), .. typed])).ShouldContain("Đã ghi 30 hồ sơ.");
     }
 
     private static string Token(string page) =>
@@ -378,9 +381,9 @@ public sealed class LongSheetTests(AHost host)
         return option[(option.LastIndexOf("value=\"", StringComparison.Ordinal) + 7)..option.LastIndexOf('"')];
     }
 
-    private static (string, string)[] Taken(string item) => [($"version.{item}", "1"), ($"take.{item}", "true")];
+    private static (string, string)[] SelectedRow(string item) => [($"version.{item}", "1"), ($"take.{item}", "true")];
 
-    private static async Task<string> AfterAsync(
+    private static async Task<string> SubmitAsync(
         PortalSession browser,
         string address,
         string page,
@@ -398,10 +401,15 @@ public sealed class LongSheetTests(AHost host)
         );
     }
 
-    private Task DrawAsync(string id, string step, params string[] outcomes) => DrawAsync(id, step, [], outcomes);
+    private Task PublishAsync(string id, string step, params string[] outcomes) => PublishAsync(id, step, [], outcomes);
 
     /// <summary>One step whose outcomes all end the case.</summary>
-    private Task DrawAsync(string id, string step, (string Role, string Of)[] others, params string[] outcomes) =>
+    private Task PublishAsync(
+        string id,
+        string step,
+        (string Role, string Of)[] extraAssignees,
+        params string[] outcomes
+    ) =>
         host
             .Factory.Services.GetRequiredService<DefinitionStore>()
             .ImportAsync(
@@ -411,7 +419,7 @@ public sealed class LongSheetTests(AHost host)
                   "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
                     { "id": "start", "type": "Elsa.Start" },
                     { "id": "work", "metadata": { "displayText": "Ghi danh sách" }, "who": [ { "role": "cell-secretary", "of": "cell" }{{string.Concat(
-                    others.Select(other => $$""", { "role": "{{other.Role}}", "of": "{{other.Of}}" }""")
+                    extraAssignees.Select(assignee => $$""", { "role": "{{assignee.Role}}", "of": "{{assignee.Of}}" }""")
                 )}} ], {{step}} },
                     { "id": "end", "type": "Elsa.Finish", "metadata": { "displayText": "Xong" } } ],
                   "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "work", "port": "In" } },

@@ -5,10 +5,10 @@ namespace Procedures.Api.Tests.Endpoints;
 public sealed class MemberListEndpointTests(AHost host)
 {
     [Fact]
-    public async Task A_secretary_takes_his_cell_nobody_takes_what_he_may_not_and_many_people_need_a_purpose()
+    public async Task A_secretary_exports_only_their_own_cell_and_a_large_export_needs_a_purpose()
     {
         var secretary = await host.AsAsync(host.Secretary);
-        var other = host
+        var otherCell = host
             .Accounts.First(account =>
                 account.Text("role") == "cell-secretary"
                 && account.GetProperty("organisation").GetProperty("id").GetInt32() != host.Cell
@@ -16,13 +16,13 @@ public sealed class MemberListEndpointTests(AHost host)
             .GetProperty("organisation")
             .GetProperty("id")
             .GetInt32();
-        using var taken = await secretary.PostAsJsonAsync("/api/members/excel", new { });
-        taken.Content.Headers.ContentType!.MediaType.ShouldBe(
+        using var export = await secretary.PostAsJsonAsync("/api/members/excel", new { });
+        export.Content.Headers.ContentType!.MediaType.ShouldBe(
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
         );
-        taken.Content.Headers.ContentDisposition!.FileName.ShouldStartWith("dang-vien_chi-bo-thon-1_");
+        export.Content.Headers.ContentDisposition!.FileName.ShouldStartWith("dang-vien_chi-bo-thon-1_");
         await secretary
-            .PostAsJsonAsync("/api/members/excel", new { organisation = other })
+            .PostAsJsonAsync("/api/members/excel", new { organisation = otherCell })
             .ProblemAsync(404, "not-found");
         await secretary
             .PostAsJsonAsync("/api/members/excel", new { state = "applicant" })
@@ -35,11 +35,11 @@ public sealed class MemberListEndpointTests(AHost host)
         await officer.PostAsJsonAsync("/api/members/excel", new { }).ProblemAsync(422, "required");
         using var all = await officer.PostAsJsonAsync("/api/members/excel", new { purpose = "Đại hội" });
         all.IsSuccessStatusCode.ShouldBeTrue();
-        var told = (
+        var auditEntry = (
             await (await host.AsAsync(host.UserWith("administrator")))
                 .GetAsync("/api/users/protocol?act=list-exported")
                 .JsonAsync()
         ).Items()[0];
-        (told.Text("act"), told.Text("reason")).ShouldBe(("list-exported", "Đại hội"));
+        (auditEntry.Text("act"), auditEntry.Text("reason")).ShouldBe(("list-exported", "Đại hội"));
     }
 }

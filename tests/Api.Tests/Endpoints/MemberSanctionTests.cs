@@ -8,12 +8,12 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>Who reads of a sanction on a member's page: for everybody else the page is as if there had never been one.</summary>
+/// <summary>Access to sanctions on a member's page. People without access see no trace of them.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class MemberSanctionTests(AHost host)
 {
     [Fact]
-    public async Task One_in_force_is_read_by_the_secretary_and_the_committee_one_that_has_lapsed_by_the_inspection_commission_alone()
+    public async Task Secretaries_see_sanctions_in_force_and_only_the_inspection_commission_sees_lapsed_ones()
     {
         var member = Noted.Members(DemoProvince.MainCell, 1)[0];
         await AddAsync(member, new(2024, 3, 1), new(2025, 3, 1), new { grade = "reprimand" });
@@ -33,12 +33,12 @@ public sealed class MemberSanctionTests(AHost host)
             [
                 .. (await (await host.AsAsync(user)).GetAsync($"/api/members/{member.Id.Value}").JsonAsync())
                     .Items("sanctions")
-                    .Select(one => $"{one.Text("grade")} {one.Text("state")}"),
+                    .Select(sanction => $"{sanction.Text("grade")} {sanction.Text("state")}"),
             ];
     }
 
     [Fact]
-    public async Task Scenario_18_of_discipline_one_sanction_in_a_commune_shows_in_no_table()
+    public async Task The_statistics_do_not_reveal_a_single_sanction_in_a_commune()
     {
         await AddAsync(
             Noted.Members(DemoProvince.MainCell, 2)[1],

@@ -14,7 +14,7 @@ namespace Procedures.Api.Tests.Endpoints;
 /// <summary>docs/openapi.json is what programs are written against. It may grow, and nothing in it may disappear.</summary>
 public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
 {
-    private static readonly string Kept = Path.Combine(Repository.Root, "docs", "openapi.json");
+    private static readonly string DocumentPath = Path.Combine(Repository.Root, "docs", "openapi.json");
     private static readonly JsonSerializerOptions Indented = new()
     {
         WriteIndented = true,
@@ -23,17 +23,17 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
     };
 
     [Fact]
-    public async Task Nothing_of_the_kept_document_has_disappeared_and_all_that_is_new_is_in_it()
+    public async Task The_served_document_matches_the_committed_one_and_drops_nothing_from_it()
     {
         var served = await ServedAsync();
-        var kept = JsonNode.Parse(await File.ReadAllTextAsync(Kept))!;
-        Promises(kept).Except(Promises(served)).ShouldBeEmpty("programs of a release rely on these");
+        var committed = JsonNode.Parse(await File.ReadAllTextAsync(DocumentPath))!;
+        Promises(committed).Except(Promises(served)).ShouldBeEmpty("programs of a release rely on these");
 
         if (Environment.GetEnvironmentVariable("OPENAPI") == "write")
-            await File.WriteAllTextAsync(Kept, served.ToJsonString(Indented) + "\n");
+            await File.WriteAllTextAsync(DocumentPath, served.ToJsonString(Indented) + "\n");
         else
             JsonNode
-                .DeepEquals(kept, served)
+                .DeepEquals(committed, served)
                 .ShouldBeTrue("The API has changed. Renew the document: OPENAPI=write ./test OpenApiTests");
     }
 

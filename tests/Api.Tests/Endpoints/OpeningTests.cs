@@ -3,7 +3,7 @@ using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>Whom a case is opened about: when he was born, and whether somebody of his name and birthday is he.</summary>
+/// <summary>The subject of a new case: the date of birth, and people with the same name and date of birth.</summary>
 [Collection<WithOwnCases>]
 public sealed class OpeningTests(AHost host)
 {
@@ -13,23 +13,23 @@ public sealed class OpeningTests(AHost host)
     [InlineData("2030-03-10", "Ngày sinh 10/03/2030 ở sau hôm nay (05/01/2026).")]
     [InlineData("2015-03-10", "Ngày sinh 10/03/2015: đến hôm nay mới 10 tuổi, lập hồ sơ từ đủ 17 tuổi.")]
     [InlineData("1905-03-10", "Ngày sinh 10/03/1905: đến hôm nay đã 120 tuổi. Đề nghị kiểm tra lại năm sinh.")]
-    public async Task A_date_of_birth_that_cannot_be_is_refused(string born, string sentence)
+    public async Task An_impossible_date_of_birth_is_refused(string birthDate, string sentence)
     {
         var problem = await (await host.AsAsync(host.Secretary))
-            .TryOpenAdmissionAsync(host.Cell, birthDate: born)
+            .TryOpenAdmissionAsync(host.Cell, birthDate: birthDate)
             .ProblemAsync(422, "invalid");
         problem.GetProperty("errors").GetProperty("subject.birthDate")[0].GetString().ShouldBe(sentence);
     }
 
     [Fact]
-    public async Task A_script_is_asked_whether_it_is_the_same_person_and_says_no()
+    public async Task An_API_client_opens_a_case_for_a_namesake_by_stating_that_it_is_another_person()
     {
         var client = await host.AsAsync(host.Secretary);
         var first = await client.TryOpenAdmissionAsync(host.Cell, "Phạm Thị Song").JsonAsync();
-        var asked = await client.TryOpenAdmissionAsync(host.Cell, "Phạm Thị Song").ProblemAsync(409, "already-open");
-        asked.GetProperty("case").Text("id").ShouldBe(first.Text("id"));
-        asked.GetProperty("case").GetProperty("organisation").Text("name").ShouldNotBeEmpty();
-        var other = await client
+        var response = await client.TryOpenAdmissionAsync(host.Cell, "Phạm Thị Song").ProblemAsync(409, "already-open");
+        response.GetProperty("case").Text("id").ShouldBe(first.Text("id"));
+        response.GetProperty("case").GetProperty("organisation").Text("name").ShouldNotBeEmpty();
+        var namesakeCase = await client
             .PostAsJsonAsync(
                 "/api/cases",
                 new
@@ -47,7 +47,7 @@ public sealed class OpeningTests(AHost host)
                 }
             )
             .JsonAsync();
-        other
+        namesakeCase
             .GetProperty("subject")
             .GetProperty("id")
             .GetInt32()
@@ -62,16 +62,18 @@ public sealed class OpeningTests(AHost host)
         var first = await host.OpenAdmissionAsync(Name);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var typed = new[] { ("organisation", $"{host.Cell}"), ("name", Name), ("birthDate", "17/5/1998") };
-        var asked = await browser.PostAsync(Address, await browser.GetAsync(Address), "start", typed);
-        asked.StatusCode.ShouldBe(HttpStatusCode.Found);
-        var page = WebUtility.HtmlDecode(await browser.GetAsync(asked.Headers.Location!.OriginalString.Split('#')[0]));
+        var response = await browser.PostAsync(Address, await browser.GetAsync(Address), "start", typed);
+        response.StatusCode.ShouldBe(HttpStatusCode.Found);
+        var page = WebUtility.HtmlDecode(
+            await browser.GetAsync(response.Headers.Location!.OriginalString.Split('#')[0])
+        );
         page.ShouldContain("Đây có phải là cùng một người không?");
         page.ShouldContain(first.Text("number"));
         page.ShouldContain("value=\"17/5/1998\"");
         page.ShouldContain($"value=\"{Name}\"");
 
         var opened = new List<string>();
-        // the second click of an impatient hand opens nothing more
+        // a double click opens only one case
         for (var click = 0; click < 2; click++)
             opened.Add(
                 (await browser.PostAsync(Address, browser.Page, "start", [.. typed, ("samePerson", "false")]))

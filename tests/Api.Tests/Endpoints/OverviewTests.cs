@@ -8,7 +8,7 @@ public sealed class OverviewTests(AHost host) : IClassFixture<AHost>
     private const string Officer = "tochuc.xa01";
 
     [Fact]
-    public async Task Late_work_is_counted_where_its_cases_lie_and_each_line_opens_as_many_deadlines()
+    public async Task The_overdue_count_of_each_unit_matches_its_list_of_deadlines()
     {
         await host.OpenAdmissionAsync("Người xin vào Đảng 077");
         var officer = await host.AsAsync(Officer);

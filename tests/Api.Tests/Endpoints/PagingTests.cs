@@ -62,7 +62,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task A_cursor_that_is_none_of_ours_any_more_begins_at_the_first_page()
+    public async Task An_outdated_or_invalid_cursor_causes_no_error()
     {
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var document = await host.Anonymous.GetAsync("/openapi/v1.json").JsonAsync();
@@ -74,7 +74,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
                 && get.TryGetProperty("parameters", out var parameters)
                 && parameters
                     .EnumerateArray()
-                    .Any(one => one.TryGetProperty("name", out var name) && name.GetString() == "cursor")
+                    .Any(parameter => parameter.TryGetProperty("name", out var name) && name.GetString() == "cursor")
             )
             .Select(path => path.Name.Replace("{number}", "1", StringComparison.Ordinal))
             .ToArray();
@@ -92,7 +92,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             "/administration/protocol",
             "/administration/anchors",
         ];
-        // as releases before gave them out, cut off, made up, with a NUL, with numbers that are none
+        // cursors of earlier releases, truncated or invented ones, one with a NUL, and invalid numbers
         string[] cursors =
         [
             "17",
@@ -101,13 +101,13 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             "99999999999999999999",
             "x",
             "a b%",
-            Old("17"),
-            Old("5", "17"),
-            Old("99999999999999999999", "x"),
-            Old("638000000000", "a\0b"),
-            Old("3", "cell-secretary", "17"),
-            Old("\ud800", "1", "2"),
-            Old("1", "2", "3", "4"),
+            OldCursor("17"),
+            OldCursor("5", "17"),
+            OldCursor("99999999999999999999", "x"),
+            OldCursor("638000000000", "a\0b"),
+            OldCursor("3", "cell-secretary", "17"),
+            OldCursor("\ud800", "1", "2"),
+            OldCursor("1", "2", "3", "4"),
             new('A', 5000),
         ];
         var browser = await PortalSession.SignInAsync(host, host.UserWith("administrator"));
@@ -125,7 +125,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
                 );
         }
 
-        static string Old(params string[] parts) =>
+        static string OldCursor(params string[] parts) =>
             System.Buffers.Text.Base64Url.EncodeToString(
                 Encoding.UTF8.GetBytes(string.Concat(parts.Select(part => part + "\n")))
             );

@@ -1,10 +1,10 @@
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>A case that rests: what was late is told so, and is as late when it goes on.</summary>
+/// <summary>Deadlines of a suspended case.</summary>
 public sealed class PausingTests(AHost host) : IClassFixture<AHost>
 {
     [Fact]
-    public async Task A_late_deadline_is_told_as_late_while_its_case_rests_and_afterwards()
+    public async Task An_overdue_deadline_stays_overdue_during_and_after_a_suspension()
     {
         const string Step = "plan-verification";
         var id = (await host.OpenAdmissionAsync()).Text("id");
@@ -13,7 +13,7 @@ public sealed class PausingTests(AHost host) : IClassFixture<AHost>
         async Task<(string Due, string Words)> DeadlineAsync() =>
             (await secretary.GetAsync($"/api/cases/{id}").JsonAsync())
                 .Items("deadlines")
-                .Single(one => one.Text("of") == Step)
+                .Single(row => row.Text("of") == Step)
                 is var deadline
                 ? (deadline.Text("due"), deadline.Text("words"))
                 : default;

@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Endpoints;
 public abstract class ProposalTests(AHost host)
 {
     [Fact]
-    public async Task What_a_secretary_proposes_waits_with_the_officer_above_who_corrects_the_register_with_one_act()
+    public async Task A_correction_proposed_by_a_secretary_is_applied_when_the_officer_above_accepts_it()
     {
         var secretary = await host.AsAsync(host.Secretary);
         var member = await MemberAsync(secretary, 3);
@@ -19,9 +19,9 @@ public abstract class ProposalTests(AHost host)
             .ShouldContain("25/09/1961");
         await secretary.PostAsJsonAsync($"/api/members/{member}/propose", proposed).JsonAsync(); // pressed twice
 
-        var (officer, waiting) = await AskedAsync(member);
-        waiting.Items().Count(one => one.GetProperty("person").GetInt32() == member).ShouldBe(1);
-        var proposal = waiting.Items().Single(one => one.GetProperty("person").GetInt32() == member);
+        var (officer, waiting) = await RecipientOfAsync(member);
+        waiting.Items().Count(row => row.GetProperty("person").GetInt32() == member).ShouldBe(1);
+        var proposal = waiting.Items().Single(row => row.GetProperty("person").GetInt32() == member);
         proposal.Text("reason").ShouldBe("Gõ nhầm năm sinh");
         var id = proposal.GetProperty("id").GetInt64();
         await secretary.PostAsync($"/api/proposals/{id}/accept", null).ProblemAsync(404, "not-found");
@@ -33,7 +33,7 @@ public abstract class ProposalTests(AHost host)
         await officer.PostAsync($"/api/proposals/{id}/accept", null).ProblemAsync(409, "already-done");
         (await officer.GetAsync("/api/proposals").JsonAsync())
             .Items()
-            .ShouldNotContain(one => one.GetProperty("id").GetInt64() == id);
+            .ShouldNotContain(row => row.GetProperty("id").GetInt64() == id);
     }
 
     [Fact]
@@ -53,10 +53,10 @@ public abstract class ProposalTests(AHost host)
             .PostAsJsonAsync($"/api/members/{member}/propose", new { birthDate = "31/2/1950", reason = "x" })
             .ProblemAsync(422, "invalid");
 
-        var (officer, waiting) = await AskedAsync(member);
+        var (officer, waiting) = await RecipientOfAsync(member);
         var id = waiting
             .Items()
-            .Single(one => one.GetProperty("person").GetInt32() == member)
+            .Single(row => row.GetProperty("person").GetInt32() == member)
             .GetProperty("id")
             .GetInt64();
         (
@@ -69,28 +69,28 @@ public abstract class ProposalTests(AHost host)
         await officer.PostAsJsonAsync($"/api/proposals/{id}/decline", new { }).ProblemAsync(409, "already-done");
     }
 
-    /// <summary>A member of his cell who holds no post.</summary>
-    private static async Task<int> MemberAsync(HttpClient secretary, int which) =>
+    /// <summary>A member of the secretary's cell who holds no post.</summary>
+    private static async Task<int> MemberAsync(HttpClient secretary, int index) =>
         (await secretary.GetAsync("/api/members").JsonAsync())
             .Items()
-            .Where(one => one.Items("posts").Length == 0)
-            .ElementAt(which)
+            .Where(member => member.Items("posts").Length == 0)
+            .ElementAt(index)
             .GetProperty("id")
             .GetInt32();
 
-    /// <summary>Whose inbox has it: officers of one organisation, and of no other.</summary>
-    private async Task<(HttpClient Officer, JsonElement Waiting)> AskedAsync(int member)
+    /// <summary>Finds an officer who received the proposal. All recipients must be in one organisation.</summary>
+    private async Task<(HttpClient Officer, JsonElement Waiting)> RecipientOfAsync(int member)
     {
-        var asked = new List<(HttpClient, JsonElement, int)>();
+        var recipients = new List<(HttpClient, JsonElement, int)>();
         foreach (var account in host.Accounts)
         {
             var client = await host.AsAsync(account.Text("userName"));
             var waiting = await client.GetAsync("/api/proposals").JsonAsync();
-            if (waiting.Items().Any(one => one.GetProperty("person").GetInt32() == member))
-                asked.Add((client, waiting, account.GetProperty("organisation").GetProperty("id").GetInt32()));
+            if (waiting.Items().Any(row => row.GetProperty("person").GetInt32() == member))
+                recipients.Add((client, waiting, account.GetProperty("organisation").GetProperty("id").GetInt32()));
         }
-        asked.Select(one => one.Item3).Distinct().ShouldHaveSingleItem();
-        return (asked[0].Item1, asked[0].Item2);
+        recipients.Select(recipient => recipient.Item3).Distinct().ShouldHaveSingleItem();
+        return (recipients[0].Item1, recipients[0].Item2);
     }
 }
 

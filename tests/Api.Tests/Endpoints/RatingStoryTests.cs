@@ -4,7 +4,7 @@ using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-/// <summary>A member's page tells how he was rated: what he said of himself, the votes, the decision, and what a complaint changed.</summary>
+/// <summary>A member's page shows their self-assessment, the votes, the decision and any complaint.</summary>
 [Collection<WithShippedProcedures>]
 public sealed class RatingStoryTests(AHost host)
 {
@@ -48,8 +48,8 @@ public sealed class RatingStoryTests(AHost host)
         after.ShouldNotContain("Đang xem xét lại");
         after.ShouldContain("xếp loại lại Hoàn thành xuất sắc nhiệm vụ");
         after.ShouldContain("Ban thường vụ cấp trên xét. Cần ");
-        var told = (await secretary.GetAsync($"/api/members/{person}").JsonAsync()).Items("ratings")[0];
-        (told.GetProperty("year").GetInt32(), told.Text("result")).ShouldBe((2025, "Hoàn thành xuất sắc nhiệm vụ"));
+        var rating = (await secretary.GetAsync($"/api/members/{person}").JsonAsync()).Items("ratings")[0];
+        (rating.GetProperty("year").GetInt32(), rating.Text("result")).ShouldBe((2025, "Hoàn thành xuất sắc nhiệm vụ"));
     }
 
     private static async Task<string> PageAsync(PortalSession browser, int person) =>

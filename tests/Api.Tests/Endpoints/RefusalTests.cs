@@ -96,7 +96,7 @@ public sealed class RefusalTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_sees_a_case_but_was_not_given_the_work_is_told_so()
+    public async Task A_user_who_can_see_a_task_but_is_not_its_assignee_cannot_complete_it()
     {
         var (_, item) = await IntakeAsync();
         var above = await host.AsAsync(
@@ -183,12 +183,12 @@ public sealed class RefusalTests(AHost host)
     }
 
     [Fact]
-    public async Task What_nobody_types_into_is_shown_whatever_was_typed_beside_it()
+    public async Task A_read_only_field_keeps_its_value_after_a_draft_is_saved()
     {
         var client = await host.AsAsync(host.Secretary);
         var item = (await client.GetAsync("/api/work-items?box=mine&step=recognition/open-recognition").JsonAsync())
             .Items()
-            .First(each => each.GetProperty("step").Text("id") == "open-recognition")
+            .First(task => task.GetProperty("step").Text("id") == "open-recognition")
             .Text("id");
         await client.PutAsJsonAsync($"/api/work-items/{item}/draft", new { data = new { } }).JsonAsync();
         var shown = await client.GetAsync($"/api/work-items/{item}").JsonAsync();

@@ -14,11 +14,11 @@ namespace Procedures.Api.Tests.Endpoints;
 [CollectionDefinition]
 public sealed class WithShippedProcedures : ICollectionFixture<AHost>;
 
-/// <summary>Each test draws a procedure with an id of its own, or takes a member of its own. No admission goes past its intake.</summary>
+/// <summary>Each test uses its own procedure id or member. No admission goes past its intake.</summary>
 [CollectionDefinition]
 public sealed class WithOwnProcedures : ICollectionFixture<AHost>;
 
-/// <summary>Each test opens its own cases in the main cell and carries them as far as it likes. Lists grow long here.</summary>
+/// <summary>Each test opens and processes its own cases in the main cell. Lists grow long here.</summary>
 [CollectionDefinition]
 public sealed class WithOwnCases : ICollectionFixture<AHost>;
 

@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Endpoints;
 /// <summary>Cards are handed out to many members at one meeting: one sheet, and each member's own case.</summary>
 public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncLifetime
 {
-    private const string Drawing = """
+    private const string DefinitionJson = """
         { "id": "cards-1", "definitionId": "cards", "name": "Phát thẻ", "version": 1, "isLatest": true, "isPublished": true,
           "customProperties": { "procedure": { "en": { "name": "Cards" }, "prefix": "PT", "subject": "applicant", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
           "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
@@ -28,7 +28,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         """;
 
     public async ValueTask InitializeAsync() =>
-        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Drawing, publish: true);
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(DefinitionJson, publish: true);
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
@@ -45,10 +45,10 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         );
         inbox
             .Items()
-            .ShouldNotContain(row => cases.Any(one => row.Text("id").StartsWith(one, StringComparison.Ordinal)));
+            .ShouldNotContain(row => cases.Any(caseId => row.Text("id").StartsWith(caseId, StringComparison.Ordinal)));
         (await client.GetAsync("/api/work-items").JsonAsync())
             .Items()
-            .Count(row => cases.Any(one => row.Text("id").StartsWith(one, StringComparison.Ordinal)))
+            .Count(row => cases.Any(caseId => row.Text("id").StartsWith(caseId, StringComparison.Ordinal)))
             .ShouldBe(3);
 
         var browser = await PortalSession.SignInAsync(host, secretary);
@@ -76,8 +76,8 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
 
         // sent twice it is written once
         await RedirectAsync(browser.PostAsync(address, page, "together", typed));
-        foreach (var (one, times) in cases.Zip([1, 1, 0]))
-            (await CompletedAsync(client, one)).Length.ShouldBe(times);
+        foreach (var (caseId, times) in cases.Zip([1, 1, 0]))
+            (await CompletedAsync(client, caseId)).Length.ShouldBe(times);
         WebUtility
             .HtmlDecode(await client.GetStringAsync($"/api/cases/{cases[0]}/history"))
             .ShouldContain("theo phiếu chung ngày 05/01/2026");
@@ -116,7 +116,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task One_row_is_put_off_to_another_day_and_the_others_go_on()
+    public async Task One_row_is_postponed_and_the_others_go_on()
     {
         var (secretary, cell) = CellOf(2);
         var cases = await OpenAsync(secretary, cell, "Hoa", "Khánh");
@@ -160,15 +160,15 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
-    public async Task Ticked_work_with_a_text_that_no_draft_takes_is_shown_as_it_was_typed()
+    public async Task Text_too_long_for_a_draft_stays_on_the_bulk_completion_page()
     {
-        var withoutSheet = Drawing
+        var withoutSheet = DefinitionJson
             .Replace("cards", "loose-cards", StringComparison.Ordinal)
             .Replace("\"PT\"", "\"PTR\"", StringComparison.Ordinal);
-        var drawing = JsonNode.Parse(withoutSheet)!;
-        drawing["root"]!["activities"]![1]!.AsObject().Remove("together");
+        var definition = JsonNode.Parse(withoutSheet)!;
+        definition["root"]!["activities"]![1]!.AsObject().Remove("together");
         var definitions = host.Factory.Services.GetRequiredService<DefinitionStore>();
-        await definitions.ImportAsync(drawing.ToJsonString(), publish: true);
+        await definitions.ImportAsync(definition.ToJsonString(), publish: true);
         var (secretary, cell) = CellOf(1);
         var cases = await OpenAsync(secretary, cell, ["Oanh", "Phúc"], "loose-cards");
         var keys = cases.Select(@case => WorkItemKey.Parse(items[@case], null));
@@ -228,7 +228,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     [Fact]
     public async Task A_meeting_shows_the_work_of_its_sheet_as_its_agenda()
     {
-        var gifts = Drawing
+        var gifts = DefinitionJson
             .Replace(
                 "\"sheet\": \"cards\", \"header\": [ \"heldOn\" ]",
                 "\"sheet\": \"cell-meeting\"",
@@ -262,11 +262,13 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
                 $"/api/work-items/{ACase.FirstItem(await client.GetAsync($"/api/cases/{january.Text("id")}").JsonAsync())}"
             )
             .JsonAsync();
-        var waits = meeting.Items("agenda").ShouldHaveSingleItem();
-        (waits.Text("key"), waits.GetProperty("count").GetInt32()).ShouldBe(($"cell-meeting.{host.Cell}", 1));
+        var agendaSheet = meeting.Items("agenda").ShouldHaveSingleItem();
+        (agendaSheet.Text("key"), agendaSheet.GetProperty("count").GetInt32()).ShouldBe(
+            ($"cell-meeting.{host.Cell}", 1)
+        );
         (
             await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/work-items/{meeting.Text("id")}")
-        ).ShouldContain($"/work/sheets/{waits.Text("key")}");
+        ).ShouldContain($"/work/sheets/{agendaSheet.Text("key")}");
     }
 
     /// <summary>Work of its own procedure, whose outcomes all end the case.</summary>
@@ -304,7 +306,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         """;
 
     [Fact]
-    public async Task One_answer_counts_for_a_list_but_for_the_row_that_is_taken_out()
+    public async Task One_outcome_applies_to_a_list_except_for_a_row_with_its_own_outcome()
     {
         var cases = await OpenAsync(
             "diplomas",
@@ -326,14 +328,14 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
                     ("act", "send"),
                     ("f.heldOn", "05/01/2026"),
                     ("outcome", "granted"),
-                    .. cases.SelectMany(Taken),
+                    .. cases.SelectMany(SelectedRow),
                     ($"outcome.{items[cases[1]]}", "declined"),
                 ]
             )
         );
         var client = await host.AsAsync(host.Secretary);
-        foreach (var (one, outcome) in cases.Zip(["granted", "declined", "granted"]))
-            (await CompletedAsync(client, one)).ShouldHaveSingleItem().GetRawText().ShouldContain($"\"{outcome}\"");
+        foreach (var (caseId, outcome) in cases.Zip(["granted", "declined", "granted"]))
+            (await CompletedAsync(client, caseId)).ShouldHaveSingleItem().GetRawText().ShouldContain($"\"{outcome}\"");
     }
 
     [Fact]
@@ -351,8 +353,8 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var address = $"/work/sheets/badges.{host.Cell}";
         var page = await browser.GetAsync(address);
-        cases.Count(one => page.Contains($"take.{items[one]}", StringComparison.Ordinal)).ShouldBe(1);
-        var line = cases.Single(one => page.Contains($"take.{items[one]}", StringComparison.Ordinal));
+        cases.Count(caseId => page.Contains($"take.{items[caseId]}", StringComparison.Ordinal)).ShouldBe(1);
+        var line = cases.Single(caseId => page.Contains($"take.{items[caseId]}", StringComparison.Ordinal));
         var next = await RedirectAsync(
             browser.PostAsync(
                 address,
@@ -361,7 +363,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
                 [
                     ("act", "send"),
                     ("f.heldOn", "05/01/2026"),
-                    .. cases.Select(one => ($"version.{items[one]}", "1")),
+                    .. cases.Select(caseId => ($"version.{items[caseId]}", "1")),
                     ($"take.{items[line]}", "true"),
                     ($"outcome.{items[line]}", "granted"),
                 ]
@@ -395,15 +397,15 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
                 address,
                 await browser.GetAsync(address),
                 "together",
-                [("act", "send"), .. counts, .. cases.SelectMany(Taken)]
+                [("act", "send"), .. counts, .. cases.SelectMany(SelectedRow)]
             )
         );
 
-        var waits = await client.GetAsync($"/api/work-items/{items[cases[1]]}").JsonAsync();
-        waits.Text("state").ShouldBe("confirm");
+        var pendingTask = await client.GetAsync($"/api/work-items/{items[cases[1]]}").JsonAsync();
+        pendingTask.Text("state").ShouldBe("confirm");
         var second = await PortalSession.SignInAsync(
             host,
-            waits.Items("assignees").ShouldHaveSingleItem().Text("userName")
+            pendingTask.Items("assignees").ShouldHaveSingleItem().Text("userName")
         );
         var next = await RedirectAsync(
             second.PostAsync(
@@ -413,19 +415,19 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
                 [
                     ("act", "send"),
                     ("outcome", "confirm"),
-                    .. cases.SelectMany(one =>
+                    .. cases.SelectMany(caseId =>
                         new[]
                         {
-                            ($"version.{items[one]}", waits.GetProperty("version").ToString()),
-                            ($"take.{items[one]}", "true"),
+                            ($"version.{items[caseId]}", pendingTask.GetProperty("version").ToString()),
+                            ($"take.{items[caseId]}", "true"),
                         }
                     ),
                 ]
             )
         );
         WebUtility.HtmlDecode(await second.GetAsync(next)).ShouldContain("Đã ghi 2 hồ sơ.");
-        foreach (var one in cases)
-            (await client.GetAsync($"/api/cases/{one}").JsonAsync()).Items("votes").ShouldHaveSingleItem();
+        foreach (var caseId in cases)
+            (await client.GetAsync($"/api/cases/{caseId}").JsonAsync()).Items("votes").ShouldHaveSingleItem();
     }
 
     private readonly Dictionary<string, string> items = [];
@@ -434,7 +436,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     private (string, string)[] Row(string @case, string number) =>
         [($"version.{items[@case]}", "1"), ($"take.{items[@case]}", "true"), ($"f.{items[@case]}.number", number)];
 
-    private (string, string)[] Taken(string @case) =>
+    private (string, string)[] SelectedRow(string @case) =>
         [($"version.{items[@case]}", "1"), ($"take.{items[@case]}", "true")];
 
     /// <summary>Each test has a cell of its own.</summary>
@@ -496,7 +498,7 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
             .. (await client.GetAsync($"/api/cases/{@case}/events").JsonAsync())
                 .Items()
                 .SelectMany(entry => entry.Items("events"))
-                .Where(told => told.Text("kind") == "work-item-completed"),
+                .Where(@event => @event.Text("kind") == "work-item-completed"),
         ];
 
     private static async Task<string> RedirectAsync(Task<HttpResponseMessage> post)

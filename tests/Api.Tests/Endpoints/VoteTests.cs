@@ -30,7 +30,7 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task Thirteen_of_twenty_is_not_reached_and_says_why_and_nothing_there_admits()
+    public async Task Thirteen_votes_of_twenty_miss_the_threshold_and_the_result_cannot_be_overridden()
     {
         var (_, client, item) = await UntilAsync("cell-vote");
         var vote = item.GetProperty("vote");
@@ -38,13 +38,13 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         vote.GetProperty("needed").GetInt32().ShouldBe(14);
         vote.GetProperty("counted").GetArrayLength().ShouldBe(20);
         vote.Items("excluded").Length.ShouldBe(2);
-        vote.Items("excluded").ShouldAllBe(one => one.Text("reason").Contains("dự bị", StringComparison.Ordinal));
+        vote.Items("excluded").ShouldAllBe(member => member.Text("reason").Contains("dự bị", StringComparison.Ordinal));
         vote.Text("threshold").ShouldContain("2/3");
         item.Items("outcomes").ShouldBeEmpty("the result is computed");
 
         await client.CompleteAsync(item, Sheet(item, 13, 4, 17), "reached").ProblemAsync(422, "computed-outcome");
-        var wrong = await client.CompleteAsync(item, Sheet(item, 13, 5, 17), null).ProblemAsync(422, "invalid");
-        wrong.GetProperty("errors").GetProperty("valid")[0].GetString()!.ShouldContain("13");
+        var problem = await client.CompleteAsync(item, Sheet(item, 13, 5, 17), null).ProblemAsync(422, "invalid");
+        problem.GetProperty("errors").GetProperty("valid")[0].GetString()!.ShouldContain("13");
 
         var entered = await client.CompleteAsync(item, Sheet(item, 13, 4, 17), null).JsonAsync();
         entered.GetProperty("outcome").ValueKind.ShouldBe(JsonValueKind.Null);
@@ -53,9 +53,9 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
 
         confirm.Items("assignees")[0].Text("post").ShouldBe("Người xác nhận");
 
-        // the first cannot confirm his own sheet
-        var own = await client.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync();
-        own.GetProperty("mine").GetBoolean().ShouldBeFalse();
+        // the author cannot confirm their own sheet
+        var authorView = await client.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync();
+        authorView.GetProperty("mine").GetBoolean().ShouldBeFalse();
 
         var teller = await host.AsAsync(second);
         var sheet = await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync();
@@ -93,13 +93,13 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         var sheet = await teller.GetAsync($"/api/work-items/{confirm.Text("workItem")}").JsonAsync();
         await teller.CompleteAsync(sheet, [], "dispute").ProblemAsync(422, "reason-missing");
         await teller.CompleteAsync(sheet, [], "dispute", comment: "Đếm lại được 13 phiếu tán thành.").JsonAsync();
-        var back = await client.GetAsync($"/api/work-items/{item.Text("id")}").JsonAsync();
-        back.Text("state").ShouldBe("open");
-        back.GetProperty("returned").Text("reason").ShouldBe("Đếm lại được 13 phiếu tán thành.");
+        var returnedTask = await client.GetAsync($"/api/work-items/{item.Text("id")}").JsonAsync();
+        returnedTask.Text("state").ShouldBe("open");
+        returnedTask.GetProperty("returned").Text("reason").ShouldBe("Đếm lại được 13 phiếu tán thành.");
     }
 
     [Fact]
-    public async Task The_second_person_finds_his_work_although_his_post_as_teller_has_ended()
+    public async Task The_second_person_finds_their_task_although_their_post_as_teller_has_ended()
     {
         var (_, client, item) = await UntilAsync("cell-vote");
         await client.CompleteAsync(item, Sheet(item, 14, 3, 17), null).JsonAsync();
@@ -119,7 +119,7 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task The_same_person_twice_is_refused()
+    public async Task The_author_of_a_count_cannot_be_its_second_person()
     {
         var (_, client, item) = await UntilAsync("cell-vote");
         var me = (await client.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
@@ -152,12 +152,14 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         var (_, _, next) = await UntilAsync("cell-vote");
         var fields = next.GetProperty("form").Items("fields").ToDictionary(field => field.Text("id"));
         fields["place"].GetProperty("value").GetString().ShouldBe("Nhà văn hóa thôn 1");
-        foreach (var taken in new[] { "place", "chair", "minutesTaker", "form", "present", "secondPerson" })
-            fields[taken]
+        foreach (var copiedField in new[] { "place", "chair", "minutesTaker", "form", "present", "secondPerson" })
+            fields[copiedField]
                 .Text("origin")
-                .ShouldBe($"Lấy từ phiên họp cùng ngày, hồ sơ {item.GetProperty("case").Text("number")}", taken);
-        foreach (var own in new[] { "meetingDate", "issued", "for", "against", "dissent" })
-            fields[own].GetProperty("origin").ValueKind.ShouldBe(System.Text.Json.JsonValueKind.Null, own);
+                .ShouldBe($"Lấy từ phiên họp cùng ngày, hồ sơ {item.GetProperty("case").Text("number")}", copiedField);
+        foreach (var freshField in new[] { "meetingDate", "issued", "for", "against", "dissent" })
+            fields[freshField]
+                .GetProperty("origin")
+                .ValueKind.ShouldBe(System.Text.Json.JsonValueKind.Null, freshField);
         // the examples fit who came: as many ballots as people present
         foreach (var count in new[] { "present", "issued", "collected", "valid", "for" })
             fields[count]
@@ -167,12 +169,12 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task The_political_review_exists_for_its_circle_alone()
+    public async Task The_political_review_is_visible_only_to_people_with_access()
     {
-        var (reviewer, circle, item) = await UntilReviewAsync();
+        var (reviewer, reviewerClient, item) = await UntilReviewAsync();
         var id = item.GetProperty("case").Text("id");
         item.GetProperty("step").Text("id").ShouldBe("political-review");
-        (await circle.GetAsync($"/api/cases/{id}").JsonAsync())
+        (await reviewerClient.GetAsync($"/api/cases/{id}").JsonAsync())
             .Items("openWorkItems")
             .ShouldContain(open => open.GetProperty("step").Text("id") == "political-review");
 
@@ -208,7 +210,7 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
                 text.ShouldNotContain("political-review", Case.Insensitive, $"{outsider} at {address}");
                 text.ShouldNotContain("tiêu chuẩn chính trị", Case.Insensitive, $"{outsider} at {address}");
             }
-            // where nothing else waits its neutral name says what goes on
+            // with no other open task, the case shows the step's neutral name
             (await client.GetAsync($"/api/cases/{id}").JsonAsync())
                 .Text("meanwhile")
                 .ShouldBe("Đang hoàn thiện hồ sơ lý lịch");

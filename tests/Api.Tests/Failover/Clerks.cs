@@ -96,7 +96,7 @@ internal sealed class Clerks : IAsyncDisposable
                 else
                     Faults.Enqueue($"{host}, {answer.RequestMessage!.RequestUri!.AbsolutePath}: {text}");
             }
-            catch (Exception away) when (away is HttpRequestException or OperationCanceledException)
+            catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
             {
                 // the host is dead or silent
             }

@@ -101,7 +101,7 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs a statement on one server, past all lines.</summary>
+    /// <summary>Runs a statement directly on one server, bypassing the relays.</summary>
     public async Task<object?> AskAsync(Party server, string sql)
     {
         var settings = new NpgsqlConnectionStringBuilder(Recipe.Database())
@@ -132,7 +132,7 @@ internal sealed class Cluster : IAsyncDisposable
     {
         await Task.Delay(400);
         foreach (var server in Party.Servers)
-            if (await HasSynchronousStandbyAsync(server) && await IsAsync(server.Other, "synchronous"))
+            if (await HasSynchronousStandbyAsync(server) && await HasRoleAsync(server.Other, "synchronous"))
                 return server;
         return null;
     }
@@ -142,7 +142,7 @@ internal sealed class Cluster : IAsyncDisposable
         && status.TryGetProperty("replication", out var standbys)
         && standbys.EnumerateArray().Any(standby => standby.Text("sync_state") == "sync");
 
-    private async Task<bool> IsAsync(Party server, string role) => await StatusAsync(server, role) is not null;
+    private async Task<bool> HasRoleAsync(Party server, string role) => await StatusAsync(server, role) is not null;
 
     /// <summary>Null if its Patroni does not answer, or says that it has another role.</summary>
     private Task<JsonElement?> StatusAsync(Party server, string role) =>
@@ -154,7 +154,7 @@ internal sealed class Cluster : IAsyncDisposable
         {
             return JsonElement.Parse(await http.GetStringAsync(address));
         }
-        catch (Exception away) when (away is HttpRequestException or OperationCanceledException)
+        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
         {
             return null;
         }

@@ -43,7 +43,7 @@ internal sealed partial class Recipe(Network network, string folder)
     /// <summary>The connection string of a host, through its HAProxy.</summary>
     public string Database(Party host) => OnMachineOf(host, ConnectionString);
 
-    /// <summary>The same past HAProxy and all lines.</summary>
+    /// <summary>A connection string that bypasses HAProxy and the relays.</summary>
     public string Database() =>
         new NpgsqlConnectionStringBuilder(ConnectionString)
         {

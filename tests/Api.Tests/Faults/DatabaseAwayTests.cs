@@ -4,25 +4,25 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>The database is away for ten seconds while people work: they wait, or are told so in a sentence; what they send again is done once.</summary>
+/// <summary>During a database outage, requests wait or get a clear error. A retry takes effect once.</summary>
 [Trait("speed", "slow")]
 public sealed class DatabaseAwayTests
 {
     private const int People = 8;
-    private static readonly TimeSpan Away = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan OutageLength = TimeSpan.FromSeconds(10);
 
     [Fact]
-    public async Task Another_process_that_locks_the_SQLite_file_keeps_people_waiting_and_no_longer()
+    public async Task Requests_succeed_once_another_process_unlocks_the_SQLite_file()
     {
         using var folder = new TemporaryFolder();
         var file = folder.File("procedures.db");
         await RunAsync(FaultHost.Sqlite(file), async meanwhile =>
         {
-            await using var other = new SqliteConnection(
+            await using var lockingConnection = new SqliteConnection(
                 new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString
             );
-            await other.OpenAsync();
-            await using var command = other.CreateCommand();
+            await lockingConnection.OpenAsync();
+            await using var command = lockingConnection.CreateCommand();
             command.CommandText = "begin exclusive";
             await command.ExecuteNonQueryAsync();
             await meanwhile();
@@ -85,7 +85,7 @@ public sealed class DatabaseAwayTests
     }
 
     /// <param name="beAwayAsync">takes the database away, awaits what it is given, and brings the database back</param>
-    private static async Task RunAsync(Dictionary<string, string?> database, Func<Func<Task>, Task> beAwayAsync)
+    private static async Task RunAsync(Dictionary<string, string?> database, Func<Func<Task>, Task> causeOutageAsync)
     {
         await using var app = await AppProcess.StartAsync(await FaultHost.PreparedAsync(database));
         using var http = new HttpClient { BaseAddress = new Uri(app.Url), Timeout = TimeSpan.FromSeconds(60) };
@@ -97,13 +97,13 @@ public sealed class DatabaseAwayTests
             await officials.SendAsync(Officials.Opening(secretary, "admission", cell, "Người xin vào Đảng 100"))
         ).JsonAsync();
 
-        var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var away = beAwayAsync(() =>
+        var outageStarted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var away = causeOutageAsync(() =>
         {
-            gone.SetResult();
-            return Task.Delay(Away);
+            outageStarted.SetResult();
+            return Task.Delay(OutageLength);
         });
-        await await Task.WhenAny(gone.Task, away);
+        await await Task.WhenAny(outageStarted.Task, away);
         var work = Enumerable
             .Range(1, People)
             .Select(number =>
@@ -154,7 +154,7 @@ public sealed class DatabaseAwayTests
         await UntilDoneAsync(() => officials.SendAsync(intake));
     }
 
-    /// <summary>Every answer meanwhile is the act's own or the one sentence that says what is the matter.</summary>
+    /// <summary>Retries until the request succeeds. Each failure must be a 503 that names the database.</summary>
     private static async Task<System.Text.Json.JsonElement> UntilDoneAsync(Func<Task<HttpResponseMessage>> send)
     {
         while (true)

@@ -4,12 +4,12 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>
-/// The host dies before its n-th database command, for every n of every kind of step. Who starts again finds each case before or after the step, and
-/// whoever sends the same request again gets it done once.
+/// The host dies before each database command of each kind of step. After a restart the case is either before or after
+/// the step, and a retry of the request takes effect once.
 /// </summary>
 public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputHelper output)
 {
-    /// <summary>Longer than anything that a dead host had in hand is kept from others.</summary>
+    /// <summary>Longer than any lease that a dead host may hold.</summary>
     private static readonly TimeSpan Later = TimeSpan.FromMinutes(3);
 
     [Fact, Trait("part", "faults")]
@@ -26,29 +26,29 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
             {
                 await officials.TokenAsync(act.User);
                 var before = await host.CountsAsync();
-                var into = folder.File(act.Step + "-" + act.Key);
-                images.Begin(into);
+                var imageFolder = folder.File(act.Step + "-" + act.Key);
+                images.Begin(imageFolder);
                 var answer = await (await officials.SendAsync(act)).JsonAsync();
-                var left = images.End();
+                var diskImages = images.End();
                 output.WriteLine(
-                    $"{act.Kind} {act.Step}: {images.Commands.Count} commands leave {left.Length} different disks"
+                    $"{act.Kind} {act.Step}: {images.Commands.Count} commands leave {diskImages.Length} different disks"
                 );
                 var after = await host.CountsAsync();
                 await Parallel.ForAsync(
                     0,
-                    left.Length,
+                    diskImages.Length,
                     new ParallelOptions { MaxDegreeOfParallelism = 2 },
                     async (n, _) =>
                         await RestartAsync(
-                            FaultHost.Sqlite(left[n].File),
+                            FaultHost.Sqlite(diskImages[n].File),
                             officials,
                             act,
                             before,
                             after,
-                            $"{act.Step}, dead before command {left[n].Command} of {images.Commands.Count}: {images.Commands[left[n].Command - 1]}"
+                            $"{act.Step}, dead before command {diskImages[n].Command} of {images.Commands.Count}: {images.Commands[diskImages[n].Command - 1]}"
                         )
                 );
-                Directory.Delete(into, recursive: true);
+                Directory.Delete(imageFolder, recursive: true);
                 return answer;
             }
         );

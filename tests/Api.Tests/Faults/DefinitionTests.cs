@@ -8,11 +8,11 @@ using Procedures.Api.Tests.Storage;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>A drawing that cannot run is not published, nothing can be started with it, and it says why.</summary>
+/// <summary>A workflow that cannot run is not published, nothing can be started with it, and it says why.</summary>
 [Collection<WithOwnProcedures>]
 public sealed class DefinitionTests(AHost host)
 {
-    private static readonly string Another = LeaveProcedure
+    private static readonly string ValidJson = LeaveProcedure
         .Json.Replace("\"leave-1\"", "\"broken-1\"", StringComparison.Ordinal)
         .Replace("\"leave\"", "\"broken\"", StringComparison.Ordinal);
 
@@ -25,15 +25,15 @@ public sealed class DefinitionTests(AHost host)
         "perhaps"
     )]
     public async Task An_unknown_kind_or_a_broken_line_is_named_and_not_published(
-        string sound,
+        string valid,
         string broken,
         string named
     )
     {
         var definitions = host.Factory.Services.GetRequiredService<DefinitionStore>();
-        Another.ShouldContain(sound);
+        ValidJson.ShouldContain(valid);
         var refused = await Should.ThrowAsync<DefinitionRefusedException>(() =>
-            definitions.ImportAsync(Another.Replace(sound, broken, StringComparison.Ordinal), publish: true)
+            definitions.ImportAsync(ValidJson.Replace(valid, broken, StringComparison.Ordinal), publish: true)
         );
         refused.Problems.ShouldContain(
             problem => problem.Sentence.Vi.Contains(named, StringComparison.Ordinal) && problem.Sentence.En.Length > 0,
@@ -63,25 +63,25 @@ public sealed class DefinitionTests(AHost host)
     }
 
     [Fact]
-    public async Task Terms_that_name_each_other_are_not_published_and_a_stored_version_troubles_only_its_case()
+    public async Task Circular_terms_are_not_published_and_a_stored_version_faults_only_its_own_case()
     {
-        var drawing = Editing.SmallDrawing("cycle");
-        drawing["id"] = "cycle-1";
-        drawing["version"] = 1;
-        drawing["customProperties"]!["procedure"]!["terms"] = JsonNode.Parse(
+        var definition = Editing.SmallDrawing("cycle");
+        definition["id"] = "cycle-1";
+        definition["version"] = 1;
+        definition["customProperties"]!["procedure"]!["terms"] = JsonNode.Parse(
             """{ "a": { "sum": ["terms.b"] }, "b": { "sum": ["terms.a"] } }"""
         );
-        drawing.Step("decide")["deadline"]!["from"] = "terms.a";
+        definition.Step("decide")["deadline"]!["from"] = "terms.a";
         var services = host.Factory.Services;
         var definitions = services.GetRequiredService<DefinitionStore>();
         (
             await Should.ThrowAsync<DefinitionRefusedException>(() =>
-                definitions.ImportAsync(drawing.ToJsonString(), publish: true)
+                definitions.ImportAsync(definition.ToJsonString(), publish: true)
             )
         ).Message.ShouldContain("“a” → “b” → “a”");
 
         // as an earlier program has published it
-        await definitions.ImportAsync(drawing.ToJsonString(), publish: false);
+        await definitions.ImportAsync(definition.ToJsonString(), publish: false);
         var publish = new Statement(
             "update definitions set published = true, published_at = created_at where procedure = 'cycle'"
         );

@@ -2,18 +2,18 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>The whole program in a process of its own, with the test's own reason to die in it.</summary>
+/// <summary>Starts the host in a child process that kills itself where the test chooses.</summary>
 internal static class DyingHost
 {
-    /// <param name="words">see <see cref="KillAtCommand.Words"/>: it dies by itself</param>
-    /// <param name="answers">it works until then; else it is not waited for, and is never ready</param>
+    /// <param name="words">The command at which it dies. See <see cref="KillAtCommand.Words"/>.</param>
+    /// <param name="answers">True: wait until it is ready. False: wait until it dies.</param>
     public static async Task<AppProcess> StartAsync(
         IReadOnlyDictionary<string, string?> database,
         string? words = null,
         bool answers = false
     )
     {
-        string Beside(string file) => Path.Combine(AppContext.BaseDirectory, file);
+        string OutputPath(string file) => Path.Combine(AppContext.BaseDirectory, file);
         return await AppProcess.StartAsync(
             await FaultHost.PreparedAsync(database),
             ready: words is null || answers ? "/health/ready" : "/api/never",
@@ -21,10 +21,10 @@ internal static class DyingHost
             [
                 "exec",
                 "--depsfile",
-                Beside("Procedures.Api.Tests.deps.json"),
+                OutputPath("Procedures.Api.Tests.deps.json"),
                 "--runtimeconfig",
-                Beside("Procedures.Api.Tests.runtimeconfig.json"),
-                Beside("Procedures.Api.dll"),
+                OutputPath("Procedures.Api.Tests.runtimeconfig.json"),
+                OutputPath("Procedures.Api.dll"),
             ],
             environment: new Dictionary<string, string?>
             {

@@ -4,12 +4,12 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>
-/// A real admission up to its ceremony, and a wait of a recognition: every kind of step once at which a host is let die, the other steps between them
-/// as they come. A decision writes its paper, the register change and the notice in one step.
+/// Processes an admission up to its ceremony, then a wait in a recognition. The host dies once at each kind of step. A
+/// decision writes its paper, the register change and the notice in one step.
 /// </summary>
 internal static class EveryKindOfStep
 {
-    private static readonly string[] Fatal =
+    private static readonly string[] FatalSteps =
     [
         "open-dossier",
         "application",
@@ -21,8 +21,8 @@ internal static class EveryKindOfStep
     ];
     private const string Last = "ceremony";
 
-    /// <param name="die">does the act on a host that dies over it, restarts it as often as it needs, and returns the answer of the act that was done</param>
-    /// <param name="officials">on the host of that moment</param>
+    /// <param name="die">Sends the request, kills and restarts the host, and returns the final response.</param>
+    /// <param name="officials">Returns the officials on the current host.</param>
     public static async Task<string[]> WalkAsync(
         Func<Officials> officials,
         Func<Act, Task<JsonElement>> die,
@@ -39,7 +39,7 @@ internal static class EveryKindOfStep
             var act = await officials().NextAsync(secretary, @case);
             act.ShouldNotBeNull("the way ends before the ceremony");
             done = act.Step == Last;
-            if (!Fatal.Contains(act.Step))
+            if (!FatalSteps.Contains(act.Step))
             {
                 await (await officials().SendAsync(act)).JsonAsync();
                 continue;
@@ -62,8 +62,8 @@ internal static class EveryKindOfStep
         await (await officials.SendAsync((await officials.NextAsync(secretary, recognition))!)).JsonAsync();
         var ends = (await officials.GetAsync(secretary, $"/api/cases/{recognition}"))
             .Items("deadlines")
-            .Where(each => each.Text("state") == "waiting")
-            .Min(each => each.Text("due"))!;
+            .Where(deadline => deadline.Text("state") == "waiting")
+            .Min(deadline => deadline.Text("due"))!;
         var eve = DateOnly.ParseExact(ends, "yyyy-MM-dd").AddDays(-1).ToString("yyyy-MM-dd");
         if (string.CompareOrdinal(eve, "2026-01-06") > 0)
             await (await officials.SendAsync(Officials.Clock(secretary, eve))).JsonAsync();

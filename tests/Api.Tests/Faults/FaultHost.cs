@@ -7,7 +7,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>A host in this process on a database that is told: what a restart after a fault finds and goes on with.</summary>
+/// <summary>An in-process host on a given database, used to restart after a fault.</summary>
 internal sealed class FaultHost : IAsyncDisposable
 {
     private static readonly string[] Tables =
@@ -42,7 +42,7 @@ internal sealed class FaultHost : IAsyncDisposable
     public static Dictionary<string, string?> Postgres(string connection) =>
         new() { ["Database:Postgres"] = connection };
 
-    /// <param name="later">how much later than really the host starts: what a dead host had in hand may be taken again by then</param>
+    /// <param name="later">Moves the real clock forward, so that a dead host's leases have expired.</param>
     public static async Task<FaultHost> StartAsync(
         IReadOnlyDictionary<string, string?> database,
         ICommandWatch? watch = null,

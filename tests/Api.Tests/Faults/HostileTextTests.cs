@@ -19,7 +19,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
     private readonly Dictionary<string, HttpClient> browsers = [];
 
     [Fact]
-    public async Task It_comes_back_as_text_from_the_api_and_the_pages_of_an_admission_and_a_recognition()
+    public async Task Hostile_text_comes_back_as_text_from_the_api_and_the_pages_of_an_admission_and_a_recognition()
     {
         var opened = await (
             await officials.SendAsync(Officials.Opening(host.Secretary, "admission", host.Cell, Hostile))
@@ -38,7 +38,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
         ).JsonAsync();
         var recognition = (await officials.GetAsync(host.Secretary, "/api/cases?procedure=recognition&state=running"))
             .Items()
-            .Single(each => each.GetProperty("subject").GetProperty("id").GetInt32() == person);
+            .Single(row => row.GetProperty("subject").GetProperty("id").GetInt32() == person);
         (await DriveAsync(recognition.Text("id"))).Text("state").ShouldBe("finished");
         await ShowsAsTextAsync(host.Secretary, $"/members/{person}");
         await ShowsAsTextAsync(host.Secretary, "/cases");
@@ -70,14 +70,14 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
             {
                 var due = @case
                     .Items("deadlines")
-                    .Where(each => each.Text("state") == "waiting")
-                    .Min(each => each.Text("due"))!;
+                    .Where(deadline => deadline.Text("state") == "waiting")
+                    .Min(deadline => deadline.Text("due"))!;
                 await (await officials.SendAsync(Officials.Clock(secretary, due))).JsonAsync();
             }
         }
     }
 
-    /// <summary>Every text hostile; a field that has a form of its own (an identity number) says so, and gets what its example says.</summary>
+    /// <summary>Enters hostile text in every text field. A field that refuses it gets its example value.</summary>
     private async Task<int> CompleteAsync(Act act, List<string> refused)
     {
         var item = act.Path[..act.Path.LastIndexOf('/')];
@@ -86,7 +86,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
         var data = body["data"]!.AsObject();
         body["comment"] = Hostile;
         var examples = data.DeepClone().AsObject();
-        var hostile = Spoil(form, data);
+        var hostile = FillWithHostileText(form, data);
         await (
             await officials.SendAsync(
                 HttpMethod.Put,
@@ -114,7 +114,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
         return Math.Max(0, hostile);
     }
 
-    private static int Spoil(JsonElement[] fields, JsonObject data)
+    private static int FillWithHostileText(JsonElement[] fields, JsonObject data)
     {
         var spoiled = 0;
         foreach (
@@ -134,7 +134,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
             else if (field.Text("type") == "repeat" && data[id] is JsonArray rows)
             {
                 foreach (var row in rows)
-                    spoiled += Spoil(field.Items("fields"), row!.AsObject());
+                    spoiled += FillWithHostileText(field.Items("fields"), row!.AsObject());
             }
         }
         return spoiled;

@@ -17,12 +17,14 @@ internal sealed class KillAtCommand : ICommandWatch
         Commit = "commit",
         AfterCommit = "after-commit";
 
-    /// <summary>In the environment: words of a command, and which time that they are said is one too many: "insert into cases:7".</summary>
+    /// <summary>
+    /// An environment variable: an SQL fragment and the occurrence at which to die, such as "insert into cases:7".
+    /// </summary>
     public const string Words = "DIE_BEFORE_WORDS";
 
     private readonly string[] words = Environment.GetEnvironmentVariable(Words)?.Split(':') ?? [];
-    private string? at;
-    private int said;
+    private string? killPoint;
+    private int matches;
 
     // Background work commits too. The commit of the request is the one that writes its idempotency key.
     private bool hasWrittenKey;
@@ -31,7 +33,7 @@ internal sealed class KillAtCommand : ICommandWatch
     /// <param name="where">"commit" or "after-commit"</param>
     public void Arm(string where, HttpResponse response)
     {
-        at = where;
+        killPoint = where;
         if (where != AfterCommit)
             return;
         response.OnStarting(() =>
@@ -46,16 +48,16 @@ internal sealed class KillAtCommand : ICommandWatch
         if (
             words is [var fatal, var count]
             && sql.Contains(fatal, StringComparison.Ordinal)
-            && Interlocked.Increment(ref said) == int.Parse(count)
+            && Interlocked.Increment(ref matches) == int.Parse(count)
         )
             Process.GetCurrentProcess().Kill();
-        if (at is null)
+        if (killPoint is null)
             return;
         hasWrittenKey |= sql.Contains("insert into idempotency", StringComparison.Ordinal);
         var isOwnCommit = hasWrittenKey && sql == "commit";
         // Readers go on while the commit is still running. Only the next writer proves that it is over.
         var isNextWrite = hasCommitted && sql == "begin immediate";
-        if (at == AfterCommit ? isNextWrite : isOwnCommit)
+        if (killPoint == AfterCommit ? isNextWrite : isOwnCommit)
             Process.GetCurrentProcess().Kill();
         hasCommitted |= isOwnCommit;
     }

@@ -4,7 +4,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>Whole programs killed by SIGKILL: around the commit of every kind of step, and in the middle of a thousand steps at once.</summary>
+/// <summary>The host is killed by SIGKILL before and after the commit of every kind of step.</summary>
 public sealed class KilledHostTests(ITestOutputHelper output)
 {
     /// <summary>A decision writes the most in one commit: a paper, a change of the register and a notice.</summary>
@@ -13,7 +13,8 @@ public sealed class KilledHostTests(ITestOutputHelper output)
         KillAsync(act => act.Step == "decision");
 
     [Fact, Trait("part", "faults")]
-    public Task The_same_holds_at_every_other_kind_of_step() => KillAsync(act => act.Step != "decision");
+    public Task A_kill_around_the_commit_of_any_other_step_kind_leaves_it_undone_or_done_once() =>
+        KillAsync(act => act.Step != "decision");
 
     private async Task KillAsync(Func<Act, bool> isFatal)
     {

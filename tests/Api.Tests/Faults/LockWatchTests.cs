@@ -6,7 +6,7 @@ using static Procedures.Api.Tests.Faults.PostgresSessions;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>Which holders of a lock are ended. The tests take the watch's looks by hand, so none waits for its time.</summary>
+/// <summary>Which sessions lose their locks. The tests run the checks directly, without the timer.</summary>
 [Trait("needs", "postgres")]
 public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
 {
@@ -34,9 +34,9 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database, Lock);
         await UntilWaitingAsync(database, 2);
 
-        await LookAsync(LockWatch.SilentCheckLimit - 1);
+        await RunChecksAsync(LockWatch.SilentCheckLimit - 1);
         waiter.IsCompleted.ShouldBeFalse();
-        await LookAsync(1);
+        await RunChecksAsync(1);
 
         await waiter;
         await Should.ThrowAsync<NpgsqlException>(holder.AskAsync("commit"));
@@ -55,7 +55,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database, Lock);
         await UntilWaitingAsync(database, 1);
 
-        await LookAsync(LockWatch.SilentCheckLimit);
+        await RunChecksAsync(LockWatch.SilentCheckLimit);
 
         await waiter;
         line.Resume();
@@ -83,11 +83,11 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
                 1,
                 $"pid in (select pid from pg_stat_progress_copy where tuples_processed = {rows})"
             );
-            await LookAsync(1);
+            await RunChecksAsync(1);
         }
         waiter.IsCompleted.ShouldBeFalse();
 
-        await LookAsync(LockWatch.SilentCheckLimit);
+        await RunChecksAsync(LockWatch.SilentCheckLimit);
         await waiter;
         await Should.ThrowAsync<NpgsqlException>(copy.DisposeAsync().AsTask());
     }
@@ -97,7 +97,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
     {
         await using var holder = await HoldingAsync(database + Frozen);
 
-        await LookAsync(2 * LockWatch.SilentCheckLimit);
+        await RunChecksAsync(2 * LockWatch.SilentCheckLimit);
 
         await holder.AskAsync("commit");
     }
@@ -109,7 +109,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         var waiter = AskAsync(database + Frozen, Lock);
         await UntilWaitingAsync(database, 1);
 
-        await LookAsync(2 * LockWatch.SilentCheckLimit);
+        await RunChecksAsync(2 * LockWatch.SilentCheckLimit);
 
         await holder.AskAsync("commit");
         await waiter;
@@ -127,11 +127,11 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         for (var statement = 0; statement < 2 * LockWatch.SilentCheckLimit; statement++)
         {
             await holder.AskAsync("select 1");
-            await LookAsync(1);
+            await RunChecksAsync(1);
         }
         var longStatement = holder.AskAsync("select pg_advisory_xact_lock(2)");
         await UntilWaitingAsync(database, 2);
-        await LookAsync(2 * LockWatch.SilentCheckLimit);
+        await RunChecksAsync(2 * LockWatch.SilentCheckLimit);
         await gate.CloseAsync();
 
         await longStatement;
@@ -146,9 +146,9 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         return holder;
     }
 
-    private async Task LookAsync(int times)
+    private async Task RunChecksAsync(int times)
     {
-        for (var look = 0; look < times; look++)
+        for (var check = 0; check < times; check++)
             await watch.CheckAsync();
     }
 }

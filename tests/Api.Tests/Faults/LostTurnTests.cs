@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Faults;
 [Trait("needs", "postgres")]
 public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
 {
-    private static readonly Statement Note = new("insert into notes values ($1:text)");
+    private static readonly Statement InsertNote = new("insert into notes values ($1:text)");
 
     private string database = null!;
     private PostgresStore store = null!;
@@ -23,28 +23,28 @@ public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
     public ValueTask DisposeAsync() => store.DisposeAsync();
 
     [Theory, InlineData("write"), InlineData("step"), InlineData("copy")]
-    public async Task A_holder_writes_nothing_after_it_has_lost_its_turn(string way)
+    public async Task A_holder_writes_nothing_after_it_has_lost_its_lock(string method)
     {
         var late = store.WithLockAsync("list", async () =>
         {
-            await NoteAsync(way, "in time");
+            await WriteNoteAsync(method, "in time");
             await EndTurnAsync(database);
-            return await NoteAsync(way, "late");
+            return await WriteNoteAsync(method, "late");
         });
 
         store.IsTransient(await Should.ThrowAsync<NpgsqlException>(late)).ShouldBeTrue();
-        await store.WithLockAsync("list", () => NoteAsync(way, "next"));
+        await store.WithLockAsync("list", () => WriteNoteAsync(method, "next"));
         (await AskAsync(database, "select string_agg(words, ', ' order by words) from notes")).ShouldBe(
             "in time, next"
         );
     }
 
     [Fact]
-    public async Task Work_that_was_stored_is_a_success_even_if_the_turn_is_lost_afterwards()
+    public async Task Work_that_was_stored_is_a_success_even_if_the_lock_is_lost_afterwards()
     {
         var isStored = await store.WithLockAsync("list", async () =>
         {
-            await NoteAsync("write", "in time");
+            await WriteNoteAsync("write", "in time");
             await EndTurnAsync(database);
             return true;
         });
@@ -53,17 +53,17 @@ public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
     }
 
     [Fact]
-    public Task A_long_turn_shows_that_its_host_is_alive() => store.WithLockAsync("list", async () =>
+    public Task A_lock_held_for_a_long_time_sends_heartbeats() => store.WithLockAsync("list", async () =>
         {
             await UntilAsync(database, 1, "state = 'idle in transaction' and query = 'select 1'");
             return true;
         });
 
-    private async Task<bool> NoteAsync(string way, string words)
+    private async Task<bool> WriteNoteAsync(string method, string words)
     {
-        if (way == "write")
-            (await store.WriteAsync([Note.With(words)], default)).ShouldBe([1]);
-        else if (way == "copy")
+        if (method == "write")
+            (await store.WriteAsync([InsertNote.With(words)], default)).ShouldBe([1]);
+        else if (method == "copy")
             await store.ImportAsync(
                 [
                     new(
@@ -83,7 +83,7 @@ public sealed class LostTurnTests(PostgresServer postgres) : IAsyncLifetime
 
         async Task<bool> CommitAsync(ITransaction step)
         {
-            await step.CommitAsync([Note.With(words)]);
+            await step.CommitAsync([InsertNote.With(words)]);
             return true;
         }
     }

@@ -18,7 +18,7 @@ internal sealed class Officials(HttpClient http, Dictionary<string, string>? tok
 {
     private readonly Dictionary<string, string> tokens = tokens ?? [];
 
-    public Officials At(HttpClient other) => new(other, tokens);
+    public Officials At(HttpClient client) => new(client, tokens);
 
     public async Task<JsonElement[]> AccountsAsync() => (await http.GetAsync("/api/demo/accounts").JsonAsync()).Items();
 
@@ -101,7 +101,7 @@ internal sealed class Officials(HttpClient http, Dictionary<string, string>? tok
     public async Task<Act> ActAsync(JsonElement open, string caseId)
     {
         var user = open.Items("assignees")
-            .Select(one => one.GetProperty("userName").GetString())
+            .Select(assignee => assignee.GetProperty("userName").GetString())
             .First(name => name is not null)!;
         var item = await GetAsync(user, $"/api/work-items/{open.Text("id")}");
         var today = (await GetAsync(user, "/api/me")).Text("now")[..10];

@@ -37,7 +37,7 @@ internal static class PostgresSessions
     public static Task UntilWaitingAsync(string database, long count) =>
         UntilAsync(database, count, "wait_event_type = 'Lock'");
 
-    /// <summary>Ends the session that holds a turn, as another host does with a silent one.</summary>
+    /// <summary>Ends the session that holds an advisory lock, as another host does when it stops responding.</summary>
     public static Task EndTurnAsync(string database) =>
         AskAsync(
             database,

@@ -6,7 +6,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>Two who act at once, one who clicks twice, a tab left open since yesterday.</summary>
+/// <summary>Concurrent users, double clicks and stale browser tabs.</summary>
 [Collection<WithOwnCases>]
 public sealed class RaceTests(AHost host)
 {
@@ -16,7 +16,7 @@ public sealed class RaceTests(AHost host)
         (await officials.NextAsync(host.Secretary, (await host.OpenAdmissionAsync()).Text("id")))!;
 
     [Fact]
-    public async Task Who_clicks_twice_with_one_key_gets_the_same_answer_twice_and_does_it_once()
+    public async Task Concurrent_requests_with_one_key_get_the_same_response_and_take_effect_once()
     {
         var act = await FirstActAsync();
         var answers = await Task.WhenAll(
@@ -27,7 +27,7 @@ public sealed class RaceTests(AHost host)
     }
 
     [Fact]
-    public async Task Of_two_people_who_complete_the_same_item_at_once_one_is_told_so_in_a_sentence()
+    public async Task When_two_people_complete_a_task_at_once_one_gets_a_conflict()
     {
         var @case = (await host.OpenAdmissionAsync()).Text("id");
         Act act;
@@ -36,11 +36,14 @@ public sealed class RaceTests(AHost host)
         {
             open = (await officials.GetAsync(host.Secretary, $"/api/cases/{@case}")).Items("openWorkItems")[0];
             act = await officials.ActAsync(open, @case);
-            if (open.Items("assignees").Count(one => one.GetProperty("userName").ValueKind == JsonValueKind.String) > 1)
+            if (
+                open.Items("assignees")
+                    .Count(assignee => assignee.GetProperty("userName").ValueKind == JsonValueKind.String) > 1
+            )
                 break;
             await (await officials.SendAsync(act)).JsonAsync();
         }
-        var people = open.Items("assignees").Select(one => one.GetProperty("userName").GetString()!).Take(2);
+        var people = open.Items("assignees").Select(assignee => assignee.GetProperty("userName").GetString()!).Take(2);
         var answers = await Task.WhenAll(people.Select(user => officials.SendAsync(act with { User = user })));
         var late = answers.Single(answer => !answer.IsSuccessStatusCode);
         var problem = JsonDocument.Parse(await late.Content.ReadAsStringAsync()).RootElement;
@@ -74,23 +77,23 @@ public sealed class RaceTests(AHost host)
     }
 
     [Fact]
-    public async Task A_step_taken_back_and_the_next_one_done_at_once_leave_one_of_both()
+    public async Task When_an_undo_races_with_the_next_step_exactly_one_succeeds()
     {
         for (var round = 0; round < 6; round++)
         {
             var act = await FirstActAsync();
             await (await officials.SendAsync(act)).JsonAsync();
             var next = (await officials.NextAsync(host.Secretary, act.Case!))!;
-            var back = new Act(
+            var undo = new Act(
                 act.User,
                 act.Path[..act.Path.LastIndexOf('/')] + "/take-back",
                 "{}",
                 "take-back",
                 act.Step
             );
-            Act[] both = round % 2 == 0 ? [back, next] : [next, back];
-            var answers = await Task.WhenAll(both.Select(one => officials.SendAsync(one)));
-            var words = string.Join(
+            Act[] both = round % 2 == 0 ? [undo, next] : [next, undo];
+            var answers = await Task.WhenAll(both.Select(request => officials.SendAsync(request)));
+            var details = string.Join(
                 '\n',
                 await Task.WhenAll(
                     answers.Select(async answer =>
@@ -98,8 +101,8 @@ public sealed class RaceTests(AHost host)
                     )
                 )
             );
-            answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1, words);
-            answers.Single(answer => !answer.IsSuccessStatusCode).StatusCode.ShouldBe(HttpStatusCode.Conflict, words);
+            answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1, details);
+            answers.Single(answer => !answer.IsSuccessStatusCode).StatusCode.ShouldBe(HttpStatusCode.Conflict, details);
         }
         await VerifyAsync();
     }

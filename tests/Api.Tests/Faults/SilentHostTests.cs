@@ -22,7 +22,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
 
     [Fact]
     [Trait("part", "operation")]
-    public async Task The_same_behind_PgBouncer()
+    public async Task A_host_that_freezes_behind_PgBouncer_stops_no_timers_and_recovers()
     {
         var database = await postgres.NewDatabaseAsync();
         await using (var store = new PostgresStore(database))
@@ -38,7 +38,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     {
         var database = await postgres.NewDatabaseAsync();
         await using (var first = await TimersHost.StartAsync(clock: null, postgres: database))
-            await AJobRunsAsync(first);
+            await ShouldRunJobAsync(first);
         await using var holder = await OpenAsync(database);
         await holder.AskAsync("begin; select * from qrtz_locks for update");
 
@@ -47,7 +47,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
         await holder.AskAsync("commit");
 
         await using var host = await starting;
-        await AJobRunsAsync(host);
+        await ShouldRunJobAsync(host);
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     {
         var database = await postgres.NewDatabaseAsync();
         await using var host = await TimersHost.StartAsync(clock: null, postgres: database);
-        await AJobRunsAsync(host);
+        await ShouldRunJobAsync(host);
         const string giveUp = """
             update qrtz_triggers set trigger_state = 'ERROR'
             where trigger_name = 'outbox' and trigger_state = 'WAITING' returning 1
@@ -64,7 +64,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
 
         await Eventually.TrueAsync(async () => await AskAsync(database, giveUp) is not null);
 
-        await AJobRunsAsync(host);
+        await ShouldRunJobAsync(host);
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
     {
         await using var line = new SilentLine(database);
         await using var frozen = await TimersHost.StartAsync(clock: null, postgres: line.ConnectionString);
-        await AJobRunsAsync(frozen);
+        await ShouldRunJobAsync(frozen);
         await using (var healthy = await TimersHost.StartAsync(clock: null, postgres: database, join: true))
         {
             line.FallSilentAfter(LockOfQuartz);
@@ -118,8 +118,8 @@ public sealed class SilentHostTests(PostgresServer postgres)
                 await UntilAsync(database, 1, "state = 'idle in transaction' and query ilike '%qrtz_locks%'");
 
                 // a job that had begun before may take the first mail
-                await AJobRunsAsync(healthy);
-                await AJobRunsAsync(healthy);
+                await ShouldRunJobAsync(healthy);
+                await ShouldRunJobAsync(healthy);
             }
             finally
             {
@@ -127,10 +127,10 @@ public sealed class SilentHostTests(PostgresServer postgres)
                 line.Resume();
             }
         }
-        await AJobRunsAsync(frozen);
+        await ShouldRunJobAsync(frozen);
     }
 
-    private async Task AJobRunsAsync(TimersHost host)
+    private async Task ShouldRunJobAsync(TimersHost host)
     {
         var @case = await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {++applicants:000}");
         await host.QueueAsync(@case, 1);

@@ -1,11 +1,11 @@
 using System.Net;
 using AngleSharp.Html.Parser;
-using Npgsql;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Tests;
+using static Procedures.Api.Tests.Faults.PostgresSessions;
 
 namespace Procedures.Api.Tests.Faults;
 
@@ -133,14 +133,6 @@ public sealed class StandbyTests : IAsyncLifetime
         // commits begin to wait a moment later, when the checkpointer has read the setting
         await Eventually.TrueAsync(async () => name.Equals(await AskAsync(database, "show synchronous_standby_names")));
         await AskAsync(database, "checkpoint");
-    }
-
-    private static async Task<object?> AskAsync(string database, string sql)
-    {
-        await using var connection = new NpgsqlConnection($"{database};Pooling=false");
-        await connection.OpenAsync();
-        await using var command = new NpgsqlCommand(sql, connection);
-        return await command.ExecuteScalarAsync();
     }
 
     private sealed class AnImpatientHost(string database) : AHost, ICommandWatch

@@ -110,9 +110,9 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
         var accounts = await new Officials(host.Http).AccountsAsync();
         string Of(string role, int organisation) =>
             accounts
-                .First(one =>
-                    one.Text("role") == role
-                    && one.GetProperty("organisation").GetProperty("id").GetInt32() == organisation
+                .First(account =>
+                    account.Text("role") == role
+                    && account.GetProperty("organisation").GetProperty("id").GetInt32() == organisation
                 )
                 .Text("userName");
         var cell = DemoProvince.MainCell.Value;
@@ -130,7 +130,7 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
 
     private sealed class Clerks(People people) : IDisposable
     {
-        private readonly Lock one = new();
+        private readonly Lock gate = new();
         private readonly Dictionary<string, string> tokens = [];
         private readonly TaskCompletionSource[] milestones =
         [
@@ -247,11 +247,11 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
 
         private async Task<Dictionary<string, string>> SignedInAsync(HttpClient to, string user)
         {
-            lock (one)
+            lock (gate)
                 if (tokens.ContainsKey(user))
                     return tokens;
             var token = await new Officials(to).TokenAsync(user);
-            lock (one)
+            lock (gate)
                 tokens.TryAdd(user, token);
             return tokens;
         }

@@ -3,15 +3,15 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>
-/// Keeps, before every command, what the disk holds at that moment: the database file and its log. That is what a host killed there leaves behind; what
-/// SQLite still had in memory is lost with it, and the index of the log is made anew by whoever opens it next. Images of the same octets have the same
-/// future, so that one of them stands for all.
+/// Copies the database file and its log before every command. A host killed at that moment would leave these files.
+/// Data in memory is lost, and SQLite rebuilds the log's index when it opens the copy.
+/// An image that equals the previous one is skipped.
 /// </summary>
 internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
 {
     private const int BlockSize = 64 * 1024;
 
-    private readonly Lock one = new();
+    private readonly Lock gate = new();
     private string? folder;
     private string? lastImage;
 
@@ -20,7 +20,7 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
 
     public void Begin(string into)
     {
-        lock (one)
+        lock (gate)
         {
             Commands.Clear();
             lastImage = null;
@@ -28,11 +28,14 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
         }
     }
 
-    /// <summary>The last image: everything is done and the answer is not out yet. Returns the images that differ, by the number of the first command that each is before.</summary>
+    /// <summary>
+    /// Takes a last image, just before the response. Returns each distinct image with the number of the command that
+    /// follows it.
+    /// </summary>
     public (int Command, string File)[] End()
     {
         Before("the answer");
-        lock (one)
+        lock (gate)
         {
             var images = Enumerable
                 .Range(1, Commands.Count)
@@ -46,7 +49,7 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
 
     public void Before(string sql)
     {
-        lock (one)
+        lock (gate)
         {
             if (folder is null)
                 return;
@@ -102,7 +105,7 @@ internal sealed class ImageAtCommand(string database, string into) : ICommandWat
     }
 }
 
-/// <summary>From its n-th command on, the host has no connection to the world any more: for PostgreSQL, that is a host that died.</summary>
+/// <summary>Fails the n-th command and all later ones. To PostgreSQL, the host has died.</summary>
 internal sealed class DeadFromCommand : ICommandWatch
 {
     private int left = int.MaxValue;

@@ -3,7 +3,7 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Faults;
 
-/// <summary>What cannot be true is refused at its field, in a sentence, and what was typed is kept.</summary>
+/// <summary>An impossible value gets an error at its field, and the draft is kept.</summary>
 [Collection<WithOwnCases>]
 public sealed class WrongFactsTests(AHost host)
 {
@@ -44,14 +44,18 @@ public sealed class WrongFactsTests(AHost host)
         await client.PutAsJsonAsync(item + "/draft", new { data }).JsonAsync();
         var problem = await officials.SendAsync(act).ProblemAsync(422, "invalid");
         var errors = problem.GetProperty("errors");
-        errors.TryGetProperty(path, out var said).ShouldBeTrue($"{path} in {errors}");
-        said.EnumerateArray()
-            .Select(one => one.GetString())
-            .ShouldContain(one => one!.Contains(sentence, StringComparison.OrdinalIgnoreCase), errors.ToString());
+        errors.TryGetProperty(path, out var messages).ShouldBeTrue($"{path} in {errors}");
+        messages
+            .EnumerateArray()
+            .Select(message => message.GetString())
+            .ShouldContain(
+                message => message!.Contains(sentence, StringComparison.OrdinalIgnoreCase),
+                errors.ToString()
+            );
         var shown = (await client.GetAsync(item).JsonAsync())
             .GetProperty("form")
             .Items("fields")
-            .Single(each => each.Text("id") == field);
+            .Single(formField => formField.Text("id") == field);
         shown.GetProperty("value").ToString().ShouldBe(data[field]!.ToString());
     }
 
@@ -64,7 +68,7 @@ public sealed class WrongFactsTests(AHost host)
             }), "meetingDate", "chưa đủ 18 tuổi", "meetingDate");
 
     [Fact]
-    public async Task A_certificate_that_ran_out_before_the_meeting_is_no_certificate() =>
+    public async Task A_certificate_that_expired_before_the_meeting_is_refused() =>
         await RefusedAsync(await AtAsync("cell-committee-check", (step, data, dossier) =>
             {
                 if (step == "open-dossier")
@@ -88,13 +92,13 @@ public sealed class WrongFactsTests(AHost host)
         problem
             .GetProperty("errors")
             .EnumerateObject()
-            .SelectMany(one => one.Value.EnumerateArray())
+            .SelectMany(error => error.Value.EnumerateArray())
             .ShouldAllBe(sentence => sentence.GetString()!.Length > 10, path);
-        var kept = (await (await host.AsAsync(act.User)).GetAsync(item).JsonAsync())
+        var draftField = (await (await host.AsAsync(act.User)).GetAsync(item).JsonAsync())
             .GetProperty("form")
             .Items("fields")
-            .Single(each => each.Text("id") == count);
-        kept.GetProperty("value").ToString().ShouldBe(DataOf(act)[count]!.ToString());
+            .Single(formField => formField.Text("id") == count);
+        draftField.GetProperty("value").ToString().ShouldBe(DataOf(act)[count]!.ToString());
     }
 
     [Fact]
@@ -104,13 +108,13 @@ public sealed class WrongFactsTests(AHost host)
         var item = await officials.GetAsync(act.User, act.Path[..act.Path.LastIndexOf('/')]);
         var members = item.GetProperty("vote")
             .Items("counted")
-            .Select(one => one.GetProperty("member").GetInt32())
+            .Select(voter => voter.GetProperty("member").GetInt32())
             .ToArray();
         members.Length.ShouldBeGreaterThan(3);
-        Act Without(IEnumerable<int> left) => With(act, data =>
+        Act Without(IEnumerable<int> excluded) => With(act, data =>
             {
                 data["excluded"] = new JsonArray([
-                    .. left.Select(member =>
+                    .. excluded.Select(member =>
                         (JsonNode)new JsonObject { ["member"] = member, ["reason"] = "temporary-elsewhere" }
                     ),
                 ]);

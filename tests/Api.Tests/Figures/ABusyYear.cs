@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Figures;
 
-/// <summary>An office in which cells meet, ask, are told and finish their tasks: rows as the steps of their cases leave them.</summary>
+/// <summary>Writes the rows that a year of meetings, proposals, circulated resolutions and tasks would leave.</summary>
 internal sealed class ABusyYear(Installation office)
 {
     private int number;
@@ -21,7 +21,11 @@ internal sealed class ABusyYear(Installation office)
     private DateOnly Today => Now.Day;
 
     public ImmutableArray<Organisation> Cells =>
-        [.. office.Directory.All.Where(one => OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, Today)))];
+        [
+            .. office.Directory.All.Where(organisation =>
+                OrganisationTypes.IsCell(office.Directory.TypeAt(organisation.Id, Today))
+            ),
+        ];
 
     /// <summary>Something for every figure of the board.</summary>
     public async Task FillAsync()
@@ -170,8 +174,8 @@ internal sealed class ABusyYear(Installation office)
             ),
         ]);
 
-    /// <summary>A text that was to be made known by today.</summary>
-    /// <param name="cells">how many have heard it, of how many; null: the cell has not said</param>
+    /// <summary>Adds a resolution that had to be circulated by today.</summary>
+    /// <param name="cells">Members reached and expected in each cell. Null: the cell has not reported.</param>
     public async Task TellAsync(int at, params (Organisation Cell, int? Reached, int Expected)[] cells)
     {
         var text = await LaunchAsync("dissemination", "reach");
@@ -284,7 +288,7 @@ internal sealed class ABusyYear(Installation office)
             ),
         ]);
 
-    private string PathOf(Organisation one) => office.Directory.PathAt(one.Id, Today);
+    private string PathOf(Organisation organisation) => office.Directory.PathAt(organisation.Id, Today);
 
     private string VersionOf(string procedure) =>
         office.Get<ReferenceDataCache>().Current.Definitions.LatestEvenIfOff(procedure)!.VersionId;

@@ -9,7 +9,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Tests.Figures;
 
-/// <summary>What stands behind the numbers of the board.</summary>
+/// <summary>The lists behind the board's numbers.</summary>
 public sealed class BoardListTests(Installations installations) : IClassFixture<Installations>
 {
     private static async Task<FigureLineView[]> LinesAsync(Installation office, string? period = null)
@@ -49,13 +49,13 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         {
             var (counted, missing) = await CountAsync(office, line.List.ShouldNotBeNull(line.Id));
             counted.ShouldBe(line.N!.Value, line.Id);
-            if (missing is { } others)
-                (counted + others).ShouldBe(line.Of!.Value, line.Id);
+            if (missing is { } missingCount)
+                (counted + missingCount).ShouldBe(line.Of!.Value, line.Id);
         }
     }
 
     [Fact]
-    public async Task Villages_stand_with_who_heads_them_whether_he_is_a_member_or_not()
+    public async Task Villages_are_listed_with_their_heads_whether_or_not_they_are_members()
     {
         await using var office = await installations.WithOrganisationsAsync();
         await new ABusyYear(office).FillAsync();
@@ -75,7 +75,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     }
 
     [Fact]
-    public async Task Scenario_24_of_twelve_tasks_nine_are_finished_and_seven_of_them_by_their_first_day()
+    public async Task The_board_shows_the_shares_of_tasks_finished_and_finished_on_time()
     {
         await using var office = await installations.WithOrganisationsAsync();
         await office.MoveToAsync(new(2027, 6, 30));
@@ -107,7 +107,11 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     [Theory]
     [InlineData(18, "18/21", "85,71 %")]
     [InlineData(20, "20/21", "95,23 %")]
-    public async Task Scenario_19_members_are_told_of_a_text_one_by_one(int reached, string number, string share)
+    public async Task The_board_shows_the_share_of_members_reached_by_a_circulated_resolution(
+        int reached,
+        string number,
+        string share
+    )
     {
         await using var office = await installations.WithOrganisationsAsync();
         var year = new ABusyYear(office);
@@ -116,7 +120,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         (line.Number, line.Percent).ShouldBe((number, share));
     }
 
-    /// <summary>How much a list comes to, page by page, and how many lines could be in it and are not.</summary>
+    /// <summary>Totals a list over all its pages, and also its list of missing rows.</summary>
     private static async Task<(long Counted, long? Missing)> CountAsync(Installation office, string address)
     {
         var path = address.Split('?')[0];
@@ -157,7 +161,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
                             size: 2
                         )
                 ).ShouldNotBeNull(address);
-                // a text counts the members who have heard it
+                // the row of a resolution counts the members it has reached
                 lines += page.Sum is null
                     ? page.Items.Count
                     : page.Items.Sum(row => long.Parse(row.Said!.Split('/')[0], CultureInfo.InvariantCulture));

@@ -56,7 +56,7 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     }
 
     [Fact]
-    public async Task Of_a_period_before_the_register_began_nobody_knows_how_many_there_were()
+    public async Task The_member_count_is_unknown_for_a_period_before_the_register_began()
     {
         await using var office = await installations.WithMembersAsync();
         var board = await BoardAsync(office, "2025");
@@ -68,10 +68,10 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     public async Task The_members_of_the_parts_add_up_whatever_they_are_split_by()
     {
         await using var office = await installations.WithMembersAsync();
-        foreach (var way in FigureSplit.Ways)
+        foreach (var split in FigureSplit.Ways)
         {
-            var parts = (await BoardAsync(office, by: way)).Parts;
-            (parts.Sum(part => part.Members), parts.Sum(part => part.Admitted)).ShouldBe((40, 4), way);
+            var parts = (await BoardAsync(office, by: split)).Parts;
+            (parts.Sum(part => part.Members), parts.Sum(part => part.Admitted)).ShouldBe((40, 4), split);
         }
     }
 
@@ -120,7 +120,7 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     }
 
     [Fact]
-    public async Task What_another_office_counts_is_written_down_once_with_its_source()
+    public async Task A_figure_from_another_office_is_entered_with_its_source()
     {
         await using var office = await installations.WithMembersAsync();
         var entries = office.Get<FigureEntries>();
@@ -153,10 +153,10 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     }
 
     [Fact]
-    public async Task A_small_number_of_disciplined_members_is_not_said_to_who_is_told_of_no_sanction()
+    public async Task A_small_count_of_disciplined_members_is_masked_for_readers_without_access_to_sanctions()
     {
         await using var office = await installations.WithMembersAsync();
-        foreach (var (count, told) in new[] { (3, "dưới 5"), (129, "129") })
+        foreach (var (count, expectedText) in new[] { (3, "dưới 5"), (129, "129") })
         {
             (
                 await office
@@ -172,28 +172,28 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
                     )
             ).ShouldBeNull();
             var line = Line(await BoardAsync(office), Figure.Disciplined);
-            (line.Number, line.N).ShouldBe((told, count < 5 ? null : count));
+            (line.Number, line.N).ShouldBe((expectedText, count < 5 ? null : count));
         }
     }
 
     [Fact]
-    public async Task Whoever_comes_into_the_register_is_counted_from_then_on()
+    public async Task Imported_members_are_counted_from_the_date_they_joined()
     {
         await using var office = await installations.WithMembersAsync();
         (await BoardAsync(office)).ShouldNotBeNull();
         await office.MoveToAsync(new(2027, 6, 30));
         await office.ImportAsync(ListKind.Members, "members-next-half-year.xlsx");
-        var one = (await office.MembersAsync()).Values.First(member => member.State == MemberStates.Official);
+        var record = (await office.MembersAsync()).Values.First(member => member.State == MemberStates.Official);
         (
             await office
                 .Get<RegisterCommands>()
                 .DoAsync(
                     office.Administrator,
                     new EditMember(
-                        one,
-                        one with
+                        record,
+                        record with
                         {
-                            Sex = one.Sex == "male" ? "female" : "male",
+                            Sex = record.Sex == "male" ? "female" : "male",
                         },
                         null,
                         Reason: "Gõ nhầm"
@@ -208,11 +208,11 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     }
 
     [Fact]
-    public async Task Nobody_sees_the_figures_of_an_organisation_that_is_not_his()
+    public async Task A_user_cannot_see_the_figures_of_another_organisation()
     {
         await using var office = await installations.WithMembersAsync();
-        var cell = office.Directory.All.First(one =>
-            OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, new(2026, 12, 17)))
+        var cell = office.Directory.All.First(organisation =>
+            OrganisationTypes.IsCell(office.Directory.TypeAt(organisation.Id, new(2026, 12, 17)))
         );
         var secretary = office.Administrator with
         {

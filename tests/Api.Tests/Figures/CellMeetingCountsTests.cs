@@ -24,7 +24,9 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         await using var office = await installations.WithOrganisationsAsync();
         var today = office.Get<CaseClock>().Today;
         var cells = office
-            .Directory.All.Where(one => OrganisationTypes.IsCell(office.Directory.TypeAt(one.Id, today)))
+            .Directory.All.Where(organisation =>
+                OrganisationTypes.IsCell(office.Directory.TypeAt(organisation.Id, today))
+            )
             .Take(4)
             .ToArray();
         string[] months = ["2026-07", "2026-08", "2026-09", "2026-10"];
@@ -51,15 +53,15 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         var root = office.Directory.Root;
         var inNovember = new DateOnly(2026, 11, 20);
         var year = MeetingMetrics.MonthsUntil(inNovember);
-        var book = new MeetingMetrics(
+        var metrics = new MeetingMetrics(
             await office.Get<FigureStore>().OwedAsync("/", year, inNovember),
             year,
             office.Get<ReferenceDataCache>().Current,
             inNovember
         );
-        var met = book.Met(root, book.LastMonth);
+        var met = metrics.Met(root, metrics.LastMonth);
         (met.Period, met.Number).ShouldBe(("2026-10", new FigureNumber(3, 4)));
-        book.Paused(root).ShouldBe([cells[1].Id]);
+        metrics.Paused(root).ShouldBe([cells[1].Id]);
 
         var page = await new MeetingFigures(
             office.Get<MeetingStore>(),
@@ -71,7 +73,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
     }
 
     [Fact]
-    public async Task Where_no_cell_has_a_case_nobody_says_that_none_has_met()
+    public async Task Without_any_meeting_case_the_figure_is_unknown()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var counts = await office

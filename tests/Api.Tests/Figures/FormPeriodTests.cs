@@ -22,8 +22,7 @@ public sealed class FormPeriodTests
     [InlineData("2026")]
     [InlineData("2026-H2")]
     [InlineData("2026-01-01..2026-11-20")]
-    public void A_period_is_named_as_it_is_asked_for(string id) =>
-        FormPeriods.IdOf(FormPeriods.Parse(id)!.Value).ShouldBe(id);
+    public void A_parsed_period_keeps_its_id(string id) => FormPeriods.IdOf(FormPeriods.Parse(id)!.Value).ShouldBe(id);
 
     [Theory]
     [InlineData("")]
@@ -31,5 +30,5 @@ public sealed class FormPeriodTests
     [InlineData("2026-H3")]
     [InlineData("2026-11-20..2026-01-01")]
     [InlineData("2026-02-30..2026-11-20")]
-    public void What_is_no_period_is_none(string id) => FormPeriods.Parse(id).ShouldBeNull();
+    public void An_invalid_period_is_not_parsed(string id) => FormPeriods.Parse(id).ShouldBeNull();
 }

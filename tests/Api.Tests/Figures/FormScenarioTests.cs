@@ -13,7 +13,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Figures;
 
-/// <summary>The stories of the specification about the forms of the level above, each from the file to the form.</summary>
+/// <summary>The statistical forms for the level above, from the imported file to the form.</summary>
 public sealed class FormScenarioTests(Installations installations) : IClassFixture<Installations>
 {
     private static readonly FigurePeriod Year = FigurePeriod.Year(2026);
@@ -21,7 +21,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
         NextHalfYear = new(2027, 6, 30);
 
     [Fact]
-    public async Task Scenario_24_form_3_tells_who_the_members_are()
+    public async Task Form_3_counts_members_by_sex_state_ethnicity_and_age()
     {
         await using var office = await installations.WithMembersAsync();
         await office.MoveToAsync(new(2026, 12, 31));
@@ -42,7 +42,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Scenario_25_what_a_later_list_brings_stands_beside_the_locked_numbers()
+    public async Task Members_imported_later_are_shown_beside_the_locked_numbers()
     {
         await using var office = await LockedAsync();
         await office.MoveToAsync(NextHalfYear);
@@ -71,13 +71,13 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     public async Task A_correction_after_the_lock_changes_no_locked_number()
     {
         await using var office = await LockedAsync();
-        var one = (await office.MembersAsync()).Values.First(member => member.Sex == "male");
+        var record = (await office.MembersAsync()).Values.First(member => member.Sex == "male");
         (
             await office
                 .Get<RegisterCommands>()
                 .DoAsync(
                     office.Administrator,
-                    new EditMember(one, one with { Sex = "female" }, null, Reason: "Gõ nhầm")
+                    new EditMember(record, record with { Sex = "female" }, null, Reason: "Gõ nhầm")
                 )
         ).Refusal.ShouldBeNull();
         var women = (await FormsAsync(office)).Forms[2].Lines.Single(line => line.Figure == "members.women");
@@ -85,7 +85,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task The_workbook_has_a_sheet_for_each_form_and_what_nobody_knows_is_empty_and_yellow()
+    public async Task The_workbook_has_a_sheet_for_each_form_and_unknown_values_are_empty_and_yellow()
     {
         await using var office = await LockedAsync();
         using var file = new MemoryStream();
@@ -113,27 +113,27 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Nobody_locks_twice_and_what_was_locked_by_mistake_is_opened_until_the_one_above_has_locked()
+    public async Task A_period_locks_once_and_can_be_reopened_unless_the_level_above_has_locked_it()
     {
         await using var office = await LockedAsync();
-        var acts = office.Get<LockCommands>();
+        var commands = office.Get<LockCommands>();
         var root = office.Directory.Root;
-        (await acts.LockAsync(office.Administrator, root, Year, false)).Refusal!.Code.ShouldBe("locked");
+        (await commands.LockAsync(office.Administrator, root, Year, false)).Refusal!.Code.ShouldBe("locked");
         var commune = office.Directory.ChildrenAt(root, Year.Last).First();
-        (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người"))
+        (await commands.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người"))
             .ShouldNotBeNull()
             .Code.ShouldBe("built-on");
-        (await acts.ReopenAsync(office.Administrator, root, Year, "")).ShouldNotBeNull().Code.ShouldBe("required");
-        (await acts.ReopenAsync(office.Administrator, root, Year, "Thiếu một người")).ShouldBeNull();
-        (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldBeNull();
+        (await commands.ReopenAsync(office.Administrator, root, Year, "")).ShouldNotBeNull().Code.ShouldBe("required");
+        (await commands.ReopenAsync(office.Administrator, root, Year, "Thiếu một người")).ShouldBeNull();
+        (await commands.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldBeNull();
         (await office.Get<FigureLockStore>().BelowAsync(root, Year)).ShouldBe((1, 2));
     }
 
     [Fact]
-    public async Task Two_who_lock_at_once_lock_once()
+    public async Task Of_two_concurrent_locks_only_one_succeeds()
     {
         await using var office = await ReadyAsync();
-        var done = await Task.WhenAll(
+        var results = await Task.WhenAll(
             Enumerable
                 .Range(0, 2)
                 .Select(_ =>
@@ -142,7 +142,9 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
                     )
                 )
         );
-        done.Select(one => (one.Units, one.Refusal?.Code)).ShouldBe([(3, null), (0, "locked")], ignoreOrder: true);
+        results
+            .Select(result => (result.Units, result.Refusal?.Code))
+            .ShouldBe([(3, null), (0, "locked")], ignoreOrder: true);
     }
 
     private static async Task<FormsView> FormsAsync(Installation office, FigurePeriod? period = null) =>

@@ -25,7 +25,7 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
         (await CountAsync(office, 2026)).ShouldBe(new(2, 3));
         (await CountAsync(office, 2025)).IsKnown.ShouldBeFalse("nobody raised any");
 
-        // its answer waits to be told at the next meeting; an accusation went to the inspection commission
+        // one answer is still to be announced at a meeting; an accusation went to the inspection commission
         await year.DoneAsync(await year.OpenAsync("proposal", cell), "handle", "answer");
         await year.OpenAsync("proposal", cell, "passed-on");
         (await CountAsync(office, 2026)).ShouldBe(new(3, 4));
@@ -49,7 +49,7 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
     }
 
     [Fact]
-    public async Task An_office_that_takes_the_figure_out_of_the_drawing_feeds_it_no_more()
+    public async Task A_procedure_no_longer_feeds_a_figure_that_is_removed_from_its_definition()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var year = new ABusyYear(office);
@@ -64,13 +64,13 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
 
     private static JsonNode Shipped(string procedure, int version)
     {
-        var drawing = JsonNode.Parse(
+        var definition = JsonNode.Parse(
             File.ReadAllText(Path.Combine(Repository.Root, "workflows", "proposal", "workflow.json"))
         )!;
-        drawing["definitionId"] = procedure;
-        drawing["id"] = $"{procedure}-{version}";
-        drawing["version"] = version;
-        return drawing;
+        definition["definitionId"] = procedure;
+        definition["id"] = $"{procedure}-{version}";
+        definition["version"] = version;
+        return definition;
     }
 
     private static async Task<FigureNumber> CountAsync(Installation office, int year) =>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Formats;
 
 /// <summary>
 /// An office in the middle of its work, made over the API alone: the commune of the demo with cases in every state. Each case is found again by the name
-/// of its applicant. The story may grow with the product; a fixture that is there tells it as it was.
+/// of its applicant. This code may grow with the product; existing fixtures stay as they were written.
 /// </summary>
 internal static class AnInstallation
 {
@@ -25,7 +25,7 @@ internal static class AnInstallation
     public const string KeptAt = "Tủ 3, ngăn 2",
         Scanned = "a scanned paper";
 
-    /// <summary>Of the case whose political review waits; he sees it.</summary>
+    /// <summary>The user who can see the open political review.</summary>
     public const string Head = "truongban.xa01";
 
     public static async Task FillAsync(AHost host)
@@ -44,10 +44,10 @@ internal static class AnInstallation
             )
             .JsonAsync();
 
-        var resting = await robot.DriveAsync(await OpenAsync(host, Resting), until: "cv");
+        var suspended = await robot.DriveAsync(await OpenAsync(host, Resting), until: "cv");
         await secretary
             .PostAsJsonAsync(
-                $"/api/cases/{resting.Text("id")}/suspend",
+                $"/api/cases/{suspended.Text("id")}/suspend",
                 new { reason = "Người xin vào Đảng đi học ba tháng" }
             )
             .JsonAsync();
@@ -63,7 +63,7 @@ internal static class AnInstallation
         await reviewing.DoAsync(reviewed.Items("openWorkItems").Single());
 
         await LeaveHalfDoneAsync(host, await robot.DriveAsync(await OpenAsync(host, Drafted), until: "cv"));
-        await DrawAsync(host, administrator);
+        await CreateCustomProcedureAsync(host, administrator);
         await CloseInBulkAsync(host);
         var cadres = new { cells = new[] { new { group = "cadres" } }, to = "off" };
         await administrator.PostAsJsonAsync("/api/rollout", cadres).JsonAsync();
@@ -117,19 +117,19 @@ internal static class AnInstallation
     }
 
     /// <summary>A procedure of the office's own, with a scanned paper: a case on its first version, a second one published, a third being drawn.</summary>
-    private static async Task DrawAsync(AHost host, HttpClient administrator)
+    private static async Task CreateCustomProcedureAsync(AHost host, HttpClient administrator)
     {
-        var drawing = Editing.SmallDrawing("leave");
-        drawing.Step("request")["fields"]!
+        var definition = Editing.SmallDrawing("leave");
+        definition.Step("request")["fields"]!
             .AsArray()
             .Add(JsonNode.Parse("""{ "id": "scan", "type": "file", "vi": "Bản chụp", "en": "Scan" }"""));
-        drawing.Step("decide")["deadline"] = JsonNode.Parse(
+        definition.Step("decide")["deadline"] = JsonNode.Parse(
             """
             { "lasts": { "amount": 5, "unit": "working-days" },
               "schedule": [{ "offset": 2, "to": ["handler", "head"], "note": { "vi": "Đề nghị xét {case.number}." } }] }
             """
         );
-        await administrator.SaveAsync(drawing, publish: true).SavedAsync();
+        await administrator.SaveAsync(definition, publish: true).SavedAsync();
 
         var secretary = await host.AsAsync(host.Secretary);
         var @case = await secretary
@@ -164,16 +164,16 @@ internal static class AnInstallation
 
         foreach (var (name, publish) in new[] { ("Xét đơn xin nghỉ", true), ("Xét đơn xin nghỉ phép", false) })
         {
-            drawing = await administrator.DrawingAsync("leave");
-            drawing["name"] = name;
-            await administrator.SaveAsync(drawing, publish).SavedAsync();
+            definition = await administrator.DrawingAsync("leave");
+            definition["name"] = name;
+            await administrator.SaveAsync(definition, publish).SavedAsync();
         }
-        var story = new
+        var scenarioRequest = new
         {
             scenario = JsonNode.Parse("""{ "given": { "clock": "2026-01-05" }, "steps": [ { "do": "open" } ] }"""),
         };
         (
-            await administrator.PutAsJsonAsync("/api/procedures/leave/scenarios/Mở hồ sơ", story)
+            await administrator.PutAsJsonAsync("/api/procedures/leave/scenarios/Mở hồ sơ", scenarioRequest)
         ).EnsureSuccessStatusCode();
     }
 }

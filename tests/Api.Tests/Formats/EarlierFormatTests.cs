@@ -13,7 +13,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Formats;
 
-/// <summary>What an office has stored with an earlier program opens whole with this one, and its work goes on.</summary>
+/// <summary>A database of an earlier release opens intact, and its cases can continue.</summary>
 public sealed class EarlierFormatTests(PostgresServer postgres)
 {
     public static TheoryData<string> Formats => StoredDatabases.Formats;
@@ -24,7 +24,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
     {
         using var folder = new TemporaryFolder();
         StoredDatabases.Unpack(format, StoredDatabases.Sqlite, folder.File("procedures.db"));
-        await OpensAsync(HostOn.Sqlite(folder.File("procedures.db")), format);
+        await ShouldOpenAsync(HostOn.Sqlite(folder.File("procedures.db")), format);
     }
 
     [Theory, MemberData(nameof(SampledFormats)), Trait("needs", "postgres")]
@@ -34,11 +34,11 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         StoredDatabases.Unpack(format, StoredDatabases.Postgres, folder.File("postgres.sql"));
         var database = await postgres.NewDatabaseAsync();
         PostgresServer.Restore(folder.File("postgres.sql"), database);
-        await OpensAsync(HostOn.Postgres(database), format);
+        await ShouldOpenAsync(HostOn.Postgres(database), format);
     }
 
     [Theory, MemberData(nameof(Formats)), Trait("part", "storage")]
-    public async Task Its_papers_are_frozen_as_of_their_own_day_whatever_was_changed_first(string format)
+    public async Task Papers_of_an_earlier_format_are_frozen_as_issued_despite_later_changes(string format)
     {
         using var folder = new TemporaryFolder();
         StoredDatabases.Unpack(format, StoredDatabases.Sqlite, folder.File("procedures.db"));
@@ -49,7 +49,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await host.ChangeEverythingAsync(await host.AdministratorAsync());
 
         await PapersAreFrozenAsync(host, papers);
-        await VerifiesAsync(host);
+        await ShouldVerifyAsync(host);
     }
 
     [Theory, InlineData(false), InlineData(true), Trait("needs", "postgres")]
@@ -73,16 +73,16 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         (await host.CountAsync("select count(*) from case_numbers where prefix = 'access-log' and last = 5")).ShouldBe(
             1
         );
-        await VerifiesAsync(host);
+        await ShouldVerifyAsync(host);
     }
 
-    private static async Task OpensAsync(HostOn host, string format)
+    private static async Task ShouldOpenAsync(HostOn host, string format)
     {
         await using (host)
         {
             await host.InitializeAsync();
             host.Get<PaperEditionStore>().Current.Number.ShouldBeLessThan(2, "one release has written this fixture");
-            await VerifiesAsync(host);
+            await ShouldVerifyAsync(host);
             await EveryCaseIsReadAsync(host);
             var papers = await host.PrintAllAsync(stored: false);
             (
@@ -101,7 +101,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             await QuestionsAreAnsweredAsync(host);
             await ClosingsAreUndoneAsync(host);
             await WorkGoesOnAsync(host);
-            await VerifiesAsync(host);
+            await ShouldVerifyAsync(host);
         }
     }
 
@@ -127,7 +127,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         (await host.PrintAllAsync(stored: true)).ShouldBeAs(papers);
     }
 
-    private static async Task VerifiesAsync(HostOn host)
+    private static async Task ShouldVerifyAsync(HostOn host)
     {
         using var report = new StringWriter();
         (await host.Factory.Services.VerifyAsync(report)).ShouldBe(0, report.ToString());
@@ -201,7 +201,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             .ShouldBeGreaterThan(0);
         (await robot.DriveAsync(drafted)).Text("outcome").ShouldBe("admitted");
 
-        // one person is still one person, found and listed by the letters of today
+        // duplicate detection and name order follow the current rules
         await secretary.TryOpenAdmissionAsync(host.Cell, AnInstallation.Resting).ProblemAsync(409, "already-open");
         var names = (await secretary.GetAsync("/api/members").JsonAsync())
             .Items()
@@ -209,10 +209,10 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             .ToArray();
         names.ShouldBe(names.OrderBy(NameOrder.Of, StringComparer.Ordinal));
 
-        var resting = await FindAsync(AnInstallation.Resting);
-        (await secretary.GetAsync($"/api/cases/{resting}").JsonAsync()).Text("state").ShouldBe("suspended");
-        await secretary.PostAsJsonAsync($"/api/cases/{resting}/resume", new { reason = "Đã học xong" }).JsonAsync();
-        await robot.DriveAsync(resting, until: "plan-verification");
+        var suspended = await FindAsync(AnInstallation.Resting);
+        (await secretary.GetAsync($"/api/cases/{suspended}").JsonAsync()).Text("state").ShouldBe("suspended");
+        await secretary.PostAsJsonAsync($"/api/cases/{suspended}/resume", new { reason = "Đã học xong" }).JsonAsync();
+        await robot.DriveAsync(suspended, until: "plan-verification");
 
         await robot.DriveAsync(await FindAsync(AnInstallation.InReview), until: "cell-vote");
         await robot.DriveAsync(await FindAsync(AnInstallation.Reviewed), until: "cell-resolution");

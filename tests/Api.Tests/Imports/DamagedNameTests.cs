@@ -20,7 +20,7 @@ public sealed class DamagedNameTests(DamagedNameTests.Office office) : IClassFix
     }
 
     [Fact]
-    public async Task An_officer_finds_the_damaged_names_of_his_own_members_above_their_list()
+    public async Task An_officer_finds_the_damaged_names_of_their_own_members_above_their_list()
     {
         var page = await MembersPageAsync(Officer);
 

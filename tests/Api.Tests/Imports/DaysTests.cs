@@ -50,11 +50,11 @@ public sealed class DaysTests
     [InlineData("Xã Mẫu, ngày 1 tháng 5 năm 1996", null)]
     [InlineData("không rõ", null)]
     [InlineData("12/5/96/4", null)]
-    public void A_day_is_read_as_people_write_it(string text, string? meant) =>
-        (DateParser.Of(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(meant);
+    public void A_date_is_read_as_people_write_it(string text, string? expected) =>
+        (DateParser.Of(text, Today) is { } days ? string.Join(' ', days) : null).ShouldBe(expected);
 
     [Fact]
-    public void A_day_is_the_same_in_every_form()
+    public void A_date_is_the_same_in_every_format()
     {
         string[] forms =
         [
@@ -87,13 +87,13 @@ public sealed class DaysTests
     }
 
     [Fact]
-    public void Whatever_stands_in_a_cell_is_a_day_or_none()
+    public void Any_cell_text_gives_a_plausible_date_or_none()
     {
-        const string Signs = "0123456789012345678/-. :;ngàyTthángnăm";
+        const string Characters = "0123456789012345678/-. :;ngàyTthángnăm";
         Check.One(
             Seeded.WithMaxTest(1_000),
-            Prop.ForAll(Gen.Choose(0, Signs.Length - 1).ArrayOf().ToArbitrary(), letters =>
-                DateParser.Of(string.Concat(letters.Select(at => Signs[at])), Today) is not { } days
+            Prop.ForAll(Gen.Choose(0, Characters.Length - 1).ArrayOf().ToArbitrary(), letters =>
+                DateParser.Of(string.Concat(letters.Select(at => Characters[at])), Today) is not { } days
                 || days.All(day => day.First.Year is >= 1900 and <= 2100)
             )
         );
@@ -102,13 +102,13 @@ public sealed class DaysTests
     [Fact]
     public void Fields_come_back_as_they_were_written()
     {
-        const string Signs = "aẫ ,;\"\n\r|";
+        const string Characters = "aẫ ,;\"\n\r|";
         Check.One(
             Seeded.WithMaxTest(500),
             Prop.ForAll(
-                Gen.Choose(0, Signs.Length - 1)
+                Gen.Choose(0, Characters.Length - 1)
                     .ArrayOf()
-                    .Select(at => string.Concat(at.Select(i => Signs[i])))
+                    .Select(at => string.Concat(at.Select(i => Characters[i])))
                     .NonEmptyListOf()
                     .ToArbitrary(),
                 fields =>

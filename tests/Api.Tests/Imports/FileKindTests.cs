@@ -6,7 +6,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>What people drop on the page besides clean Excel.</summary>
+/// <summary>Uploads that are not clean Excel files.</summary>
 public sealed class FileKindTests : IDisposable
 {
     private const string Header = "Mã chi bộ;Họ và tên;Ngày sinh;Ngày vào Đảng\r\n";
@@ -86,7 +86,7 @@ public sealed class FileKindTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Refused))]
-    public void What_is_no_list_is_refused_in_words(string what, byte[] content, string code)
+    public void A_file_that_is_not_a_usable_list_is_refused_with_the_reason(string what, byte[] content, string code)
     {
         var read = Read(content);
         read.Head.Refusal?.Code.ShouldBe(code, what);
@@ -115,7 +115,7 @@ public sealed class FileKindTests : IDisposable
     }
 
     [Fact]
-    public void Where_the_month_stands_first_all_days_of_the_file_are_read_so_and_the_office_is_asked()
+    public void A_file_with_the_month_first_is_read_that_way_and_raises_a_question()
     {
         var read = Read(
             Encoding.UTF8.GetBytes(
@@ -136,7 +136,7 @@ public sealed class FileKindTests : IDisposable
         );
     }
 
-    public static TheoryData<string, byte[]> Taken
+    public static TheoryData<string, byte[]> Accepted
     {
         get
         {
@@ -184,7 +184,7 @@ public sealed class FileKindTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Taken))]
+    [MemberData(nameof(Accepted))]
     public void The_same_list_is_the_same_however_it_was_saved(string how, byte[] content)
     {
         var read = Read(content);

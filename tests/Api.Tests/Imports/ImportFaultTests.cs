@@ -15,7 +15,7 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
     [InlineData("insert into member_rows", ImportStates.Read, 0)]
     [InlineData("update imports set state = 'confirmed'", ImportStates.Read, 0)]
     [InlineData("delete from file_parts", ImportStates.Confirmed, 40)]
-    public async Task Scenario_16_a_host_killed_on_the_way_has_written_all_or_nothing(
+    public async Task A_host_killed_during_an_import_has_written_all_or_nothing(
         string before,
         string state,
         int members
@@ -25,13 +25,13 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
         var file = folder.File("office.db");
         var image = folder.File("image.db");
         File.Copy(await installations.OrganisedFileAsync(), file);
-        var death = new ImageBefore(file, image);
-        await using (var office = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }, watch: death))
+        var diskImage = new ImageBefore(file, image);
+        await using (var office = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }, watch: diskImage))
         {
-            death.At = before;
+            diskImage.At = before;
             await office.ImportAsync(ListKind.Members, "members.xlsx");
         }
-        death.Happened.ShouldBeTrue(before);
+        diskImage.Happened.ShouldBeTrue(before);
 
         await using var after = await Installation.StartAsync(new() { ["Database:Sqlite"] = image });
         var import = (

@@ -8,7 +8,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>Files that are none, texts that want to be more than text, and two who import at once.</summary>
+/// <summary>Invalid files, hostile text and concurrent imports.</summary>
 public sealed class ImportGuardTests(Installations installations) : IClassFixture<Installations>
 {
     /// <summary>A workbook with one sheet; every cell is text.</summary>
@@ -43,7 +43,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     }
 
     [Fact]
-    public async Task Scenario_18_a_list_of_organisations_among_the_members_is_sent_where_it_belongs()
+    public async Task A_list_of_organisations_uploaded_as_members_is_refused_with_a_pointer_to_the_right_page()
     {
         await using var office = await installations.EmptyAsync();
         var refused = await office.ReadAsync(ListKind.Members, "organisations.xlsx");
@@ -54,7 +54,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     }
 
     [Fact]
-    public async Task Scenario_18_of_what_is_no_list_nothing_is_kept()
+    public async Task A_file_that_is_not_a_list_is_not_stored()
     {
         await using var office = await installations.EmptyAsync();
         var (_, empty) = await office
@@ -71,7 +71,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     }
 
     [Fact]
-    public async Task Whatever_stands_in_a_cell_stays_text()
+    public async Task Formulas_and_markup_in_cells_are_imported_as_text()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var longName = new string('Ă', 300);
@@ -97,7 +97,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     }
 
     [Fact]
-    public async Task Two_who_import_the_same_file_at_once_bring_everybody_in_once()
+    public async Task Concurrent_imports_of_one_file_add_each_member_once()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var first = await office.ReadAsync(ListKind.Members, "members.xlsx");
@@ -106,17 +106,17 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
             new[] { first, second, first }.Select(import => Task.Run(() => office.ConfirmAsync(import)))
         );
         (await office.MembersAsync()).Count.ShouldBe(40);
-        var written = new[]
+        var outcomes = new[]
         {
             (await office.ViewAsync(first.Number)).Outcome!,
             (await office.ViewAsync(second.Number)).Outcome!,
         };
-        written.Select(one => one.Written).Order().ShouldBe([0, 40]);
-        written.Select(one => one.Late).Order().ShouldBe([0, 40]);
+        outcomes.Select(outcome => outcome.Written).Order().ShouldBe([0, 40]);
+        outcomes.Select(outcome => outcome.Late).Order().ShouldBe([0, 40]);
     }
 
     [Fact]
-    public async Task A_row_twice_for_one_person_is_nobodys_first()
+    public async Task Two_rows_for_one_person_conflict_until_one_is_chosen()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var import = await office.ReadAsync(
@@ -142,7 +142,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     }
 
     [Fact]
-    public async Task A_file_that_is_left_leaves_nothing()
+    public async Task An_abandoned_import_leaves_no_file_and_no_rows()
     {
         await using var office = await installations.WithOrganisationsAsync();
         var import = await office.ReadAsync(ListKind.Members, "members.xlsx");

@@ -22,7 +22,7 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     ];
 
     [Fact]
-    public async Task Every_list_of_members_brings_in_whom_it_should()
+    public async Task Every_list_of_members_previews_the_expected_new_members()
     {
         await using var office = await installations.WithOrganisationsAsync();
         foreach (var file in Files)
@@ -30,7 +30,7 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Every_list_of_members_finds_those_who_are_there()
+    public async Task Every_list_of_members_finds_existing_members()
     {
         await using var office = await installations.WithMembersAsync();
         foreach (var file in Files)
@@ -38,7 +38,7 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Whoever_is_found_by_his_number_is_asked_nothing_about_his_cell()
+    public async Task A_member_matched_by_number_raises_no_question_about_their_cell()
     {
         await using var office = await installations.WithMembersAsync();
         (await office.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx")).Questions.ShouldNotContain(
@@ -47,7 +47,7 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Scenario_1_organisations_come_into_a_new_installation_and_a_second_time_nothing_is_written()
+    public async Task Organisations_come_into_a_new_installation_and_a_second_time_nothing_is_written()
     {
         await using var office = await installations.EmptyAsync();
         var first = await office.ReadAsync(ListKind.Organisations, "organisations.xlsx");
@@ -59,8 +59,13 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
         foreach (var expected in Samples.Expected.GetProperty("organisations").EnumerateArray())
         {
             var code = expected.GetProperty("code").GetString()!;
-            var one = office.Directory.All.Single(each => each.Code == code);
-            (one.Name, one.NameEn, one.Area, one.Founded.ToString("yyyy-MM-dd")).ShouldBe(
+            var organisation = office.Directory.All.Single(candidate => candidate.Code == code);
+            (
+                organisation.Name,
+                organisation.NameEn,
+                organisation.Area,
+                organisation.Founded.ToString("yyyy-MM-dd")
+            ).ShouldBe(
                 (
                     expected.GetProperty("name").GetString()!,
                     expected.GetProperty("nameEn").GetString()!,
@@ -69,9 +74,13 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
                 ),
                 code
             );
-            office.Directory.TypeAt(one.Id, Samples.Today).ShouldBe(expected.GetProperty("type").GetString(), code);
+            office
+                .Directory.TypeAt(organisation.Id, Samples.Today)
+                .ShouldBe(expected.GetProperty("type").GetString(), code);
             (
-                office.Directory.ParentAt(one.Id, Samples.Today) is { } above ? office.Directory.Get(above).Code : null
+                office.Directory.ParentAt(organisation.Id, Samples.Today) is { } above
+                    ? office.Directory.Get(above).Code
+                    : null
             ).ShouldBe(expected.GetProperty("parent").GetString(), code);
         }
         Counts(await office.ReadAsync(ListKind.Organisations, "organisations.xlsx"))
@@ -81,30 +90,34 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Scenario_2_organisations_without_codes_get_provisional_ones_under_the_right_parents()
+    public async Task Organisations_without_codes_get_provisional_ones_under_the_right_parents()
     {
         await using var office = await installations.EmptyAsync();
         Counts(await office.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx"))
             .ShouldBe(Expected("organisations-no-codes.xlsx", "onEmpty"));
-        office.Directory.All.Count(one => one.ProvisionalCode).ShouldBe(11);
+        office.Directory.All.Count(organisation => organisation.ProvisionalCode).ShouldBe(11);
         office
-            .Directory.All.Where(one => one.Name == "Chi bộ thôn 1")
-            .Select(one => office.Directory.NameOf(office.Directory.ParentAt(one.Id, Samples.Today)!.Value))
+            .Directory.All.Where(organisation => organisation.Name == "Chi bộ thôn 1")
+            .Select(organisation =>
+                office.Directory.NameOf(office.Directory.ParentAt(organisation.Id, Samples.Today)!.Value)
+            )
             .ShouldBe(["Đảng bộ khu Trung tâm xã Mẫu 201", "Đảng bộ phường Mẫu 202"], ignoreOrder: true);
         // codes come later: the same organisations, not others
         var coded = await office.ImportAsync(ListKind.Organisations, "organisations.xlsx");
         (coded.Counts.New, coded.Counts.Changed).ShouldBe((0, 12));
-        office.Directory.All.ShouldNotContain(one => one.ProvisionalCode);
+        office.Directory.All.ShouldNotContain(organisation => organisation.ProvisionalCode);
     }
 
     [Fact]
-    public async Task Scenario_3_the_numbers_of_members_in_the_list_of_organisations_are_compared_once_there_are_members()
+    public async Task The_numbers_of_members_in_the_list_of_organisations_are_compared_once_there_are_members()
     {
-        await using var begun = await installations.EmptyAsync();
-        (await begun.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx")).Sums.ShouldBeNull(
+        await using var newOffice = await installations.EmptyAsync();
+        (await newOffice.ImportAsync(ListKind.Organisations, "organisations-no-codes.xlsx")).Sums.ShouldBeNull(
             "nobody is there yet"
         );
-        (await begun.ImportAsync(ListKind.Members, "members-merged-header.xlsx")).Sums!.ShouldContain("danh sách có");
+        (await newOffice.ImportAsync(ListKind.Members, "members-merged-header.xlsx")).Sums!.ShouldContain(
+            "danh sách có"
+        );
 
         await using var office = await installations.WithMembersAsync();
         var again = await office.ReadAsync(ListKind.Organisations, "organisations-no-codes.xlsx");
@@ -113,12 +126,12 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task The_members_stand_in_the_register_as_the_file_has_them()
+    public async Task Imported_members_match_the_file()
     {
         await using var office = await installations.WithMembersAsync();
         var members = await office.MembersAsync();
         members.Count.ShouldBe(40);
-        members.Values.Count(one => one.State == MemberStates.Probationary).ShouldBe(4);
+        members.Values.Count(member => member.State == MemberStates.Probationary).ShouldBe(4);
         foreach (var person in Samples.Expected.GetProperty("people").EnumerateArray())
         {
             string? Text(string name) => person.GetProperty(name).GetString();

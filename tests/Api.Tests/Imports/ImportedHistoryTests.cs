@@ -5,7 +5,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>What the page of a member says of the import that brought him.</summary>
+/// <summary>How a member's history shows the import that added them.</summary>
 public sealed class ImportedHistoryTests(Installations installations) : IClassFixture<Installations>
 {
     private const string November = """

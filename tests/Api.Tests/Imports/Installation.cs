@@ -60,13 +60,13 @@ public sealed class Installation : IAsyncDisposable
             services.AddSingleton(watch);
         var provider = services.BuildServiceProvider();
         await provider.PrepareStorageAsync();
-        var made = new Installation(provider);
-        if (made.Directory.AllPosts.Any())
-            return made;
+        var installation = new Installation(provider);
+        if (installation.Directory.AllPosts.Any())
+            return installation;
         (
             await provider.GetRequiredService<UserCommands>().CreateFirstAdministratorAsync("quantri", "Trần Thị Bình")
         ).Refusal.ShouldBeNull();
-        return made;
+        return installation;
     }
 
     public Viewer ViewerOf(string userName)
@@ -110,7 +110,11 @@ public sealed class Installation : IAsyncDisposable
         {
             (
                 await Get<ImportCommands>()
-                    .AnswerAsync(Administrator, number, answers.ToDictionary(one => one.Question, one => one.Answer))
+                    .AnswerAsync(
+                        Administrator,
+                        number,
+                        answers.ToDictionary(answer => answer.Question, answer => answer.Answer)
+                    )
             ).ShouldBeNull();
             await Get<ImportReader>().RunAsync(default);
         }
@@ -145,15 +149,15 @@ public sealed class Installation : IAsyncDisposable
     public async Task<Dictionary<string, MemberRecord>> MembersAsync()
     {
         var members = new Dictionary<string, MemberRecord>();
-        var reads = Get<MemberStore>();
+        var store = Get<MemberStore>();
         foreach (
             var row in (
-                await reads.ListAsync(ReadScope.ForSystem with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))
+                await store.ListAsync(ReadScope.ForSystem with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))
             ).Items
         )
             members.Add(
                 row.Name,
-                (await reads.FindAsync(ReadScope.ForSystem, row.Person, Get<CaseClock>().Today))!.Record
+                (await store.FindAsync(ReadScope.ForSystem, row.Person, Get<CaseClock>().Today))!.Record
             );
         return members;
     }
@@ -174,9 +178,13 @@ public sealed class Installations : IDisposable
     {
         empty = new(() => MakeAsync("empty.db", null, _ => Task.CompletedTask));
         organised = new(() =>
-            MakeAsync("organised.db", empty, one => one.ImportAsync(ListKind.Organisations, "organisations.xlsx"))
+            MakeAsync("organised.db", empty, installation =>
+                installation.ImportAsync(ListKind.Organisations, "organisations.xlsx")
+            )
         );
-        full = new(() => MakeAsync("full.db", organised, one => one.ImportAsync(ListKind.Members, "members.xlsx")));
+        full = new(() =>
+            MakeAsync("full.db", organised, installation => installation.ImportAsync(ListKind.Members, "members.xlsx"))
+        );
     }
 
     public Task<Installation> EmptyAsync() => CopyAsync(empty);
@@ -194,8 +202,8 @@ public sealed class Installations : IDisposable
         var file = folder.File(name);
         if (from is not null)
             File.Copy(await from.Value, file);
-        await using (var made = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }))
-            await fill(made);
+        await using (var installation = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }))
+            await fill(installation);
         // a copy takes the file alone: nothing may be left in its log
         using var connection = new Microsoft.Data.Sqlite.SqliteConnection($"Data Source={file};Pooling=false");
         connection.Open();

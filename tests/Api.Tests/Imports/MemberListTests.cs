@@ -12,7 +12,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>Members go out as the workbook that comes in again.</summary>
+/// <summary>An exported workbook of members can be imported again.</summary>
 public sealed class MemberListTests(Installations installations) : IClassFixture<Installations>, IDisposable
 {
     private readonly TemporaryFolder folder = new();
@@ -20,13 +20,13 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public async Task Scenario_20_members_exported_and_dropped_back_are_all_the_same_and_text_that_looks_like_a_formula_stays_text()
+    public async Task Exported_members_import_unchanged_and_text_that_looks_like_a_formula_stays_text()
     {
         await using var office = await installations.WithMembersAsync();
         var written = await WriteAsync(office, office.Administrator, []);
         written.Name.ShouldBe("dang-vien_dang-bo-tinh-mau_2026-12-17.xlsx");
         ListFiles.Open(written.Path, "", ListKind.Members, Samples.Context()).Members().Count().ShouldBe(40);
-        await SameAsync(office, written.Path, 40);
+        await ShouldImportUnchangedAsync(office, written.Path, 40);
 
         // somebody whose name, as a file brought it, is a formula or HTML
         var names = new[] { "=1+1", "<b>Mẫu</b> & \"con\"", "@Mẫu", new string('Đ', 1) + new string('ă', 299) };
@@ -41,7 +41,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         )
             foreach (var (at, name) in names.Index())
                 sheet.Row(
-                    Samples.Directory.All.First(one => one.Name == "Chi bộ thôn 2").Code,
+                    Samples.Directory.All.First(organisation => organisation.Name == "Chi bộ thôn 2").Code,
                     name,
                     new DateOnly(1980, 1, 20 + at),
                     new DateOnly(2010, 5, 19),
@@ -51,21 +51,21 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
             await office.ConfirmAsync(await office.ReadAsync(ListKind.Members, content, "copy.xlsx"));
         var again = await WriteAsync(office, office.Administrator, []);
         names.Except(Texts(again.Path)).ShouldBeEmpty();
-        await SameAsync(office, again.Path, 44);
+        await ShouldImportUnchangedAsync(office, again.Path, 44);
     }
 
     [Fact]
-    public async Task Scenario_21_a_secretary_takes_his_cell_without_the_numbers_of_cards_and_the_protocol_says_so()
+    public async Task A_secretary_exports_their_cell_without_card_numbers_and_the_export_is_audited()
     {
         await using var office = await installations.WithMembersAsync();
-        var mine = Cell(office, "Chi bộ thôn 2");
-        var other = Cell(office, "Chi bộ thôn 3");
+        var ownCell = Cell(office, "Chi bộ thôn 2");
+        var otherCell = Cell(office, "Chi bộ thôn 3");
         var secretary = new Viewer(
             "binh",
             new PersonId(9),
             "binh",
             "Trần Thị Bình",
-            [new(Roles.CellSecretary, mine, office.Directory.PathAt(mine, Samples.Today))],
+            [new(Roles.CellSecretary, ownCell, office.Directory.PathAt(ownCell, Samples.Today))],
             false,
             Samples.Today
         );
@@ -80,16 +80,16 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                 .WriteAsync(
                     secretary,
                     MemberExport.Members,
-                    new([new("organisation", $"{other}")]),
+                    new([new("organisation", $"{otherCell}")]),
                     null,
                     Language.Vietnamese,
                     Stream.Null
                 )
         ).Refusal!.Code.ShouldBe("not-found");
-        var told = (
+        var auditEntry = (
             await new UserStore(office.Store, office.Get<ReferenceDataCache>(), office.Get<CaseClock>()).AuditLogAsync()
         ).Items[0];
-        (told.Act, told.OtherName, told.ByName, told.Detail).ShouldBe(
+        (auditEntry.Act, auditEntry.OtherName, auditEntry.ByName, auditEntry.Detail).ShouldBe(
             ("list-exported", "danh sách đảng viên", "Trần Thị Bình", "Chi bộ thôn 2; 6 đảng viên")
         );
     }
@@ -103,7 +103,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                 bool Has(int mark) => (marks & mark) != 0;
                 if (Has(1) && Has(2))
                     continue; // here for a time and elsewhere for a time: nobody is both
-                var one = new MemberRecord(
+                var member = new MemberRecord(
                     new(1),
                     "Mẫu",
                     null,
@@ -117,12 +117,12 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                     Suspended: Has(8),
                     TransferPending: Has(16)
                 );
-                var (read, said, gone) = MemberWords.State(MemberExport.StateWords(one))!.Value;
-                var listed = new ListedMember("Mẫu", null, [], State: read, Marks: said);
-                gone.ShouldBeFalse();
+                var (parsedState, parsedMarks, hasLeft) = MemberWords.State(MemberExport.StateWords(member))!.Value;
+                var listed = new ListedMember("Mẫu", null, [], State: parsedState, Marks: parsedMarks);
+                hasLeft.ShouldBeFalse();
                 listed
                     .Follow(
-                        one with
+                        member with
                         {
                             TemporaryHere = false,
                             TemporaryElsewhere = false,
@@ -130,15 +130,15 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
                             Suspended = false,
                             TransferPending = false,
                         },
-                        one.Cell,
+                        member.Cell,
                         12
                     )
-                    .ShouldBe(one, MemberExport.StateWords(one));
+                    .ShouldBe(member, MemberExport.StateWords(member));
             }
     }
 
     private static OrganisationId Cell(Installation office, string name) =>
-        office.Directory.All.First(one => one.Name == name).Id;
+        office.Directory.All.First(organisation => organisation.Name == name).Id;
 
     private static IEnumerable<string> Texts(string path) =>
         new XlsxFile(path)
@@ -161,7 +161,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         return (name, path);
     }
 
-    private static async Task SameAsync(Installation office, string path, int members)
+    private static async Task ShouldImportUnchangedAsync(Installation office, string path, int members)
     {
         await using var content = File.OpenRead(path);
         var import = await office.ReadAsync(ListKind.Members, content, "dang-vien.xlsx");

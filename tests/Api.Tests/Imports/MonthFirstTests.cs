@@ -39,7 +39,7 @@ public sealed class MonthFirstTests : IDisposable
     }
 
     [Fact]
-    public void A_slip_in_a_file_that_has_the_day_first_is_an_error_and_turns_nothing_round()
+    public void A_mistyped_date_in_a_day_first_file_is_an_error_and_swaps_no_other_dates()
     {
         var file = list.Read(Short + "\n52.202.001;Vũ Văn Mẫu;5/6/1980;19/5/2005;19/5/2006");
 

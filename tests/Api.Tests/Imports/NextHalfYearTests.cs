@@ -9,21 +9,21 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>The list of the next half-year comes onto the register: what is new, what differs, what nobody but a person can decide; and it goes back again.</summary>
+/// <summary>Importing a later list into a filled register: new rows, changes, conflicts and undo.</summary>
 public sealed class NextHalfYearTests(Installations installations) : IClassFixture<Installations>
 {
     private const string File = "members-next-half-year.xlsx";
-    private static readonly DateOnly Then = new(2027, 6, 30);
+    private static readonly DateOnly ImportDate = new(2027, 6, 30);
 
     private async Task<(Installation Office, ImportView Import)> ReadAsync()
     {
         var office = await installations.WithMembersAsync();
-        await office.MoveToAsync(Then);
+        await office.MoveToAsync(ImportDate);
         return (office, await office.ReadAsync(ListKind.Members, File));
     }
 
     [Fact]
-    public async Task Scenario_12_the_preview_says_what_is_new_what_differs_and_who_is_missing()
+    public async Task The_preview_says_what_is_new_what_differs_and_who_is_missing()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;
@@ -47,8 +47,8 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
                 expected
                     .GetProperty("changed")
                     .EnumerateObject()
-                    .Select(one =>
-                        $"{one.Name}: {string.Join(' ', one.Value.EnumerateObject().Select(change => change.Name).Order())}"
+                    .Select(expectedRow =>
+                        $"{expectedRow.Name}: {string.Join(' ', expectedRow.Value.EnumerateObject().Select(change => change.Name).Order())}"
                     ),
                 ignoreOrder: true
             );
@@ -62,7 +62,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Scenario_13_confirming_writes_what_is_sure_and_leaves_the_others_as_they_are()
+    public async Task Confirming_writes_the_unambiguous_rows_and_leaves_the_others()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;
@@ -86,7 +86,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task A_choice_makes_a_line_count()
+    public async Task A_resolved_conflict_is_imported()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;
@@ -107,7 +107,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Scenario_14_undone_the_register_says_again_what_it_said_before()
+    public async Task Undoing_an_import_restores_the_register()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;
@@ -122,19 +122,19 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Whoever_has_got_a_post_since_stays_when_it_is_undone()
+    public async Task Undoing_an_import_keeps_a_member_who_has_since_been_given_a_post()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;
         await office.ConfirmAsync(import);
         var (newcomer, cell) = (await office.MembersAsync())
-            .Values.Where(one => one.Name.EndsWith("41", StringComparison.Ordinal))
-            .Select(one => (one.Id, one.Cell))
+            .Values.Where(member => member.Name.EndsWith("41", StringComparison.Ordinal))
+            .Select(member => (member.Id, member.Cell))
             .Single();
         (
             await office
                 .Get<UserCommands>()
-                .DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, Then))
+                .DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, ImportDate))
         ).Refusal.ShouldBeNull();
         await office.Get<ImportCommands>().UndoAsync(office.Administrator, import.Number);
         var undone = (await office.ViewAsync(import.Number)).Outcome!;
@@ -144,29 +144,29 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
     }
 
     [Fact]
-    public async Task Scenario_15_whoever_was_changed_since_the_preview_waits_and_the_others_are_written()
+    public async Task A_member_changed_since_the_preview_becomes_a_conflict_and_the_others_are_written()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;
         var person = (await office.MembersAsync())["Đặng Thị Mẫu 0012"];
-        var other = new MemberRow(
+        var concurrentEdit = new MemberRow(
             person with
             {
                 MemberNumber = "900012-X",
             },
-            Then,
+            ImportDate,
             null,
             office.Get<CaseClock>().Now,
             "act 99"
         );
-        await office.Store.WriteAsync([RegisterRows.MemberCall(other)]);
+        await office.Store.WriteAsync([RegisterRows.MemberCall(concurrentEdit)]);
         var done = await office.ConfirmAsync(import);
         (done.Outcome!.Written, done.Outcome.Late, done.Counts.Conflict).ShouldBe((4, 1, 3));
         (await office.MembersAsync())["Đặng Thị Mẫu 0012"].Ethnicity.ShouldBe("kinh");
     }
 
     [Fact]
-    public async Task The_post_in_the_cell_that_somebody_leaves_ends_when_it_is_said()
+    public async Task The_post_in_the_cell_that_somebody_leaves_ends_when_the_user_confirms_it()
     {
         var office = await installations.WithMembersAsync();
         await using var _ = office;
@@ -177,19 +177,19 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
                 ActingUser.Of(office.Administrator),
                 new GivePost(deputy.Id, Roles.CellDeputy, deputy.Cell, Samples.Today)
             );
-        await office.MoveToAsync(Then);
+        await office.MoveToAsync(ImportDate);
         var import = await office.ReadAsync(ListKind.Members, File);
-        var asked = import.Posts.ShouldHaveSingleItem();
-        asked.Words.ShouldContain("phó bí thư chi bộ");
+        var question = import.Posts.ShouldHaveSingleItem();
+        question.Words.ShouldContain("phó bí thư chi bộ");
         await office
             .Get<ImportCommands>()
-            .AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [asked.Id] = "end" });
+            .AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [question.Id] = "end" });
         await office.ConfirmAsync(import);
-        office.Directory.AllPostsOf(deputy.Id).ShouldHaveSingleItem().To.ShouldBe(Then.AddDays(-1));
+        office.Directory.AllPostsOf(deputy.Id).ShouldHaveSingleItem().To.ShouldBe(ImportDate.AddDays(-1));
     }
 
     [Fact]
-    public async Task The_lines_with_errors_come_back_as_a_file_that_can_be_mended()
+    public async Task The_lines_with_errors_come_back_as_a_file_that_can_be_fixed()
     {
         var (office, import) = await ReadAsync();
         await using var _ = office;

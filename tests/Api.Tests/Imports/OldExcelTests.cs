@@ -28,11 +28,11 @@ public sealed class OldExcelTests : IDisposable
     }
 
     [Fact]
-    public void A_mark_of_secrecy_in_the_page_header_refuses_it() =>
+    public void A_workbook_marked_secret_in_its_page_header_is_refused() =>
         Samples.Open("members-secret-page-header.xls").Head.Refusal.ShouldNotBeNull().Code.ShouldBe("secret");
 
     [Fact]
-    public void Cut_off_anywhere_it_is_refused_in_words()
+    public void A_truncated_workbook_is_refused()
     {
         var whole = File.ReadAllBytes(Samples.PathOf("members-merged-header.xls"));
 

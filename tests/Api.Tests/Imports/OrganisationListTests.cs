@@ -5,7 +5,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>Organisations go out as the workbook that comes in again.</summary>
+/// <summary>An exported workbook of organisations can be imported again.</summary>
 public sealed class OrganisationListTests(Installations installations) : IClassFixture<Installations>, IDisposable
 {
     private readonly TemporaryFolder folder = new();
@@ -13,7 +13,7 @@ public sealed class OrganisationListTests(Installations installations) : IClassF
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public async Task Organisations_that_are_taken_and_dropped_back_are_all_the_same_and_say_how_many_they_count()
+    public async Task Exported_organisations_have_member_counts_and_import_unchanged()
     {
         await using var office = await installations.WithMembersAsync();
         var path = folder.File("organisations.xlsx");

@@ -8,12 +8,12 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>The way of a list on PostgreSQL: read, confirmed, changed, overtaken by another, undone.</summary>
+/// <summary>Imports on PostgreSQL, including concurrent readers and undo.</summary>
 [Trait("needs", "postgres")]
 public sealed class PostgresImportTests(PostgresServer server)
 {
     [Fact]
-    public async Task A_reader_that_wakes_up_leaves_the_lines_of_the_next_one_alone()
+    public async Task A_reader_that_lost_its_lock_does_not_overwrite_the_rows_of_the_next_reader()
     {
         var database = await server.NewDatabaseAsync();
         var pause = new ActBeforeCommand("values ('last-person'");
@@ -35,7 +35,7 @@ public sealed class PostgresImportTests(PostgresServer server)
     }
 
     [Fact]
-    public async Task Lists_come_in_and_go_back_on_postgres_too()
+    public async Task Lists_are_imported_and_undone_on_PostgreSQL()
     {
         await using var office = await Installation.StartAsync(
             new() { ["Database:Postgres"] = await server.NewDatabaseAsync() }

@@ -9,20 +9,20 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Imports;
 
-/// <summary>The stories of the register's specification that bring in members, each to its end: from the file to the register.</summary>
+/// <summary>Imports of the sample member lists, from the file to the register.</summary>
 public sealed class RegisterScenarioTests(Installations installations) : IClassFixture<Installations>
 {
     [Fact]
-    public async Task Scenario_4_forty_members_come_in_unasked_and_the_next_morning_one_recognition_opens()
+    public async Task A_clean_list_imports_without_questions_and_a_due_recognition_opens_the_next_morning()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(ListKind.Members, "members.xlsx");
-        (read.Counts.New, read.Notes.Count, read.Questions.Count).ShouldBe((40, 0, 0));
-        await office.ConfirmAsync(read);
+        var preview = await office.ReadAsync(ListKind.Members, "members.xlsx");
+        (preview.Counts.New, preview.Notes.Count, preview.Questions.Count).ShouldBe((40, 0, 0));
+        await office.ConfirmAsync(preview);
         var members = await office.MembersAsync();
         (
-            members.Values.Count(one => one.State == MemberStates.Official),
-            members.Values.Count(one => one.State == MemberStates.Probationary)
+            members.Values.Count(member => member.State == MemberStates.Official),
+            members.Values.Count(member => member.State == MemberStates.Probationary)
         ).ShouldBe((36, 4));
 
         var first = Samples.Today.AddDays(1);
@@ -35,68 +35,71 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
     }
 
     [Fact]
-    public async Task Scenario_5_a_header_of_two_rows_and_a_commune_in_the_title()
+    public async Task A_list_with_a_two_row_header_and_a_commune_in_its_title_is_imported()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(ListKind.Members, "members-merged-header.xlsx");
-        (read.Counts.New, read.Scope).ShouldBe((27, "Đảng bộ xã Mẫu 201"));
-        await office.ConfirmAsync(read);
-        // the column under which a date of birth stands gives the sex; who signed the list is no member
-        await ShouldAgreeAsync(office, 27, (one, expected) =>
-            (one.Sex, office.Directory.Get(one.Cell).Code).ShouldBe((expected("sex"), expected("cell")), one.Name)
+        var preview = await office.ReadAsync(ListKind.Members, "members-merged-header.xlsx");
+        (preview.Counts.New, preview.Scope).ShouldBe((27, "Đảng bộ xã Mẫu 201"));
+        await office.ConfirmAsync(preview);
+        // the column of the date of birth gives the sex; the list's signer is not imported
+        await ShouldAgreeAsync(office, 27, (member, expected) =>
+            (member.Sex, office.Directory.Get(member.Cell).Code).ShouldBe(
+                (expected("sex"), expected("cell")),
+                member.Name
+            )
         );
     }
 
     [Fact]
-    public async Task Scenario_6_a_group_is_looked_for_below_the_committee_named_last()
+    public async Task A_group_heading_is_matched_to_a_cell_of_the_last_named_committee()
     {
         await using var office = await installations.WithOrganisationsAsync();
         await office.ImportAsync(ListKind.Members, "members-groups-subtotals.xlsx");
-        await ShouldAgreeAsync(office, 40, (one, expected) =>
-            office.Directory.Get(one.Cell).Code.ShouldBe(expected("cell"), one.Name)
+        await ShouldAgreeAsync(office, 40, (member, expected) =>
+            office.Directory.Get(member.Cell).Code.ShouldBe(expected("cell"), member.Name)
         );
     }
 
     [Fact]
-    public async Task Scenario_7_days_are_kept_as_far_as_they_are_known_and_no_such_day_is_an_error()
+    public async Task Partial_dates_are_kept_and_an_impossible_date_is_an_error()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(ListKind.Members, "members-text-dates.xlsx");
-        (read.Counts.New, read.Counts.Error).ShouldBe((13, 1));
-        (await office.RowsAsync(read, RowState.Error))
+        var preview = await office.ReadAsync(ListKind.Members, "members-text-dates.xlsx");
+        (preview.Counts.New, preview.Counts.Error).ShouldBe((13, 1));
+        (await office.RowsAsync(preview, RowState.Error))
             .ShouldHaveSingleItem()
             .Reason.ShouldBe("31/02/1970 không phải là ngày.");
-        await office.ConfirmAsync(read);
+        await office.ConfirmAsync(preview);
         var members = await office.MembersAsync();
         members["Đỗ Văn Mẫu 0003"].Born.ShouldBe(new KnownDay(new(1988, 4, 1), KnownPart.Month));
         members["Siu H’Mẫu 0004"].Born.ShouldBe(new KnownDay(new(1961, 1, 1), KnownPart.Year));
     }
 
     [Fact]
-    public async Task Scenario_8_days_that_Excel_exchanged_are_exchanged_back()
+    public async Task Days_and_months_swapped_by_Excel_are_swapped_back()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(
+        var preview = await office.ReadAsync(
             ListKind.Members,
             "members-changed-by-excel.xlsx",
             (Questions.DayMonth, Questions.Exchange)
         );
-        read.Counts.New.ShouldBe(40);
-        await office.ConfirmAsync(read);
-        await ShouldAgreeAsync(office, 40, (one, expected) =>
-            $"{one.BirthDate:yyyy-MM-dd} {one.JoinDate:yyyy-MM-dd}".ShouldBe(
+        preview.Counts.New.ShouldBe(40);
+        await office.ConfirmAsync(preview);
+        await ShouldAgreeAsync(office, 40, (member, expected) =>
+            $"{member.BirthDate:yyyy-MM-dd} {member.JoinDate:yyyy-MM-dd}".ShouldBe(
                 $"{expected("birthDate")} {expected("joinDate")}",
-                one.Name
+                member.Name
             )
         );
     }
 
     [Fact]
-    public async Task Scenario_9_capitals_without_cells_are_asked_about_once()
+    public async Task A_list_in_capitals_raises_questions_for_new_members_and_matches_existing_ones()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx");
-        (read.Questions.Count, read.Counts.New, read.Counts.Conflict).ShouldBe((2, 29, 11));
+        var preview = await office.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx");
+        (preview.Questions.Count, preview.Counts.New, preview.Counts.Conflict).ShouldBe((2, 29, 11));
         await using var full = await installations.WithMembersAsync();
         (await full.ReadAsync(ListKind.Members, "members-capitals-decomposed.xlsx")).Counts.Same.ShouldBe(40);
     }
@@ -104,25 +107,25 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
     [Theory]
     [InlineData("members-tcvn3.xlsx", "members-vni-semicolon.csv")]
     [InlineData("members-vni-semicolon.csv", "members-tcvn3.xlsx")]
-    public async Task Scenario_10_old_fonts_say_the_same(string one, string other)
+    public async Task Lists_in_TCVN3_and_VNI_fonts_give_the_same_members(string firstFile, string secondFile)
     {
         await using var office = await installations.WithOrganisationsAsync();
-        (await office.ImportAsync(ListKind.Members, one)).Counts.New.ShouldBe(40);
+        (await office.ImportAsync(ListKind.Members, firstFile)).Counts.New.ShouldBe(40);
         (await office.MembersAsync()).Keys.ShouldContain("Hồ Văn Mẫu 0001");
-        (await office.ReadAsync(ListKind.Members, other)).Counts.Same.ShouldBe(40);
+        (await office.ReadAsync(ListKind.Members, secondFile)).Counts.Same.ShouldBe(40);
     }
 
     [Fact]
-    public async Task Scenario_11_a_sheet_for_each_cell_with_hidden_rows_and_a_failed_formula()
+    public async Task A_workbook_with_a_sheet_per_cell_hidden_rows_and_a_failed_formula_is_read()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var read = await office.ReadAsync(ListKind.Members, "members-sheets-formulas-hidden.xlsx");
-        read.UnusedSheets.ShouldBe(["Tổng hợp", "DM"], ignoreOrder: true);
-        read.Questions.ShouldHaveSingleItem().Id.ShouldBe(Questions.HiddenRows);
-        (read.Counts.New, read.Notes.Count).ShouldBe((40, 1));
+        var preview = await office.ReadAsync(ListKind.Members, "members-sheets-formulas-hidden.xlsx");
+        preview.UnusedSheets.ShouldBe(["Tổng hợp", "DM"], ignoreOrder: true);
+        preview.Questions.ShouldHaveSingleItem().Id.ShouldBe(Questions.HiddenRows);
+        (preview.Counts.New, preview.Notes.Count).ShouldBe((40, 1));
     }
 
-    /// <summary>Compares whoever came in with the people of expected.json.</summary>
+    /// <summary>Compares every imported member with the person of that name in expected.json.</summary>
     private static async Task ShouldAgreeAsync(
         Installation office,
         int count,
@@ -131,8 +134,12 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
     {
         var members = await office.MembersAsync();
         members.Count.ShouldBe(count);
-        foreach (var person in Samples.Expected.GetProperty("people").EnumerateArray())
-            if (members.TryGetValue(person.GetProperty("name").GetString()!, out var one))
-                compare(one, name => person.GetProperty(name).GetString());
+        var people = Samples
+            .Expected.GetProperty("people")
+            .EnumerateArray()
+            .ToDictionary(person => person.GetProperty("name").GetString()!);
+        members.Keys.ShouldBeSubsetOf(people.Keys);
+        foreach (var (name, member) in members)
+            compare(member, field => people[name].GetProperty(field).GetString());
     }
 }

@@ -21,52 +21,62 @@ public sealed class SampleFileTests
     public void A_list_of_members_is_read_as_it_is_meant(string file)
     {
         var expected = Samples.Expected.GetProperty("files").GetProperty(file);
-        var read = Samples.Open(
+        var list = Samples.Open(
             file,
             context: Samples.Context(Get(expected, "today")?.GetString() is { } day ? DateOnly.Parse(day) : null)
         );
-        read.Head.Refusal.ShouldBeNull();
-        var lines = read.Members().ToList();
+        list.Head.Refusal.ShouldBeNull();
+        var lines = list.Members().ToList();
 
         lines.Count.ShouldBe(expected.GetProperty("rows").GetInt32());
-        read.Head.Sheets.Where(s => s.HeaderRow is not null)
-            .ToDictionary(s => s.Name, s => s.HeaderRow!.Value)
+        list.Head.Sheets.Where(sheet => sheet.HeaderRow is not null)
+            .ToDictionary(sheet => sheet.Name, sheet => sheet.HeaderRow!.Value)
             .ShouldBe(
-                expected.GetProperty("header").EnumerateObject().ToDictionary(h => h.Name, h => h.Value.GetInt32()),
+                expected
+                    .GetProperty("header")
+                    .EnumerateObject()
+                    .ToDictionary(header => header.Name, header => header.Value.GetInt32()),
                 ignoreOrder: true
             );
         if (Get(expected, "unusedSheets") is { } unused)
-            read.Head.Sheets.Where(s => s.HeaderRow is null).Select(s => s.Name).ShouldBe(Strings(unused));
+            list.Head.Sheets.Where(sheet => sheet.HeaderRow is null)
+                .Select(sheet => sheet.Name)
+                .ShouldBe(Strings(unused));
         if (Get(expected, "skipped") is { } skipped)
-            read.Head.Skipped.ShouldBe(skipped.GetInt32());
+            list.Head.Skipped.ShouldBe(skipped.GetInt32());
         if (Get(expected, "notes") is { } notes)
-            read.Head.Notes.Select(n => n.Id).ShouldBe(Strings(notes), ignoreOrder: true);
+            list.Head.Notes.Select(note => note.Id).ShouldBe(Strings(notes), ignoreOrder: true);
         if (Get(expected, "asks") is { } asks)
-            read.Head.Questions.Select(q => q.Id.Split('/')[0]).ShouldBe(Strings(asks), ignoreOrder: true);
-        read.Head.Scope.ShouldBe(Get(expected, "scope") is { } scope ? Samples.Id(scope.GetString()!) : null);
+            list.Head.Questions.Select(question => question.Id.Split('/')[0])
+                .ShouldBe(Strings(asks), ignoreOrder: true);
+        list.Head.Scope.ShouldBe(Get(expected, "scope") is { } scope ? Samples.Id(scope.GetString()!) : null);
 
         string[] mistakes = ["name", "birthDate", "joinDate", "cell"];
         lines
-            .SelectMany(l => l.Faults.Where(f => mistakes.Contains(f.Field)).Take(1).Select(f => $"{l.At}: {f.Code}"))
+            .SelectMany(line =>
+                line.Faults.Where(fault => mistakes.Contains(fault.Field))
+                    .Take(1)
+                    .Select(fault => $"{line.At}: {fault.Code}")
+            )
             .ShouldBe(
                 Get(expected, "errors") is { } errors
-                    ? errors.EnumerateObject().Select(e => $"{e.Name}: {e.Value}")
+                    ? errors.EnumerateObject().Select(entry => $"{entry.Name}: {entry.Value}")
                     : []
             );
         lines
-            .Where(l => l.Skipped is not null)
-            .Select(l => $"{l.At}: {l.Skipped}")
+            .Where(line => line.Skipped is not null)
+            .Select(line => $"{line.At}: {line.Skipped}")
             .ShouldBe(
                 Get(expected, "skippedRows") is { } rows
-                    ? rows.EnumerateObject().Select(e => $"{e.Name}: {e.Value}")
+                    ? rows.EnumerateObject().Select(entry => $"{entry.Name}: {entry.Value}")
                     : []
             );
         if (Get(expected, "persons")?.GetString()!.Split('-') is [var from, var to])
         {
             lines
-                .Select(l => int.Parse(l.Name[^4..]))
+                .Select(line => int.Parse(line.Name[^4..]))
                 .ShouldBe(Enumerable.Range(int.Parse(from), int.Parse(to) - int.Parse(from) + 1));
-            Told(lines).ShouldBe(Meant(lines, expected));
+            ActualRows(lines).ShouldBe(ExpectedRows(lines, expected));
         }
     }
 
@@ -91,7 +101,7 @@ public sealed class SampleFileTests
         field switch
         {
             "name" => line.Name,
-            "birthDate" => Known(line.BirthDate),
+            "birthDate" => FormatDate(line.BirthDate),
             "sex" => line.Sex,
             "ethnicity" => line.Ethnicity,
             "cell" => line.Cells is [var cell] ? Samples.Directory.Get(cell).Code : null,
@@ -99,13 +109,13 @@ public sealed class SampleFileTests
             "cardNumber" => line.CardNumber,
             "memberNumber" => line.MemberNumber,
             "decisionDate" => line.DecisionDate?.ToString("yyyy-MM-dd"),
-            "joinDate" => Known(line.JoinDate),
-            "officialDate" => Known(line.OfficialDate),
+            "joinDate" => FormatDate(line.JoinDate),
+            "officialDate" => FormatDate(line.OfficialDate),
             "state" => line.State,
             _ => line.Post,
         };
 
-    private static string? Known(KnownDay? day) =>
+    private static string? FormatDate(KnownDay? day) =>
         day?.First.ToString(
             day.Value.Part switch
             {
@@ -115,29 +125,33 @@ public sealed class SampleFileTests
             }
         );
 
-    /// <summary>What a file says of anybody it must say rightly of everybody.</summary>
-    private static IEnumerable<string> Said(List<MemberLine> lines) =>
-        Fields.Where(field => lines.Any(l => Value(l, field) is not null));
+    /// <summary>The fields that any row fills in. They are compared for every row.</summary>
+    private static IEnumerable<string> FilledFields(List<MemberLine> lines) =>
+        Fields.Where(field => lines.Any(line => Value(line, field) is not null));
 
-    private static List<string> Told(List<MemberLine> lines) =>
-        [.. lines.Select(line => string.Join(" | ", Said(lines).Select(field => $"{field} {Value(line, field)}")))];
+    private static List<string> ActualRows(List<MemberLine> lines) =>
+        [
+            .. lines.Select(line =>
+                string.Join(" | ", FilledFields(lines).Select(field => $"{field} {Value(line, field)}"))
+            ),
+        ];
 
-    private static List<string> Meant(List<MemberLine> lines, JsonElement file) =>
+    private static List<string> ExpectedRows(List<MemberLine> lines, JsonElement file) =>
         [
             .. lines.Select(line =>
             {
                 var person = Samples
                     .Expected.GetProperty("people")
                     .EnumerateArray()
-                    .Single(p =>
-                        p.GetProperty("name").GetString()!.EndsWith(line.Name[^4..], StringComparison.Ordinal)
+                    .Single(candidate =>
+                        candidate.GetProperty("name").GetString()!.EndsWith(line.Name[^4..], StringComparison.Ordinal)
                     );
                 var differs = Get(file, "differs") is { } all ? Get(all, person.GetProperty("no").ToString()) : null;
                 return string.Join(
                     " | ",
-                    Said(lines)
+                    FilledFields(lines)
                         .Select(field =>
-                            $"{field} {(differs is { } other && other.TryGetProperty(field, out var value) ? value : person.GetProperty(field)).GetString()}"
+                            $"{field} {(differs is { } overrides && overrides.TryGetProperty(field, out var value) ? value : person.GetProperty(field)).GetString()}"
                         )
                 );
             }),
@@ -146,5 +160,6 @@ public sealed class SampleFileTests
     private static JsonElement? Get(JsonElement from, string name) =>
         from.TryGetProperty(name, out var value) ? value : null;
 
-    private static IEnumerable<string> Strings(JsonElement array) => array.EnumerateArray().Select(s => s.GetString()!);
+    private static IEnumerable<string> Strings(JsonElement array) =>
+        array.EnumerateArray().Select(item => item.GetString()!);
 }

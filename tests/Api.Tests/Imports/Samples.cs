@@ -29,20 +29,20 @@ internal static class Samples
             Directory,
             today ?? Today,
             scope is null ? Directory.Root : Id(scope),
-            answers.ToImmutableDictionary(a => a.Question, a => a.Answer)
+            answers.ToImmutableDictionary(answer => answer.Question, answer => answer.Answer)
         );
 
     public static IListFile Open(string file, ListKind kind = ListKind.Members, ReadContext? context = null) =>
         ListFiles.Open(PathOf(file), file, kind, context ?? Context());
 
-    public static OrganisationId Id(string code) => Directory.All.Single(o => o.Code == code).Id;
+    public static OrganisationId Id(string code) => Directory.All.Single(organisation => organisation.Code == code).Id;
 
     private static OrganisationDirectory Register()
     {
         var codes = Expected
             .GetProperty("organisations")
             .EnumerateArray()
-            .Select(o => o.GetProperty("code").GetString())
+            .Select(organisation => organisation.GetProperty("code").GetString())
             .ToList();
         return new OrganisationDirectory(
             1,
@@ -50,21 +50,21 @@ internal static class Samples
                 .GetProperty("organisations")
                 .EnumerateArray()
                 .Select(
-                    (o, i) =>
+                    (organisation, i) =>
                     {
-                        var founded = DateOnly.Parse(o.GetProperty("founded").GetString()!);
-                        OrganisationId? parent = o.GetProperty("parent").GetString() is { } code
+                        var founded = DateOnly.Parse(organisation.GetProperty("founded").GetString()!);
+                        OrganisationId? parent = organisation.GetProperty("parent").GetString() is { } code
                             ? new OrganisationId(codes.IndexOf(code) + 1)
                             : null;
                         return new Organisation(
                             new OrganisationId(i + 1),
                             codes[i]!,
-                            o.GetProperty("name").GetString()!,
-                            o.GetProperty("nameEn").GetString()!,
+                            organisation.GetProperty("name").GetString()!,
+                            organisation.GetProperty("nameEn").GetString()!,
                             Dated.Since(parent, founded),
-                            Dated.Since(o.GetProperty("type").GetString()!, founded),
+                            Dated.Since(organisation.GetProperty("type").GetString()!, founded),
                             [],
-                            o.GetProperty("area").GetString(),
+                            organisation.GetProperty("area").GetString(),
                             founded
                         );
                     }

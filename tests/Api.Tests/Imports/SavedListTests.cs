@@ -53,18 +53,18 @@ public sealed class SavedListTests : IDisposable
     [InlineData("sharedStrings.xml", "texts.xml", true)]
     [InlineData("sharedStrings.xml", "SharedStrings.xml", false)]
     [InlineData("sheet1.xml", "Sheet1.xml", false)]
-    public void A_workbook_is_read_whatever_its_parts_are_called(string usual, string other, bool linksFollow)
+    public void A_workbook_is_read_whatever_its_parts_are_called(string usualName, string newName, bool linksFollow)
     {
         using var sample = ZipFile.OpenRead(Samples.PathOf("members.xlsx"));
-        sample.Entries.ShouldContain(entry => entry.Name == usual);
+        sample.Entries.ShouldContain(entry => entry.Name == usualName);
         using var content = new MemoryStream();
         using (var renamed = new ZipArchive(content, ZipArchiveMode.Create))
             foreach (var entry in sample.Entries)
             {
                 using var from = new StreamReader(entry.Open());
-                using var to = new StreamWriter(renamed.CreateEntry(entry.FullName.Replace(usual, other)).Open());
+                using var to = new StreamWriter(renamed.CreateEntry(entry.FullName.Replace(usualName, newName)).Open());
                 var text = from.ReadToEnd();
-                to.Write(linksFollow ? text.Replace(usual, other) : text);
+                to.Write(linksFollow ? text.Replace(usualName, newName) : text);
             }
 
         var names = list.Read(content.ToArray()).Members().Select(line => line.Name).ToArray();

@@ -28,7 +28,7 @@ public sealed class SheetWriterTests : IDisposable
     }
 
     [Fact]
-    public void The_sample_files_are_understood_and_their_rows_never_taken()
+    public void The_sample_files_are_understood_and_their_rows_never_imported()
     {
         Write(to => SampleFiles.Write(to, ListKind.Members));
         var members = ListFiles.Open(Path, "", ListKind.Members, Samples.Context());
@@ -58,13 +58,13 @@ public sealed class SheetWriterTests : IDisposable
         new XlsxFile(Path).Rows(0).Select(row => row[0].Text).Last().ShouldBe(text);
         using var zip = ZipFile.OpenRead(Path);
         using var sheet = zip.GetEntry("xl/worksheets/sheet1.xml")!.Open();
-        var cell = XDocument.Load(sheet).Descendants().Last(e => e.Name.LocalName == "c");
+        var cell = XDocument.Load(sheet).Descendants().Last(element => element.Name.LocalName == "c");
         cell.Attribute("t")!.Value.ShouldBe("inlineStr");
         using var styles = zip.GetEntry("xl/styles.xml")!.Open();
         var style = XDocument
             .Load(styles)
             .Descendants()
-            .Single(e => e.Name.LocalName == "cellXfs")
+            .Single(element => element.Name.LocalName == "cellXfs")
             .Elements()
             .ElementAt((int)cell.Attribute("s")!);
         ((string?)style.Attribute("quotePrefix") == "1").ShouldBe("=+-@\t".Contains(text[0]));
@@ -75,12 +75,12 @@ public sealed class SheetWriterTests : IDisposable
     [InlineData("Danh sách đảng viên làng Kon H'ra", "Danh sách đảng viên làng Kon H")]
     [InlineData("Ea H'leo", "Ea H'leo")]
     [InlineData("'?'", "Danh sách")]
-    public void A_sheet_gets_a_name_that_Excel_accepts(string wanted, string given)
+    public void A_sheet_gets_a_name_that_Excel_accepts(string wanted, string expected)
     {
         Write(to => new SheetWriter(to, wanted, [new("Tên")]).Dispose());
 
         using var book = new XLWorkbook(Path);
-        book.Worksheets.Single().Name.ShouldBe(given);
+        book.Worksheets.Single().Name.ShouldBe(expected);
     }
 
     [Fact]
@@ -188,7 +188,7 @@ public sealed class SheetWriterTests : IDisposable
     }
 
     [Fact]
-    public void A_day_that_is_known_in_part_comes_back_so()
+    public void A_partial_date_is_read_back_as_partial()
     {
         KnownDay? year = new KnownDay(new DateOnly(1961, 1, 1), KnownPart.Year),
             month = new KnownDay(new DateOnly(1988, 4, 1), KnownPart.Month),
@@ -211,7 +211,7 @@ public sealed class SheetWriterTests : IDisposable
     }
 
     [Fact]
-    public void A_moment_is_a_day_with_its_time_in_Vietnam_and_a_share_is_cut_off_and_never_rounded()
+    public void A_timestamp_is_written_in_Vietnam_time_and_a_percentage_is_truncated()
     {
         DateTimeOffset? at = new DateTimeOffset(2026, 12, 17, 1, 15, 59, TimeSpan.Zero);
         Write(to =>

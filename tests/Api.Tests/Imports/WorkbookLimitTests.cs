@@ -26,18 +26,24 @@ public sealed class WorkbookLimitTests : IDisposable
     [InlineData("xl/sharedStrings.xml", "<si x='", "a", 40, "tag of more than 2 MB")]
     [InlineData("xl/_rels/workbook.xml.rels", "<a x='", "a", 40, "tag of more than 2 MB")]
     [InlineData("xl/styles.xml", "<cellXfs>", "<xf/>", 60, "50 MB of formatting")]
-    public void It_is_refused_before_it_is_read(string part, string start, string filling, int megabytes, string said)
+    public void An_oversized_workbook_is_refused_before_it_fills_the_memory(
+        string part,
+        string start,
+        string filling,
+        int megabytes,
+        string expectedError
+    )
     {
         var block = string.Concat(Enumerable.Repeat(filling, Megabyte / filling.Length));
-        ShouldBeRefused(part, ["<root>", start, .. Enumerable.Repeat(block, megabytes)], Encoding.UTF8, said);
+        ShouldBeRefused(part, ["<root>", start, .. Enumerable.Repeat(block, megabytes)], Encoding.UTF8, expectedError);
     }
 
     [Fact]
-    public void Another_encoding_changes_nothing() =>
+    public void The_size_limit_also_applies_in_UTF_16() =>
         ShouldBeRefused(Sheet, ["<root x='", new string('a', 5 * Megabyte)], Encoding.Unicode, "more than 2 MB");
 
     [Fact]
-    public void Names_do_not_pile_up()
+    public void A_workbook_with_too_many_XML_names_is_refused()
     {
         var tags = Enumerable.Range(0, 2_000).Select(number => $"<{new string('a', 1_000)}{number}/>");
         ShouldBeRefused(Sheet, ["<root>", .. tags], Encoding.UTF8, "XML names");
@@ -52,11 +58,11 @@ public sealed class WorkbookLimitTests : IDisposable
         Read(Sheet, ["<root>", header, .. rows, "</root>"], Encoding.UTF8).Refusal!.Code.ShouldBe("too-many-rows");
     }
 
-    private void ShouldBeRefused(string part, string[] content, Encoding encoding, string said)
+    private void ShouldBeRefused(string part, string[] content, Encoding encoding, string expectedError)
     {
         var (refusal, allocated) = Read(part, content, encoding);
         allocated.ShouldBeLessThan(30 * Megabyte);
-        refusal.ShouldNotBeNull().Sentence.En.ShouldContain(said);
+        refusal.ShouldNotBeNull().Sentence.En.ShouldContain(expectedError);
     }
 
     private (Refusal? Refusal, long Allocated) Read(string part, string[] content, Encoding encoding)

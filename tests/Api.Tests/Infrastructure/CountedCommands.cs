@@ -13,9 +13,9 @@ internal sealed class CountedCommands
         IDisposable
 {
     private readonly AsyncLocal<DatabaseWork?> counting = new();
-    private readonly ConcurrentBag<IDisposable> heard = [];
+    private readonly ConcurrentBag<IDisposable> subscriptions = [];
 
-    public CountedCommands() => heard.Add(DiagnosticListener.AllListeners.Subscribe(this));
+    public CountedCommands() => subscriptions.Add(DiagnosticListener.AllListeners.Subscribe(this));
 
     public async Task<(T Answer, int Commands)> OfAsync<T>(Func<Task<T>> read)
     {
@@ -40,7 +40,7 @@ internal sealed class CountedCommands
     void IObserver<DiagnosticListener>.OnNext(DiagnosticListener listener)
     {
         if (listener.Name == Microsoft.EntityFrameworkCore.DbLoggerCategory.Name)
-            heard.Add(
+            subscriptions.Add(
                 listener.Subscribe(this, name =>
                     name == RelationalEventId.CommandExecuting.Name
                     || name == RelationalEventId.DataReaderDisposing.Name
@@ -48,12 +48,12 @@ internal sealed class CountedCommands
             );
     }
 
-    void IObserver<KeyValuePair<string, object?>>.OnNext(KeyValuePair<string, object?> told)
+    void IObserver<KeyValuePair<string, object?>>.OnNext(KeyValuePair<string, object?> diagnostic)
     {
-        if (told.Key == RelationalEventId.CommandExecuting.Name)
-            Before(((CommandEventData)told.Value!).Command.CommandText);
+        if (diagnostic.Key == RelationalEventId.CommandExecuting.Name)
+            Before(((CommandEventData)diagnostic.Value!).Command.CommandText);
         // the last read finds no row
-        if (told.Value is DataReaderDisposingEventData reader)
+        if (diagnostic.Value is DataReaderDisposingEventData reader)
             counting.Value?.AddRows(Math.Max(0, reader.ReadCount - 1));
     }
 
@@ -67,7 +67,7 @@ internal sealed class CountedCommands
 
     public void Dispose()
     {
-        foreach (var one in heard)
-            one.Dispose();
+        foreach (var subscription in subscriptions)
+            subscription.Dispose();
     }
 }

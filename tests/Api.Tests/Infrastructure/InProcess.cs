@@ -22,15 +22,15 @@ internal static class InProcess
     /// <returns>the exit code, and what the command wrote on both outputs</returns>
     public static async Task<(int Code, string Said)> RunAsync(params string[] arguments)
     {
-        using var said = new StringWriter();
-        Listener.Value = said;
+        using var output = new StringWriter();
+        Listener.Value = output;
         var code = await Task.Factory.StartNew(
             () => (int)typeof(Program).Assembly.EntryPoint!.Invoke(null, [arguments])!,
             CancellationToken.None,
             TaskCreationOptions.LongRunning,
             TaskScheduler.Default
         );
-        return (code, said.ToString());
+        return (code, output.ToString());
     }
 
     /// <summary>Gives what a command writes to the test that runs it, and everything else to the console.</summary>

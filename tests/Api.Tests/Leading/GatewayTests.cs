@@ -9,18 +9,18 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Leading;
 
-/// <summary>The cell's secretary has a phone and no mail address. His first reminder is due on 30-1-2026.</summary>
+/// <summary>The cell's secretary has a phone but no email address. The first reminder is due on 30-1-2026.</summary>
 [Trait("speed", "slow")]
 public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     [Fact]
-    public Task A_message_is_signed_says_only_a_count_and_a_day_and_leaves_once() => SendsOnceAsync(null);
+    public Task A_message_is_signed_gives_only_a_count_and_a_date_and_is_sent_once() => SendsOnceAsync(null);
 
     [Fact, Trait("needs", "postgres")]
-    public async Task So_it_does_on_PostgreSQL() => await SendsOnceAsync(await postgres.NewDatabaseAsync());
+    public async Task A_message_is_sent_once_on_PostgreSQL() => await SendsOnceAsync(await postgres.NewDatabaseAsync());
 
     [Fact]
-    public async Task A_gateway_that_was_away_for_a_week_gets_only_the_latest_message()
+    public async Task A_gateway_that_was_down_for_a_week_gets_only_the_latest_message()
     {
         var port = Repository.FreePort();
         await using var host = await StartAsync(port);
@@ -40,7 +40,7 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
     [Theory]
     [InlineData("429 120", "307 120", 120, 0)]
     [InlineData("500", "slow", 60, 1)]
-    public async Task A_message_that_is_not_taken_comes_again_after_a_pause_with_the_same_id(
+    public async Task A_message_that_is_not_accepted_is_retried_after_a_pause_with_the_same_id(
         string firstAnswer,
         string secondAnswer,
         int pause,
@@ -49,12 +49,12 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
     {
         var gateway = await SharedGatewayAsync();
         await using var host = await StartAsync(gateway.Port);
-        await ComesAgainAsync(firstAnswer);
+        await ShouldRetryAsync(firstAnswer);
         // the second reminder brings another message
         await host.MoveToAsync("2026-02-06T08:00");
-        await ComesAgainAsync(secondAnswer);
+        await ShouldRetryAsync(secondAnswer);
 
-        async Task ComesAgainAsync(string answer)
+        async Task ShouldRetryAsync(string answer)
         {
             await gateway.ResetAsync();
             await gateway.AnswerAsync(answer);
@@ -100,11 +100,11 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
     [Fact]
     public void A_mobile_number_is_read_however_it_is_spaced_and_one_with_a_missing_digit_is_not()
     {
-        var chance = new Random(34);
-        string Any(params string[] choices) => choices[chance.Next(choices.Length)];
+        var random = new Random(34);
+        string Any(params string[] choices) => choices[random.Next(choices.Length)];
         for (var round = 0; round < 1_000; round++)
         {
-            var digits = $"{Any("3", "5", "7", "8", "9")}{chance.Next(100_000_000):D8}";
+            var digits = $"{Any("3", "5", "7", "8", "9")}{random.Next(100_000_000):D8}";
             var typed =
                 Any("0", "+84", "84", "0084", "(+84) 0")
                 + string.Concat(digits.Select(digit => Any("", "", " ", ".", "-", "\u00a0") + digit));

@@ -24,7 +24,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
     private static readonly (string User, int Unit)[] Leaders = [("bithu.tinh", 1), ("tochuc.xa01", 2)];
 
     private readonly LivedInHost host = new();
-    private readonly Random chance = new(Seed);
+    private readonly Random random = new(Seed);
     private readonly List<(string Where, long Shown, string List, int Counted)> numbers = [];
 
     public ValueTask InitializeAsync() => host.InitializeAsync();
@@ -50,16 +50,16 @@ public sealed class LeaderNumberTests : IAsyncLifetime
             await host.Get<DemoActor>()
                 .OpenAsync(Procedures.Organisations.Roles.ProvincialOrganisationOfficer, campaign)
         ).ShouldBeTrue();
-        await LiveUntilAsync(new(2026, 6, 1));
+        await SimulateUntilAsync(new(2026, 6, 1));
         await host.DoAsync(
             TheRecords.Province,
             $"/api/organisations/{MergedCell}/end",
             new { lastDay = "2026-05-31", into = 13 }
         );
-        await LiveUntilAsync(new(2026, 6, 22));
+        await SimulateUntilAsync(new(2026, 6, 22));
         await CheckAsync();
         await ShouldKeepTheMergedCellAsync();
-        await LiveUntilAsync(new(2026, 10, 26));
+        await SimulateUntilAsync(new(2026, 10, 26));
         await CheckAsync();
 
         await SentMails.ReportAsync(
@@ -85,7 +85,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
     }
 
     /// <summary>Every third Monday, the officials do about two thirds of their open work.</summary>
-    private async Task LiveUntilAsync(DateOnly end)
+    private async Task SimulateUntilAsync(DateOnly end)
     {
         var cases = host.Get<OpenCaseStore>();
         for (var day = host.Get<CaseClock>().Today.AddDays(21); day <= end; day = day.AddDays(21))
@@ -101,7 +101,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
                     )
                     .Take(1)
             )
-                if (chance.Next(3) > 0 || @case.Organisation == DemoProvince.Province)
+                if (random.Next(3) > 0 || @case.Organisation == DemoProvince.Province)
                     await host.Get<DemoActor>().CompleteAsync(@case, item, null);
             await host.MoveClockAsync($"{day:O}");
         }

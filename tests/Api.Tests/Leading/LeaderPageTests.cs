@@ -91,7 +91,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     }
 
     [Fact]
-    public async Task A_long_list_of_late_work_is_grouped_and_the_groups_add_up()
+    public async Task A_long_list_of_overdue_tasks_is_grouped_and_the_groups_add_up()
     {
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/late");
 
@@ -103,7 +103,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     }
 
     [Fact]
-    public async Task A_cell_is_not_blamed_for_late_work_that_the_reader_holds()
+    public async Task A_cell_is_not_blamed_for_overdue_tasks_assigned_to_the_reader()
     {
         const string Reader = "bithu.trungtam";
         var name = (await host.GetAsync(Reader, "/api/me")).Text("name")!;
@@ -126,7 +126,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     }
 
     [Fact]
-    public async Task A_unit_is_compared_with_its_sisters_only_for_who_sees_them()
+    public async Task A_unit_is_compared_with_its_peers_only_for_readers_who_can_see_them()
     {
         (await host.GetAsync("bithu.tinh", "/api/units/2")).Items("figures")[0].Text("rank").ShouldNotBeNull();
         var own = (await host.GetAsync("bithu.xa01", "/api/units/2")).Items("figures")[0];
@@ -148,7 +148,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     }
 
     [Fact]
-    public async Task A_return_stands_in_the_statistics_with_its_reason_and_each_step_of_the_drawing_opens_its_cases()
+    public async Task The_statistics_show_the_reason_for_a_return_and_each_step_of_the_diagram_links_to_its_cases()
     {
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/statistics?procedure=admission");
         page.Values(".on-desk .card a", "href")
@@ -156,7 +156,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
 
         await page.OpenAsync(page.Values("a[href$='only=returned']", "href")[0]);
 
-        var reasons = DemoAdmission.All.Select(story => $"Trả lại: {story.Turn?.Reason}");
+        var reasons = DemoAdmission.All.Select(admission => $"Trả lại: {admission.Turn?.Reason}");
         reasons.ShouldContain(page.Texts(".rows .urged")[0]);
     }
 
@@ -198,16 +198,16 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     }
 
     [Fact]
-    public async Task A_rhythm_that_the_office_stops_allowing_is_neither_offered_nor_kept()
+    public async Task An_email_frequency_that_the_office_stops_allowing_is_neither_offered_nor_kept()
     {
         var page = await Visitor.AtAsync(host, "bithu.thon1", "/digest");
         await page.PostAsync("choose", ("rhythm", "weekly"));
         page.Values("[name=rhythm][checked]").ShouldBe(["weekly"]);
-        var keeper = await host.AsAsync("quantri");
+        var administrator = await host.AsAsync("quantri");
         const string Rule = "rule/digest.allow-weekly";
-        await keeper.EnteredAsync(
+        await administrator.EnteredAsync(
             Rule,
-            await keeper.AskedAsync(
+            await administrator.AskedAsync(
                 Rule,
                 "2026-01-05",
                 ("on", false),

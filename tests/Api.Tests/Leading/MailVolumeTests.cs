@@ -20,7 +20,7 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
             mails.Select(mail => $"{mail.To}\t{mail.QueuedAt.Day:O}\t{mail.Subject}")
         );
 
-        // In December the officials work, and the secretary has tasks of his own. From January on nobody works.
+        // In December the officials work, and the secretary has tasks too. From January nobody works.
         var idle = mails.FindAll(mail => mail.QueuedAt.Day >= start);
         foreach (var month in Enumerable.Range(1, 4))
             idle.To("bithu.tinh")
@@ -35,10 +35,10 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
         var restricted = mails.FindAll(mail => mail.Text.Contains("chỉ xem được sau khi đăng nhập"));
         restricted.CountBy(mail => mail.To).Max(reader => reader.Value).ShouldBeInRange(1, 40);
         var repeated =
-            from own in mails.Except(restricted).GroupBy(mail => mail.To)
-            from pair in own.Zip(own.Skip(1))
+            from mailbox in mails.Except(restricted).GroupBy(mail => mail.To)
+            from pair in mailbox.Zip(mailbox.Skip(1))
             where WithoutItsDay(pair.First) == WithoutItsDay(pair.Second)
-            select $"{own.Key} on {pair.Second.QueuedAt.Day:O}: {pair.Second.Subject}";
+            select $"{mailbox.Key} on {pair.Second.QueuedAt.Day:O}: {pair.Second.Subject}";
         repeated.ShouldBeEmpty();
     }
 

@@ -174,9 +174,9 @@ public sealed class NeglectTests : IAsyncLifetime
 
     private static void EachShouldSay(RenderedMail[] briefs, Func<DateOnly, bool> isSentOn, string pattern)
     {
-        var meant = Array.FindAll(briefs, brief => isSentOn(brief.QueuedAt.Day));
-        meant.ShouldNotBeEmpty(pattern);
-        foreach (var brief in meant)
+        var matchingBriefs = Array.FindAll(briefs, brief => isSentOn(brief.QueuedAt.Day));
+        matchingBriefs.ShouldNotBeEmpty(pattern);
+        foreach (var brief in matchingBriefs)
             brief.Text.ShouldMatch(pattern, brief.Subject);
     }
 }

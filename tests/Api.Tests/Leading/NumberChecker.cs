@@ -92,7 +92,7 @@ internal sealed partial class NumberChecker(Visitor reader)
 
     private Task WordsAsync(string where, string words, IElement link) => CheckAsync(where, words, AddressOf(link));
 
-    /// <summary>In the list of texts, each row has its own number of members.</summary>
+    /// <summary>In the list of circulated resolutions, each row has its own number of members.</summary>
     private async Task<int> CountAsync(string list)
     {
         var rows = await RowsAsync(list);
@@ -101,7 +101,7 @@ internal sealed partial class NumberChecker(Visitor reader)
             : rows.Length;
     }
 
-    /// <summary>Of late work, only the holders of each row.</summary>
+    /// <summary>The text of each row. For an overdue task, only its assignees.</summary>
     private async Task<string[]> RowsAsync(string list)
     {
         if (lists.TryGetValue(list, out var known))

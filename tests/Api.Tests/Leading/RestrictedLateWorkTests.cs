@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Leading;
 public sealed class RestrictedLateWorkTests
 {
     [Fact]
-    public async Task It_is_in_no_count_and_a_leader_who_tries_to_hand_it_over_changes_nothing()
+    public async Task An_overdue_restricted_task_is_not_listed_and_a_leader_cannot_reassign_it()
     {
         await using var host = await TimersHost.StartAsync();
         var ordinary = await host.ReceivedAsync(new(2026, 1, 5));

@@ -15,14 +15,14 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
     private const string Leader = "bithu.tinh";
 
     [Fact]
-    public async Task Every_unit_has_a_tile_and_the_table_lists_those_in_trouble_with_the_weakest_first()
+    public async Task Every_unit_has_a_tile_and_the_table_lists_those_behind_or_at_risk_with_the_weakest_first()
     {
         var page = await Visitor.AtAsync(host, Leader, "/");
 
         page.Values(".tiles a", "href").Length.ShouldBe(3);
-        var troubled = page.Values(".tiles :is(.is-poor, .is-watch)", "href");
+        var flaggedUnits = page.Values(".tiles :is(.is-poor, .is-watch)", "href");
         var rows = page.Values(".heat tbody tr:not(.overall) th a", "href");
-        rows.ShouldBe(troubled, ignoreOrder: true);
+        rows.ShouldBe(flaggedUnits, ignoreOrder: true);
         rows[0].ShouldBe("/units/2", "it has most late work");
         page.Values(".heat td.is-watch .signal", "aria-label").Distinct().ShouldBe(["cần để ý"]);
 

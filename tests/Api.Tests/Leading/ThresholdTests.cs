@@ -46,8 +46,12 @@ public sealed class ThresholdTests
     [InlineData(300, 285, 365, Signal.Fine)] // exactly 95 %
     [InlineData(100, 0, 2, Signal.Fine)] // nobody is planned yet
     [InlineData(100, 0, 0, Signal.Unknown)]
-    public void A_unit_that_is_a_few_days_behind_its_plan_is_fine(int dayOfYear, int done, int target, Signal signal) =>
-        Limits.OfPace(new(done, target, new DateOnly(2025, 12, 31).AddDays(dayOfYear))).ShouldBe(signal);
+    public void A_unit_that_is_a_few_days_behind_its_plan_is_on_track(
+        int dayOfYear,
+        int done,
+        int target,
+        Signal signal
+    ) => Limits.OfPace(new(done, target, new DateOnly(2025, 12, 31).AddDays(dayOfYear))).ShouldBe(signal);
 
     [Theory]
     [InlineData(36, 36, Signal.Fine)]
@@ -56,7 +60,7 @@ public sealed class ThresholdTests
     [InlineData(990, 1_000, Signal.Fine)]
     [InlineData(989, 1_000, Signal.Watch)] // more than ten people are missing
     [InlineData(21, 36, Signal.Poor)]
-    public void A_missed_target_is_watched_unless_the_gap_is_small(int done, int target, Signal signal) =>
+    public void A_missed_target_is_at_risk_unless_the_gap_is_small(int done, int target, Signal signal) =>
         Limits.OfResult(new(done, target)).ShouldBe(signal);
 
     [Theory]
@@ -68,7 +72,7 @@ public sealed class ThresholdTests
     [InlineData(10, 1, 40, Signal.Poor)]
     [InlineData(499, 1, 5_000, Signal.Watch)]
     [InlineData(500, 1, 5_000, Signal.Poor)]
-    public void Late_work_is_judged_by_its_amount_its_age_and_the_size_of_the_unit(
+    public void Overdue_tasks_are_judged_by_their_number_their_age_and_the_size_of_the_unit(
         int count,
         int days,
         int cells,

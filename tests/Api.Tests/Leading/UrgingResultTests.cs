@@ -14,7 +14,7 @@ public sealed class PostgresUrgingResultTests(LivedInPostgresHost host)
     : UrgingResultTests(host),
         IClassFixture<LivedInPostgresHost>;
 
-/// <summary>In the demo one holder of the first commune has been urged, and has promised 09/01.</summary>
+/// <summary>In the demo, one assignee in the first commune has had a follow-up and has promised 09/01.</summary>
 public abstract class UrgingResultTests(AHost host)
 {
     private const string Leader = "bithu.tinh";

@@ -15,27 +15,27 @@ public sealed class PostgresUrgingTests(LivedInPostgresHost host)
     : UrgingTests(host),
         IClassFixture<LivedInPostgresHost>;
 
-/// <summary>Each test acts on another holder of the demo's late work.</summary>
+/// <summary>Each test uses a different assignee of the demo's overdue tasks.</summary>
 public abstract class UrgingTests(AHost host)
 {
     private const string Leader = "bithu.tinh";
     private const string Message = "Đề nghị xong <b>trước</b> thứ Sáu.";
 
     [Fact]
-    public async Task The_holder_answers_and_the_leader_reads_it_in_the_list_and_in_the_case()
+    public async Task The_assignee_answers_and_the_leader_reads_it_in_the_list_and_in_the_case()
     {
         var person = await PersonAsync("bithu.thon1");
         var leader = await Visitor.AtAsync(host, Leader, $"/late/urge?holder={person}");
-        await UrgeAsync(leader, person);
+        await FollowUpAsync(leader, person);
         leader.Text.ShouldContain("chưa trả lời");
 
-        var holder = await Visitor.AtAsync(host, "bithu.thon1", "/my-cell");
-        await holder.FollowAsync("đôn đốc");
-        holder.Text.ShouldContain(Message);
-        await holder.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "2/1/2026"));
-        holder.Text.ShouldContain("từ hôm nay trở đi");
-        holder.Texts("textarea").ShouldBe(["Chờ xác minh"]);
-        await holder.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "9/1/2026"));
+        var assignee = await Visitor.AtAsync(host, "bithu.thon1", "/my-cell");
+        await assignee.FollowAsync("đôn đốc");
+        assignee.Text.ShouldContain(Message);
+        await assignee.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "2/1/2026"));
+        assignee.Text.ShouldContain("từ hôm nay trở đi");
+        assignee.Texts("textarea").ShouldBe(["Chờ xác minh"]);
+        await assignee.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "9/1/2026"));
 
         await leader.OpenAsync($"/late?holder={person}");
         leader.Text.ShouldContain("Hẹn xong ngày 09/01/2026. Chờ xác minh");
@@ -48,7 +48,7 @@ public abstract class UrgingTests(AHost host)
     }
 
     [Fact]
-    public async Task Two_leaders_at_once_urge_a_holder_once()
+    public async Task Concurrent_follow_ups_by_two_leaders_send_one_email()
     {
         var person = await PersonAsync("tochuc.xa01");
         Visitor[] leaders =
@@ -57,7 +57,7 @@ public abstract class UrgingTests(AHost host)
             await Visitor.AtAsync(host, "bithu.xa01", "/late/urge"),
         ];
 
-        await Task.WhenAll(leaders.Select(leader => UrgeAsync(leader, person)));
+        await Task.WhenAll(leaders.Select(leader => FollowUpAsync(leader, person)));
 
         leaders.Count(leader => leader.Text.Contains("Đã đôn đốc 1 người")).ShouldBe(1);
         leaders.Single(leader => leader.Text.Contains("Chưa gửi")).Texts("textarea").ShouldBe([Message]);
@@ -65,10 +65,10 @@ public abstract class UrgingTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_left_the_post_after_the_preview_is_not_urged_and_the_others_are()
+    public async Task A_follow_up_skips_a_person_who_left_their_post_after_the_preview()
     {
         var leaver = await PersonAsync("vanthu.xa01");
-        var other = await PersonAsync("tochuc.trungtam");
+        var officer = await PersonAsync("tochuc.trungtam");
         var leader = await Visitor.AtAsync(host, Leader, "/late/urge?holders=true");
         leader.Values("[name=people]").ShouldContain($"{leaver}");
         await host.DoAsync(
@@ -77,20 +77,20 @@ public abstract class UrgingTests(AHost host)
             new { state = "deceased", from = "2026-01-02" }
         );
 
-        await UrgeAsync(leader, leaver, other);
+        await FollowUpAsync(leader, leaver, officer);
 
         leader.Text.ShouldMatch("Đã đôn đốc 1 người.*Không gửi 1 người");
-        (await MailsToAsync(leaver), await MailsToAsync(other)).ShouldBe((0, 1));
+        (await MailsToAsync(leaver), await MailsToAsync(officer)).ShouldBe((0, 1));
     }
 
     [Theory]
     [InlineData("bithu.trungtam")]
     [InlineData("kiemphieu.xa01")]
-    public async Task Nobody_urges_or_relieves_somebody_whom_they_do_not_lead(string user)
+    public async Task Nobody_can_follow_up_or_reassign_the_tasks_of_a_person_they_do_not_lead(string user)
     {
         var person = await PersonAsync("thuongtruc.xa01");
         var page = await Visitor.AtAsync(host, user, "/late/urge?holders=true");
-        await UrgeAsync(page, person);
+        await FollowUpAsync(page, person);
         (await MailsToAsync(person)).ShouldBe(0);
 
         await page.OpenAsync($"/late/hand-over?holder={person}");
@@ -99,7 +99,7 @@ public abstract class UrgingTests(AHost host)
     }
 
     [Fact]
-    public async Task A_leader_hands_all_late_work_of_a_holder_to_a_colleague()
+    public async Task A_leader_reassigns_all_overdue_tasks_of_an_assignee_to_a_colleague()
     {
         var person = await PersonAsync("bithu.trungtam");
         var leader = await Visitor.AtAsync(host, Leader, $"/late/hand-over?organisation=4&holder={person}");
@@ -116,7 +116,7 @@ public abstract class UrgingTests(AHost host)
     }
 
     [Fact]
-    public async Task Urging_a_unit_goes_to_its_head_who_answers_for_work_that_others_hold()
+    public async Task A_follow_up_of_a_unit_goes_to_its_head_who_answers_for_the_tasks_of_others()
     {
         const string commune = "/api/late/urge?organisation=2";
         var head = await PersonAsync("bithu.xa01");
@@ -137,8 +137,8 @@ public abstract class UrgingTests(AHost host)
                 asks = "new-day",
             }
         );
-        var own = (await host.GetAsync("bithu.xa01", "/api/urgings")).Items().ShouldHaveSingleItem();
-        own.GetProperty("othersHoldSome").GetBoolean().ShouldBeTrue();
+        var received = (await host.GetAsync("bithu.xa01", "/api/urgings")).Items().ShouldHaveSingleItem();
+        received.GetProperty("othersHoldSome").GetBoolean().ShouldBeTrue();
         var promise = new { answer = "Đang đôn đốc chi bộ", promisedDay = "2026-01-12" };
         (await host.TryAsync("bithu.xa01", "/api/urgings/2026-01-05/answer", promise)).EnsureSuccessStatusCode();
 
@@ -149,19 +149,23 @@ public abstract class UrgingTests(AHost host)
     }
 
     [Fact]
-    public async Task A_program_that_leads_nobody_neither_urges_nor_hands_over()
+    public async Task An_API_user_who_leads_nobody_can_neither_follow_up_nor_reassign()
     {
         const string teller = "kiemphieu.xa01";
-        var holder = await PersonAsync("thuongtruc.xa01");
-        var urging = new
+        var assignee = await PersonAsync("thuongtruc.xa01");
+        var followUp = new
         {
-            people = new[] { holder },
+            people = new[] { assignee },
             message = Message,
             asks = "nothing",
         };
 
-        await host.TryAsync(teller, $"/api/late/urge?holder={holder}", urging).ProblemAsync(422, "nobody-to-urge");
-        await host.TryAsync(teller, $"/api/late/hand-over?holder={holder}", new { to = "tochuc.xa01", reason = "Thử" })
+        await host.TryAsync(teller, $"/api/late/urge?holder={assignee}", followUp).ProblemAsync(422, "nobody-to-urge");
+        await host.TryAsync(
+                teller,
+                $"/api/late/hand-over?holder={assignee}",
+                new { to = "tochuc.xa01", reason = "Thử" }
+            )
             .ProblemAsync(422, "nothing-to-hand-over");
     }
 
@@ -234,7 +238,7 @@ public abstract class UrgingTests(AHost host)
     private Task<long> MailsToAsync(int person) =>
         host.CountAsync($"select count(*) from outbox where kind = 'urging' and person = {person}");
 
-    private static Task UrgeAsync(Visitor leader, params int[] people) =>
+    private static Task FollowUpAsync(Visitor leader, params int[] people) =>
         leader.PostAsync(
             "urge",
             [("message", Message), ("asks", "new-day"), .. people.Select(person => ("people", $"{person}"))]

@@ -13,50 +13,54 @@ namespace Procedures.Api.Tests.Lists;
 [Collection<WithOwnProcedures>]
 public sealed class TakenListTests(AHost host)
 {
-    /// <summary>Members and papers are given out by who keeps their books; there is no campaign here.</summary>
-    private static readonly string[] NotHis = ["members", "papers", "campaign", "campaign-cases"];
+    /// <summary>Only the keepers of the registers export members and papers. This host has no campaign.</summary>
+    private static readonly string[] UnavailableLists = ["members", "papers", "campaign", "campaign-cases"];
 
     [Fact]
-    public async Task An_administrator_takes_every_list_and_the_protocol_names_each()
+    public async Task An_administrator_exports_each_available_list_and_every_export_is_audited()
     {
         var administrator = await host.AsAsync(host.UserWith(Roles.Administrator));
-        await ACaseAsync();
+        await OpenCaseAsync();
         foreach (
             var list in host
                 .Factory.Services.GetRequiredService<ListExporter>()
-                .All.Where(list => !NotHis.Contains(list.Id))
+                .All.Where(list => !UnavailableLists.Contains(list.Id))
         )
         {
-            var taken = await Workbook.TakeAsync(administrator, list.Id, purpose: "Kiểm tra");
-            taken.Above[0].ShouldBe(taken.Above[0].ToUpperInvariant());
-            taken.Above.ShouldContain(line => line.StartsWith("Số liệu tính đến ngày ", StringComparison.Ordinal));
-            taken.Above[^1].ShouldStartWith("Người tải: ");
-            taken.Header.ShouldAllBe(title => title.Length > 0);
-            var told = (await administrator.GetAsync("/api/users/protocol?act=list-exported").JsonAsync()).Items()[0];
-            told.Text("sentence").ShouldStartWith($"Tải về Excel {list.Name.Vi}: ");
-            told.Text("sentence").ShouldContain($"{taken.Rows.Count} {list.RowNoun.Vi}");
-            told.Text("reason").ShouldBe("Kiểm tra");
+            var workbook = await Workbook.TakeAsync(administrator, list.Id, purpose: "Kiểm tra");
+            workbook.Above[0].ShouldBe(workbook.Above[0].ToUpperInvariant());
+            workbook.Above.ShouldContain(line => line.StartsWith("Số liệu tính đến ngày ", StringComparison.Ordinal));
+            workbook.Above[^1].ShouldStartWith("Người tải: ");
+            workbook.Header.ShouldAllBe(title => title.Length > 0);
+            var auditEntry = (
+                await administrator.GetAsync("/api/users/protocol?act=list-exported").JsonAsync()
+            ).Items()[0];
+            auditEntry.Text("sentence").ShouldStartWith($"Tải về Excel {list.Name.Vi}: ");
+            auditEntry.Text("sentence").ShouldContain($"{workbook.Rows.Count} {list.RowNoun.Vi}");
+            auditEntry.Text("reason").ShouldBe("Kiểm tra");
         }
     }
 
     [Fact]
-    public async Task Cases_are_those_of_the_filter_in_the_order_of_their_page()
+    public async Task Exported_cases_follow_the_filter_and_the_order_of_the_page()
     {
         var secretary = await host.AsAsync(host.Secretary);
         for (var i = 0; i < 3; i++)
-            await ACaseAsync();
+            await OpenCaseAsync();
         var page = (await secretary.GetAsync("/api/cases?procedure=admission&state=running").JsonAsync()).Items();
-        var taken = await Workbook.TakeAsync(secretary, "cases", new { procedure = "admission", state = "running" });
-        taken.Column("Số").ShouldBe(page.Select(row => row.Text("number")));
-        taken.Column("Bước đang chờ").ShouldBe(page.Select(row => row.Text("waits")));
-        taken.Column("Người được giao").ShouldAllBe(who => who.StartsWith("bí thư chi bộ ", StringComparison.Ordinal));
-        taken.Above[1].ShouldBe("Chi bộ thôn 1; Kết nạp đảng viên; đang xử lý");
-        taken.FileName.ShouldBe("ho-so_chi-bo-thon-1_2026-01-05.xlsx");
+        var workbook = await Workbook.TakeAsync(secretary, "cases", new { procedure = "admission", state = "running" });
+        workbook.Column("Số").ShouldBe(page.Select(row => row.Text("number")));
+        workbook.Column("Bước đang chờ").ShouldBe(page.Select(row => row.Text("waits")));
+        workbook
+            .Column("Người được giao")
+            .ShouldAllBe(assignee => assignee.StartsWith("bí thư chi bộ ", StringComparison.Ordinal));
+        workbook.Above[1].ShouldBe("Chi bộ thôn 1; Kết nạp đảng viên; đang xử lý");
+        workbook.FileName.ShouldBe("ho-so_chi-bo-thon-1_2026-01-05.xlsx");
         (await Workbook.TakeAsync(secretary, "cases", new { q = "không ai" })).Rows.ShouldBeEmpty();
     }
 
     [Fact]
-    public async Task Nobody_takes_a_list_that_he_may_not_see_and_no_list_has_another_name()
+    public async Task A_forbidden_or_unknown_list_cannot_be_exported()
     {
         var secretary = await host.AsAsync(host.Secretary);
         foreach (var list in new[] { "outbox", "protocol", "users", "nothing", "campaign" })
@@ -67,15 +71,19 @@ public sealed class TakenListTests(AHost host)
     }
 
     [Fact]
-    public async Task A_page_asks_what_a_list_of_many_people_is_for_and_nothing_of_a_short_one()
+    public async Task Only_an_export_of_many_people_asks_for_a_purpose()
     {
         var officer = await PortalSession.SignInAsync(host, host.UserWith(Roles.ProvincialOrganisationOfficer));
-        using var asked = await officer.PostAsync("/lists/members/excel/file", await officer.GetAsync("/members"), "");
-        asked.StatusCode.ShouldBe(HttpStatusCode.Redirect);
-        var between = asked.Headers.Location!.ToString();
-        (await officer.GetAsync(between)).ShouldContain("Dùng vào việc gì?");
+        using var redirect = await officer.PostAsync(
+            "/lists/members/excel/file",
+            await officer.GetAsync("/members"),
+            ""
+        );
+        redirect.StatusCode.ShouldBe(HttpStatusCode.Redirect);
+        var purposePage = redirect.Headers.Location!.ToString();
+        (await officer.GetAsync(purposePage)).ShouldContain("Dùng vào việc gì?");
 
-        var address = between.Replace("/excel", "/excel/file", StringComparison.Ordinal);
+        var address = purposePage.Replace("/excel", "/excel/file", StringComparison.Ordinal);
         using var empty = await officer.PostAsync(address, officer.Page, "", ("purpose", " "));
         (await officer.GetAsync(empty.Headers.Location!.ToString())).ShouldContain(
             "Đề nghị ghi danh sách dùng vào việc gì."
@@ -95,11 +103,11 @@ public sealed class TakenListTests(AHost host)
     }
 
     [Fact]
-    public async Task Who_takes_more_than_20000_people_in_a_day_is_a_line_for_administrators()
+    public async Task Exporting_more_than_20000_people_in_a_day_alerts_the_administrators()
     {
         var store = host.Factory.Services.GetRequiredService<IStore>();
         var clock = host.Factory.Services.GetRequiredService<CaseClock>();
-        async Task TakenAsync(int person, string name, int people) =>
+        async Task LogExportAsync(int person, string name, int people) =>
             await AuditLog.CommitAsync(
                 store,
                 clock.Now,
@@ -108,13 +116,13 @@ public sealed class TakenListTests(AHost host)
                 ListExporter.Act,
                 new(Other: "danh sách đảng viên", People: people)
             );
-        await TakenAsync(901, "Người tải nhiều", 15_000);
-        await TakenAsync(902, "Người tải ít", 20_000);
-        var taken = host.Factory.Services.GetRequiredService<ExportMonitor>();
-        (await taken.AboveThresholdSinceAsync(clock.Today)).ShouldBeEmpty();
+        await LogExportAsync(901, "Người tải nhiều", 15_000);
+        await LogExportAsync(902, "Người tải ít", 20_000);
+        var monitor = host.Factory.Services.GetRequiredService<ExportMonitor>();
+        (await monitor.AboveThresholdSinceAsync(clock.Today)).ShouldBeEmpty();
 
-        await TakenAsync(901, "Người tải nhiều", 5_001);
-        (await taken.AboveThresholdSinceAsync(clock.Today))
+        await LogExportAsync(901, "Người tải nhiều", 5_001);
+        (await monitor.AboveThresholdSinceAsync(clock.Today))
             .ShouldHaveSingleItem()
             .ShouldBe(new(new PersonId(901), "Người tải nhiều", clock.Today, 20_001, 2));
         var administrator = await PortalSession.SignInAsync(host, host.UserWith(Roles.Administrator));
@@ -127,7 +135,7 @@ public sealed class TakenListTests(AHost host)
         ).ShouldNotContain("đã tải về danh sách");
     }
 
-    private async Task ACaseAsync() =>
+    private async Task OpenCaseAsync() =>
         await (await host.AsAsync(host.Secretary))
             .PostAsJsonAsync(
                 "/api/cases",

@@ -3,7 +3,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Lists;
 
-/// <summary>A list as somebody opens it: what stands above the header, the header, and the lines.</summary>
+/// <summary>An exported list: the title lines, the header and the rows.</summary>
 internal sealed record Workbook(
     string FileName,
     IReadOnlyList<string> Above,
@@ -12,17 +12,17 @@ internal sealed record Workbook(
 )
 {
     public IReadOnlyList<string> Column(string title) =>
-        [.. Rows.Select(row => row[Header.Index().First(one => one.Item == title).Index])];
+        [.. Rows.Select(row => row[Header.Index().First(column => column.Item == title).Index])];
 
-    /// <summary>Takes a list over the API.</summary>
+    /// <summary>Exports a list over the API.</summary>
     public static async Task<Workbook> TakeAsync(
-        HttpClient by,
+        HttpClient client,
         string list,
         object? filter = null,
         string? purpose = null
     )
     {
-        using var answer = await by.PostAsJsonAsync($"/api/lists/{list}/excel", new { filter, purpose });
+        using var answer = await client.PostAsJsonAsync($"/api/lists/{list}/excel", new { filter, purpose });
         return await OfAsync(answer, list);
     }
 

@@ -20,7 +20,7 @@ internal static class AMail
             [
                 .. recipients
                     .DefaultIfEmpty("dangvien0123@tinhuy.example")
-                    .Select(r => new Mailbox(r, "Đảng viên 0123")),
+                    .Select(address => new Mailbox(address, "Đảng viên 0123")),
             ],
             Subject = Subject,
             TextBody = Text,

@@ -14,7 +14,7 @@ public sealed class EximTests
     [InlineData("StartTls", true, "esmtpsa")]
     [InlineData("Tls", false, "esmtps")]
     [InlineData("Tls", true, "esmtpsa")]
-    public async Task Exim_takes_the_mail_in_every_way(string security, bool password, string protocol)
+    public async Task Exim_accepts_the_email_in_every_security_mode(string security, bool password, string protocol)
     {
         await using var server = await EximPeer.StartAsync();
         var sent = AMail.InFull() with
@@ -27,7 +27,7 @@ public sealed class EximTests
 
         foreach (var result in results)
             result
-                .Recipients.Select(one => (one.Verdict, one.Code))
+                .Recipients.Select(recipient => (recipient.Verdict, recipient.Code))
                 .ShouldBe([(MailVerdict.Permanent, 550), (MailVerdict.Accepted, 250), (MailVerdict.Temporary, 451)]);
         var head = server.HeadOf(results[^1].Recipients[1].Text);
         head.ShouldContain($"-received_protocol {protocol}\n");

@@ -6,10 +6,13 @@ using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Tests.Mail;
 
-/// <summary>Servers that lie, hang up or fall silent. Each speaks its lines over a real socket: '>' it says, '<' it waits for a line, '.' it takes a mail in, '…' it thinks for longer than other answers may take.</summary>
+/// <summary>
+/// Misbehaving servers on a real socket. In a script, '>' sends a line, '&lt;' reads one, '.' reads an email, and '…'
+/// waits beyond the timeout.
+/// </summary>
 public sealed class HostileServerTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);
     private static readonly string[] Plain = ["> 220 mail.example ESMTP", "<", "> 250 mail.example"];
 
     [Fact]
@@ -27,7 +30,7 @@ public sealed class HostileServerTests
     }
 
     [Fact]
-    public async Task A_silent_server_is_given_up_in_time()
+    public async Task A_silent_server_times_out()
     {
         var result = await SendAsync(SmtpSecurity.None, "<", "<");
         (result.Verdict, result.Stage).ShouldBe((MailVerdict.Temporary, MailStage.Connect));
@@ -47,7 +50,7 @@ public sealed class HostileServerTests
     }
 
     [Fact]
-    public async Task A_server_may_think_long_about_a_mail_that_it_has()
+    public async Task A_server_may_take_longer_to_confirm_the_content()
     {
         var result = await SendAsync(
             SmtpSecurity.None,
@@ -67,7 +70,7 @@ public sealed class HostileServerTests
     }
 
     [Fact]
-    public async Task A_server_that_closes_down_is_temporary()
+    public async Task A_server_shutdown_is_a_temporary_failure()
     {
         var result = await SendAsync(SmtpSecurity.None, [.. Plain, "<", "> 421 closing down"]);
         (result.Verdict, result.Stage, result.Code).ShouldBe((MailVerdict.Temporary, MailStage.Sender, 421));
@@ -93,7 +96,7 @@ public sealed class HostileServerTests
             Port = ((IPEndPoint)listener.LocalEndpoint).Port,
             Security = security,
             From = "quytrinh@tinhuy.example",
-            Timeout = Patience,
+            Timeout = ReplyTimeout,
         };
         options.Problems().ShouldBeEmpty();
         RecipientResult? result = null;
@@ -114,7 +117,7 @@ public sealed class HostileServerTests
             foreach (var line in script)
             {
                 if (line == "…")
-                    await Task.Delay(Patience * 1.5);
+                    await Task.Delay(ReplyTimeout * 1.5);
                 else if (line == ".")
                 {
                     while (await reader.ReadLineAsync() is not (null or ".")) { }

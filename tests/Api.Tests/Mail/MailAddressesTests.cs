@@ -2,14 +2,14 @@ using Procedures.Api.Application.Mail;
 
 namespace Procedures.Api.Tests.Mail;
 
-/// <summary>Mails lead to where people really find the pages.</summary>
+/// <summary>Links in emails use the address at which users reach the portal.</summary>
 public sealed class MailAddressesTests
 {
     private static IConfiguration Settings(string? url = null) =>
         new ConfigurationBuilder().AddInMemoryCollection([new("Public:Url", url)]).Build();
 
     [Fact]
-    public void A_mail_written_before_the_host_listens_settles_nothing_for_the_later_ones()
+    public void Links_use_the_real_address_once_the_host_is_listening()
     {
         string? listening = null;
         var addresses = new MailAddresses(Settings(), () => listening);

@@ -23,17 +23,17 @@ internal static class MailText
             NoticeSent notice => [notice.Subject.Vi, notice.Body.Vi],
             _ => throw new ArgumentException("It is no reminder or notice.", nameof(sent)),
         };
-        return mail.Items().FirstOrDefault(item => item.Contains($"{@case.Id}") && Says(item, expected))
+        return mail.Items().FirstOrDefault(item => item.Contains($"{@case.Id}") && ContainsAll(item, expected))
             ?? mail.Items()
                 .FirstOrDefault(item => item.Contains("/notices") && (IsOwnLine(item) || IsSharedLine(item)));
 
         // a member without a post gets no link to the case
-        bool IsOwnLine(string item) => !item.Contains("Xem tất cả") && Says(item, expected);
+        bool IsOwnLine(string item) => !item.Contains("Xem tất cả") && ContainsAll(item, expected);
 
         bool IsSharedLine(string item) =>
             item.Contains("Xem tất cả")
             && (item.Contains(@case.Name) || item.Contains("hồ sơ khác"))
-            && Says(item, sent is NoticeSent notice ? [NameOf(notice.Step)] : expected);
+            && ContainsAll(item, sent is NoticeSent notice ? [NameOf(notice.Step)] : expected);
 
         string NameOf(string id) =>
             (
@@ -44,7 +44,7 @@ internal static class MailText
             ?? id;
     }
 
-    private static bool Says(string item, string[] expected) =>
+    private static bool ContainsAll(string item, string[] expected) =>
         expected.All(text => OneLine(item).Contains(OneLine(text)));
 
     private static string OneLine(string text) =>

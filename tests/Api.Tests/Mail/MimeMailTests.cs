@@ -41,7 +41,7 @@ public sealed class MimeMailTests
     [InlineData("Reminder\u2028Bcc: nguoi.la@example.test")]
     [InlineData("Reminder\r\n\r\nBcc: nguoi.la@example.test")]
     [InlineData("Reminder\0\u0085Bcc: nguoi.la@example.test")]
-    public void A_subject_or_a_name_cannot_bring_a_header_of_its_own(string text)
+    public void A_subject_or_a_name_cannot_inject_a_header(string text)
     {
         var mail = AMail.To() with { Subject = text, To = [new Mailbox("dangvien0123@tinhuy.example", text)] };
         var headers = Write(mail)[..Write(mail).IndexOf("\r\n\r\n", StringComparison.Ordinal)].Split("\r\n");
@@ -63,7 +63,7 @@ public sealed class MimeMailTests
     [InlineData("@example.test")]
     [InlineData("example.test")]
     [InlineData("")]
-    public void What_is_no_address_never_becomes_one(string address)
+    public void An_invalid_address_is_rejected(string address)
     {
         Mailbox.IsAddress(address).ShouldBeFalse();
         Should.Throw<ArgumentException>(() => new Mailbox(address));
@@ -74,7 +74,7 @@ public sealed class MimeMailTests
     [InlineData("<a@b>")]
     [InlineData("a b@c")]
     [InlineData("a")]
-    public void What_is_no_message_id_never_becomes_one(string id)
+    public void An_invalid_message_id_is_rejected(string id)
     {
         Should.Throw<ArgumentException>(() => AMail.To() with { MessageId = id });
         Should.Throw<ArgumentException>(() => AMail.To() with { References = [id] });
@@ -99,8 +99,8 @@ public sealed class MimeMailTests
     public void A_mail_kept_as_JSON_is_the_same_mail_afterwards()
     {
         var mail = AMail.InFull();
-        var kept = JsonSerializer.Deserialize<MailMessage>(JsonSerializer.Serialize(mail))!;
-        Write(kept).ShouldBe(Write(mail));
+        var restored = JsonSerializer.Deserialize<MailMessage>(JsonSerializer.Serialize(mail))!;
+        Write(restored).ShouldBe(Write(mail));
     }
 
     private static string Write(MailMessage mail)

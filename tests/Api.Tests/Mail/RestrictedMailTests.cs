@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Mail;
 
-/// <summary>Of work that only a circle may know of a mail system learns that there is some, and no more.</summary>
+/// <summary>An email about restricted tasks reveals only that there are some.</summary>
 public sealed class RestrictedMailTests
 {
     private static readonly CaseId Case = new(Guid.Parse("0193f0c1-2f3a-7c44-9d11-aa55aa55aa55"));
@@ -16,7 +16,7 @@ public sealed class RestrictedMailTests
     );
 
     [Fact]
-    public void Its_words_are_a_number_a_day_and_the_way_to_ones_own_work()
+    public void A_restricted_email_has_only_a_count_a_date_and_a_link_to_the_inbox()
     {
         var mail = RestrictedContent.Of(new RestrictedMail(new(2026, 11, 9), 1), Addresses, Language.Vietnamese);
         mail.Subject.ShouldBe("Đồng chí có 1 việc cần xử lý");
@@ -37,7 +37,7 @@ public sealed class RestrictedMailTests
     }
 
     [Fact]
-    public void Its_headers_name_neither_case_nor_person_and_stay_the_same_on_every_try()
+    public void The_id_of_a_restricted_email_hides_the_case_and_stays_the_same_on_retry()
     {
         var secret = Mail(1, Confidentiality.C);
         var open = Mail(1, Confidentiality.B);

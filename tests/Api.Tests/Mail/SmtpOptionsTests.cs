@@ -16,10 +16,10 @@ public sealed class SmtpOptionsTests
     public void Without_a_host_nothing_else_is_asked_for() => new SmtpOptions().Problems().ShouldBeEmpty();
 
     [Fact]
-    public void Settings_that_hold_together_have_no_problem() => Good.Problems().ShouldBeEmpty();
+    public void Consistent_settings_have_no_problem() => Good.Problems().ShouldBeEmpty();
 
     [Fact]
-    public void No_protection_is_for_this_machine_only()
+    public void An_unencrypted_connection_is_allowed_only_to_this_machine()
     {
         (Good with { Security = SmtpSecurity.None, UserName = null, Password = null })
             .Problems()
@@ -38,7 +38,7 @@ public sealed class SmtpOptionsTests
             .ShouldContain("not sent in the clear");
 
     [Fact]
-    public void Each_contradiction_is_one_sentence() =>
+    public void Each_invalid_setting_is_reported_separately() =>
         (Good with { Port = 0, From = "nobody", Password = null, TrustedCertificate = "/no/such/file.pem" })
             .Problems()
             .Count()

@@ -43,14 +43,7 @@ public sealed class SmtpTests
         await using var server = await SmtpPeer.StartAsync();
         var mail = AMail.To(address);
         var meeting = new CalendarMeeting("1@tinhuy.example", 0, mail.Date, mail.Date.Day, null, "Họp", null, null);
-        await SendAsync(
-            server,
-            server.Settings(),
-            mail with
-            {
-                Calendar = MeetingCalendar.Of(meeting, mail.From, mail.To[0]),
-            }
-        );
+        await SendAsync(server.Settings(), mail with { Calendar = MeetingCalendar.Of(meeting, mail.From, mail.To[0]) });
 
         var received = (await server.MailsAsync(1))[0];
         received.EnvelopeTo.ShouldBe([address]);
@@ -65,7 +58,7 @@ public sealed class SmtpTests
     public async Task Other_kinds_of_servers_take_the_mail_too(string mode, string security)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
-        var results = await SendAsync(server, server.Settings(security), AMail.To());
+        var results = await SendAsync(server.Settings(security), AMail.To());
         results.ShouldHaveSingleItem().Recipients.ShouldHaveSingleItem().Text.ShouldContain("queued");
         (await server.MailsAsync(1))[0].User.ShouldBe(SmtpPeer.UserName);
     }
@@ -77,9 +70,7 @@ public sealed class SmtpTests
     public async Task A_server_that_asks_for_no_password_gets_none(string mode, string security)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
-        (await SendAsync(server, server.OpenSettings(security), AMail.To()))
-            .ShouldHaveSingleItem()
-            .IsAccepted.ShouldBeTrue();
+        (await SendAsync(server.OpenSettings(security), AMail.To())).ShouldHaveSingleItem().IsAccepted.ShouldBeTrue();
         var mail = (await server.MailsAsync(1))[0];
         (mail.User, mail.Secure).ShouldBe((null, security != "None"));
     }
@@ -88,9 +79,7 @@ public sealed class SmtpTests
     public async Task A_mailbox_without_a_password_is_opened_by_an_access_token()
     {
         await using var server = await SmtpPeer.StartAsync("tokens");
-        (await SendAsync(server, server.TokenSettings(), AMail.To(), AMail.To())).ShouldAllBe(result =>
-            result.IsAccepted
-        );
+        (await SendAsync(server.TokenSettings(), AMail.To(), AMail.To())).ShouldAllBe(result => result.IsAccepted);
         (await server.MailsAsync(2)).ShouldAllBe(mail => mail.User == SmtpPeer.UserName);
     }
 
@@ -100,7 +89,7 @@ public sealed class SmtpTests
         await using var server = await SmtpPeer.StartAsync("tokens");
         var settings = server.TokenSettings();
         settings["Smtp:OAuth:ClientSecret"] = "sai";
-        var result = (await SendAsync(server, settings, AMail.To()))[0].Recipients[0];
+        var result = (await SendAsync(settings, AMail.To()))[0].Recipients[0];
         (result.Verdict, result.Stage, result.ConcernsServer).ShouldBe((MailVerdict.Permanent, MailStage.SignIn, true));
         result.Text.ShouldContain("invalid_client");
         server.Mails.ShouldBeEmpty();
@@ -110,7 +99,7 @@ public sealed class SmtpTests
     public async Task A_password_that_the_settings_lack_concerns_the_server_not_the_mail()
     {
         await using var server = await SmtpPeer.StartAsync();
-        var result = (await SendAsync(server, server.OpenSettings("StartTls"), AMail.To()))[0].Recipients[0];
+        var result = (await SendAsync(server.OpenSettings("StartTls"), AMail.To()))[0].Recipients[0];
         (result.Verdict, result.Stage, result.Code, result.ConcernsServer).ShouldBe(
             (MailVerdict.Permanent, MailStage.SignIn, 530, true)
         );
@@ -122,7 +111,7 @@ public sealed class SmtpTests
         await using var server = await SmtpPeer.StartAsync();
         var settings = server.Settings();
         settings["Smtp:Password"] = "sai";
-        var result = (await SendAsync(server, settings, AMail.To()))[0].Recipients.ShouldHaveSingleItem();
+        var result = (await SendAsync(settings, AMail.To()))[0].Recipients.ShouldHaveSingleItem();
         (result.Verdict, result.Stage, result.Code).ShouldBe((MailVerdict.Permanent, MailStage.SignIn, 535));
         result.ConcernsServer.ShouldBeTrue();
         server.Mails.ShouldBeEmpty();
@@ -147,7 +136,7 @@ public sealed class SmtpTests
         await using var server = await SmtpPeer.StartAsync(mode);
         var settings = server.Settings(security);
         settings.Remove("Smtp:TrustedCertificate");
-        var result = (await SendAsync(server, settings, AMail.To()))[0].Recipients[0];
+        var result = (await SendAsync(settings, AMail.To()))[0].Recipients[0];
         (result.Verdict, result.Stage).ShouldBe((MailVerdict.Permanent, MailStage.Secure));
         server.Mails.ShouldBeEmpty();
     }
@@ -159,7 +148,7 @@ public sealed class SmtpTests
         var settings = server.Settings();
         settings["Smtp:Host"] = "127.0.0.2";
         settings["Smtp:Timeout"] = "00:00:05";
-        var result = (await SendAsync(server, settings, AMail.To()))[0].Recipients[0];
+        var result = (await SendAsync(settings, AMail.To()))[0].Recipients[0];
         result.Verdict.ShouldNotBe(MailVerdict.Accepted);
         server.Mails.ShouldBeEmpty();
     }
@@ -167,7 +156,7 @@ public sealed class SmtpTests
     [Theory]
     [InlineData("starttls")]
     [InlineData("no-pipelining")]
-    public async Task Each_recipient_has_his_own_result_and_the_others_get_the_mail(string mode)
+    public async Task Each_recipient_has_their_own_result_and_the_others_get_the_mail(string mode)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
         var results = await SendAsync(
@@ -175,7 +164,7 @@ public sealed class SmtpTests
             AMail.To("unknown@tinhuy.example", "dangvien0123@tinhuy.example", "busy@tinhuy.example")
         );
         results[0]
-            .Recipients.Select(r => (r.Address, r.Verdict, r.Stage, r.Code))
+            .Recipients.Select(result => (result.Address, result.Verdict, result.Stage, result.Code))
             .ShouldBe([
                 ("unknown@tinhuy.example", MailVerdict.Permanent, MailStage.Recipient, 550),
                 ("dangvien0123@tinhuy.example", MailVerdict.Accepted, MailStage.Content, 250),
@@ -188,7 +177,7 @@ public sealed class SmtpTests
     [Theory]
     [InlineData("starttls")]
     [InlineData("no-pipelining")]
-    public async Task After_a_mail_that_nobody_may_have_the_next_one_goes_over_the_same_connection(string mode)
+    public async Task The_connection_is_reused_after_all_recipients_of_an_email_are_refused(string mode)
     {
         await using var server = await SmtpPeer.StartAsync(mode);
         var results = await SendAsync(
@@ -198,13 +187,13 @@ public sealed class SmtpTests
             AMail.To()
         );
         results
-            .Select(r => r.Recipients[0].Verdict)
+            .Select(result => result.Recipients[0].Verdict)
             .ShouldBe([MailVerdict.Permanent, MailVerdict.Temporary, MailVerdict.Accepted]);
         server.Connections.ShouldBe(1);
     }
 
     [Fact]
-    public async Task A_mail_put_off_by_the_server_is_temporary()
+    public async Task A_deferred_email_is_a_temporary_failure()
     {
         await using var server = await SmtpPeer.StartAsync();
         var result = (await SendAsync(server, AMail.To() with { Subject = "greylisted" }))[0].Recipients[0];
@@ -217,8 +206,8 @@ public sealed class SmtpTests
     {
         await using var server = await SmtpPeer.StartAsync();
         var results = await SendAsync(server, [.. Enumerable.Range(0, 100).Select(_ => AMail.To())]);
-        results.ShouldAllBe(r => r.IsAccepted);
-        (await server.MailsAsync(100)).Select(m => m.MessageId).Distinct().Count().ShouldBe(100);
+        results.ShouldAllBe(result => result.IsAccepted);
+        (await server.MailsAsync(100)).Select(mail => mail.MessageId).Distinct().Count().ShouldBe(100);
         server.Connections.ShouldBe(1);
     }
 
@@ -238,7 +227,7 @@ public sealed class SmtpTests
     }
 
     [Fact]
-    public async Task Nobody_at_the_port_is_temporary_for_every_mail()
+    public async Task A_closed_port_is_a_temporary_failure_for_every_email()
     {
         var settings = new Dictionary<string, string?>
         {
@@ -248,7 +237,7 @@ public sealed class SmtpTests
         };
         var results = await SendAsync(settings, AMail.To(), AMail.To());
         results
-            .Select(r => (r.Recipients[0].Verdict, r.Recipients[0].Stage))
+            .Select(result => (result.Recipients[0].Verdict, result.Recipients[0].Stage))
             .ShouldBe([(MailVerdict.Temporary, MailStage.Connect), (MailVerdict.Temporary, MailStage.Connect)]);
     }
 
@@ -264,12 +253,6 @@ public sealed class SmtpTests
 
     private static Task<List<MailResult>> SendAsync(SmtpPeer server, params MailMessage[] mails) =>
         SendAsync(server.Settings(), mails);
-
-    private static Task<List<MailResult>> SendAsync(
-        SmtpPeer _,
-        Dictionary<string, string?> settings,
-        params MailMessage[] mails
-    ) => SendAsync(settings, mails);
 
     private static async Task<List<MailResult>> SendAsync(
         Dictionary<string, string?> settings,

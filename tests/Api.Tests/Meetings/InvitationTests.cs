@@ -15,7 +15,7 @@ namespace Procedures.Api.Tests.Meetings;
 public sealed class InvitationTests
 {
     [Fact]
-    public async Task A_calendar_hears_of_a_meeting_of_its_new_day_and_of_its_end()
+    public async Task Calendar_invitations_are_sent_when_a_meeting_is_planned_postponed_and_cancelled()
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync("2026-01-20T08:00", server.Settings());
@@ -50,10 +50,10 @@ public sealed class InvitationTests
         (await SendAfterNewAddressAsync(host, on: moved.On)).Sent.ShouldBe(1);
         (await SendAfterNewAddressAsync(host, on: moved.On.AddDays(1))).ShouldBe(OutboxRun.Nothing);
         await host.CompleteAsync(meeting, "meeting", Meeting.NotHeld, new { }, "Cả chi bộ đi chống lũ");
-        var calledOff = await CalendarAsync(host, server, "Không họp thứ Ba 10/02/2026");
-        (calledOff.Method, calledOff.On).ShouldBe(("CANCEL", new DateOnly(2026, 2, 10)));
+        var cancelled = await CalendarAsync(host, server, "Không họp thứ Ba 10/02/2026");
+        (cancelled.Method, cancelled.On).ShouldBe(("CANCEL", new DateOnly(2026, 2, 10)));
         // a calendar drops what is not newer than what it has
-        (invited.Sequence < moved.Sequence && moved.Sequence < calledOff.Sequence).ShouldBeTrue();
+        (invited.Sequence < moved.Sequence && moved.Sequence < cancelled.Sequence).ShouldBeTrue();
     }
 
     /// <summary>Treats one person's invitations as having found no address, and enters one on that day.</summary>
@@ -94,9 +94,9 @@ public sealed class InvitationTests
     )
     {
         await host.Sender.SendDueAsync();
-        bool IsMeant(ReceivedMail mail) => mail.Subject.StartsWith(subject, StringComparison.Ordinal);
-        await Eventually.TrueAsync(() => Task.FromResult(server.Mails.Any(IsMeant)), $"“{subject}” arrives");
-        var mail = server.Mails.First(IsMeant);
+        bool HasSubject(ReceivedMail mail) => mail.Subject.StartsWith(subject, StringComparison.Ordinal);
+        await Eventually.TrueAsync(() => Task.FromResult(server.Mails.Any(HasSubject)), $"“{subject}” arrives");
+        var mail = server.Mails.First(HasSubject);
         var calendar = Calendar.Load(mail.Parts.First(part => part.Type == "text/calendar").Content)!;
         var entry = calendar.Events.Single();
         return (calendar.Method, entry.Sequence, entry.Start!.Date);

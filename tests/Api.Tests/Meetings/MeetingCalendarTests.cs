@@ -47,7 +47,7 @@ public sealed class MeetingCalendarTests
     }
 
     [Fact]
-    public void A_meeting_whose_hour_only_people_understand_takes_its_day()
+    public void A_meeting_without_a_time_is_an_all_day_event()
     {
         var (_, meeting) = Read(January with { At = null });
         meeting.IsAllDay.ShouldBeTrue();
@@ -55,7 +55,7 @@ public sealed class MeetingCalendarTests
     }
 
     [Fact]
-    public void What_somebody_typed_begins_no_line_of_its_own()
+    public void Typed_text_cannot_inject_a_calendar_property()
     {
         var (_, meeting) = Read(January with { Title = "Họp\r\nSTATUS:CANCELLED", Place = "Thôn 3, nhà ông A; B" });
         meeting.Status.ShouldBe("CONFIRMED");

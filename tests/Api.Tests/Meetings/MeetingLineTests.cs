@@ -42,8 +42,8 @@ public sealed class MeetingLineTests(AHost host)
             .JsonAsync();
         var line = meeting
             .Items("lines")
-            .Single(one =>
-                one.Text("item").StartsWith("Tự kiểm điểm, nhận xét của chi bộ: ", StringComparison.Ordinal)
+            .Single(agendaLine =>
+                agendaLine.Text("item").StartsWith("Tự kiểm điểm, nhận xét của chi bộ: ", StringComparison.Ordinal)
             );
         (line.Text("paper"), line.GetProperty("isAlone").GetBoolean()).ShouldBe(
             ("Bản tự kiểm điểm của đảng viên khi chuyển sinh hoạt", false)

@@ -21,13 +21,13 @@ public sealed class MeetingSheetTests(AHost host)
         var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync();
         item.GetProperty("sheet").GetProperty("part").Text("id").ShouldBe("hold");
         opened.Items("openWorkItems")[0].Text("part").ShouldBe("Kết quả buổi họp");
-        var waits = (await secretary.GetAsync("/api/work-items?box=mine&q=ket+qua+buoi+hop").JsonAsync())
+        var inboxRow = (await secretary.GetAsync("/api/work-items?box=mine&q=ket+qua+buoi+hop").JsonAsync())
             .Items()
             .Single(row => row.GetProperty("case").Text("id") == january.Text("id"));
-        waits.Text("part").ShouldBe("Kết quả buổi họp");
+        inboxRow.Text("part").ShouldBe("Kết quả buổi họp");
 
-        var nobody = await secretary.CompleteAsync(item, Sheet(item), null);
-        (await nobody.Content.ReadAsStringAsync()).ShouldContain("Chưa điểm danh");
+        var withoutRollCall = await secretary.CompleteAsync(item, Sheet(item), null);
+        (await withoutRollCall.Content.ReadAsStringAsync()).ShouldContain("Chưa điểm danh");
         var result = Sheet(item);
         result["rest"] = "present";
         // the first outcome there is, which README's script takes, holds the meeting
@@ -45,7 +45,7 @@ public sealed class MeetingSheetTests(AHost host)
         ).ShouldBe((1, 1));
     }
 
-    /// <summary>What stands in the form already, and how long it took.</summary>
+    /// <summary>The form's prefilled values, plus the length of the meeting.</summary>
     private static JsonObject Sheet(JsonElement item)
     {
         var data = new JsonObject { ["length"] = "90" };

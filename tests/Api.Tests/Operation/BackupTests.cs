@@ -7,7 +7,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-/// <summary>Backup, restore and verify as an administrator types them: while people work, after everything was lost, and where nothing is.</summary>
+/// <summary>The backup, restore and verify commands: under load, after data loss, and without a database.</summary>
 [Trait("speed", "slow")]
 public sealed class BackupTests(PostgresServer postgres) : IDisposable
 {
@@ -20,7 +20,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public async Task A_SQLite_file_that_was_lost_comes_back_as_it_was_while_people_worked() =>
+    public async Task A_SQLite_file_that_was_lost_is_restored_from_a_backup_made_while_people_worked() =>
         await LoseAndRestoreAsync(
             new Database("Database:Sqlite", folder.File("office/procedures.db")),
             new Database("Database:Sqlite", folder.File("again/procedures.db"))
@@ -77,11 +77,11 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     {
         var target = await PostgresAsync();
         (await RunAsync("restore", Unpack(format), target.Argument)).ShouldSay(0, "everything agrees");
-        await WorksAsync(target);
+        await ShouldAcceptWorkAsync(target);
     }
 
     [Fact]
-    public async Task Where_there_is_nothing_to_verify_or_to_back_up_that_is_said_and_nothing_is_made()
+    public async Task A_missing_or_invalid_database_is_reported_and_no_file_is_created()
     {
         var absent = folder.File("absent/procedures.db");
         var empty = folder.File("empty.db");
@@ -136,11 +136,11 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         var target = new Database("Database:Sqlite", folder.File("again/procedures.db"));
         (await RunAsync("restore", office.Value, target.Argument)).ShouldSay(0, "everything agrees");
         await using var again = await RestartAsync(target);
-        await WorksAsync(new Officials(again.Http, tokens), user, @case);
+        await ShouldAcceptWorkAsync(new Officials(again.Http, tokens), user, @case);
     }
 
     [Fact]
-    public async Task Nothing_that_is_there_is_written_over()
+    public async Task Backup_and_restore_never_overwrite_existing_files()
     {
         var office = folder.File("office");
         (
@@ -166,7 +166,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     }
 
     [Fact]
-    public async Task With_a_key_of_the_settings_a_backup_is_read_by_who_has_the_key_and_a_lost_key_is_spoken_of_before_it_matters()
+    public async Task An_encrypted_backup_needs_its_key_and_the_command_warns_about_losing_or_changing_it()
     {
         const string key = "--Backup:Key=khoa-cua-nam-2026-0123456789",
             next = "--Backup:Key=khoa-cua-nam-2027-0123456789";
@@ -232,13 +232,13 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             await (await officials.SendAsync((await officials.NextAsync(user, @case))!)).JsonAsync();
             before = await HistoryAsync(officials, user, @case);
 
-            using var enough = new CancellationTokenSource();
+            using var stop = new CancellationTokenSource();
             var steps = 0;
             var work = Enumerable
                 .Range(1, People)
                 .Select(async person =>
                 {
-                    for (var number = 0; !enough.IsCancellationRequested; number++)
+                    for (var number = 0; !stop.IsCancellationRequested; number++)
                     {
                         var opened = (
                             await (
@@ -258,7 +258,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
                 })
                 .ToArray();
             (await RunBesideAsync("backup", backup, office.Argument)).ShouldSay(0, "Backed up");
-            await enough.CancelAsync();
+            await stop.CancelAsync();
             await Task.WhenAll(work);
             steps.ShouldBeGreaterThan(People);
             (await RunAsync("verify", backup)).ShouldSay(0, "everything agrees");
@@ -271,11 +271,11 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             // whoever was signed in still is
             var officials = new Officials(restored.Http, new(tokens));
             (await HistoryAsync(officials, user, @case)).ShouldBe(before);
-            await WorksAsync(officials, user, @case);
+            await ShouldAcceptWorkAsync(officials, user, @case);
         }
     }
 
-    private static async Task WorksAsync(Database database)
+    private static async Task ShouldAcceptWorkAsync(Database database)
     {
         await using var host = await RestartAsync(database);
         var officials = new Officials(host.Http);
@@ -290,10 +290,10 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
                 )
             )
         ).JsonAsync();
-        await WorksAsync(officials, account.Text("userName"), opened.Text("id"));
+        await ShouldAcceptWorkAsync(officials, account.Text("userName"), opened.Text("id"));
     }
 
-    private static async Task WorksAsync(Officials officials, string user, string @case) =>
+    private static async Task ShouldAcceptWorkAsync(Officials officials, string user, string @case) =>
         await (await officials.SendAsync((await officials.NextAsync(user, @case))!)).JsonAsync();
 
     private static async Task<string> HistoryAsync(Officials officials, string user, string @case) =>
@@ -332,8 +332,8 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
 
     private static async Task<Answer> RunAsync(params string[] line)
     {
-        var (code, said) = await InProcess.RunAsync(line);
-        return new(code, said);
+        var (code, output) = await InProcess.RunAsync(line);
+        return new(code, output);
     }
 
     /// <summary>In a process of its own, beside a host that works.</summary>
@@ -349,13 +349,13 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         public string Argument => $"--{Setting}={Value}";
     }
 
-    private sealed record Answer(int Code, string Said)
+    private sealed record Answer(int Code, string Output)
     {
         public void ShouldSay(int code, string words)
         {
-            Code.ShouldBe(code, Said);
-            Said.ShouldContain(words);
-            Said.ShouldNotContain("   at ");
+            Code.ShouldBe(code, Output);
+            Output.ShouldContain(words);
+            Output.ShouldNotContain("   at ");
         }
     }
 }

@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Operation;
 
 public sealed class CheckCommandTests : IDisposable
 {
-    private const string Drawing = "room-request/workflow.json",
+    private const string Workflow = "room-request/workflow.json",
         Scenario = "room-request/scenarios/granted.json";
 
     private readonly TemporaryFolder folder = new();
@@ -24,7 +24,7 @@ public sealed class CheckCommandTests : IDisposable
     [InlineData("room-request")]
     [InlineData("room-request/")]
     [InlineData("room-request/scenarios")]
-    [InlineData(Drawing)]
+    [InlineData(Workflow)]
     [InlineData(Scenario)]
     public void The_example_of_the_page_passes_whichever_way_it_is_named(string path)
     {
@@ -49,18 +49,18 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData(Drawing, "\"prefix\": \"MP\"", "\"prefix\" \"MP\"", "not valid JSON")]
-    [InlineData(Drawing, "\"prefix\": \"MP\"", "\"prefix\": \"MP\", \"prefix\": \"M\"", "given twice")]
-    [InlineData(Drawing, "\"MP\"", "\"\\ud800\"", "Unicode")]
-    [InlineData(Drawing, "committee-secretary", "comittee-secretary", "[unknown-role-or-place]")]
-    [InlineData(Drawing, "\"activity\": \"refused\"", "\"activity\": \"nowhere\"", "“nowhere”")]
-    [InlineData(Drawing, "\"amount\": 3", "\"amount\": 0", "whole number")]
+    [InlineData(Workflow, "\"prefix\": \"MP\"", "\"prefix\" \"MP\"", "not valid JSON")]
+    [InlineData(Workflow, "\"prefix\": \"MP\"", "\"prefix\": \"MP\", \"prefix\": \"M\"", "given twice")]
+    [InlineData(Workflow, "\"MP\"", "\"\\ud800\"", "Unicode")]
+    [InlineData(Workflow, "committee-secretary", "comittee-secretary", "[unknown-role-or-place]")]
+    [InlineData(Workflow, "\"activity\": \"refused\"", "\"activity\": \"nowhere\"", "“nowhere”")]
+    [InlineData(Workflow, "\"amount\": 3", "\"amount\": 0", "whole number")]
     [InlineData(Scenario, "\"result\": \"granted\"", "\"result\": \"refused\"", "[scenario]")]
     [InlineData(Scenario, "\"waitsAt\"", "\"waitAt\"", "Did you mean “waitsAt”?")]
     [InlineData(Scenario, "2027-03-01", "1 March", "cannot be read")]
     [InlineData(Scenario, "\"do\": \"open\"", "\"do\": \"opne\"", "“opne”")]
     [InlineData(Scenario, "\"room-request\"", "\"room\"", "There is no procedure “room”")]
-    public void An_error_names_its_file_and_line(string file, string right, string wrong, string says)
+    public void An_error_names_its_file_and_line(string file, string right, string wrong, string expected)
     {
         FilesPage.Save(folder);
         var text = File.ReadAllText(folder.File(file));
@@ -70,30 +70,30 @@ public sealed class CheckCommandTests : IDisposable
         var (code, lines) = Check("room-request");
 
         lines.ShouldContain(
-            said => said.StartsWith($"{file}:{line}: error: ") && said.Contains(says),
+            outputLine => outputLine.StartsWith($"{file}:{line}: error: ") && outputLine.Contains(expected),
             string.Join('\n', lines)
         );
         code.ShouldBe(1);
     }
 
     [Theory]
-    [InlineData(Drawing, "\"text\"", "\"txt\"", "21: warning: There is no type of field “txt”.")]
+    [InlineData(Workflow, "\"text\"", "\"txt\"", "21: warning: There is no type of field “txt”.")]
     [InlineData(
         Scenario,
         "\"purpose\"",
         "\"purpse\"",
         "14: warning: The property “purpse” is unknown here. Did you mean “purpose”?"
     )]
-    public void A_slip_about_a_field_gets_a_warning(string file, string right, string wrong, string says)
+    public void A_typo_in_a_field_gets_a_warning(string file, string right, string wrong, string expected)
     {
         FilesPage.Save(folder);
         File.WriteAllText(folder.File(file), File.ReadAllText(folder.File(file)).Replace(right, wrong));
 
-        Check("room-request").Lines[0].ShouldStartWith($"{file}:{says}");
+        Check("room-request").Lines[0].ShouldStartWith($"{file}:{expected}");
     }
 
     [Fact]
-    public void A_refusal_that_stops_a_scenario_is_told_in_English()
+    public void A_refusal_that_stops_a_scenario_is_reported_in_English()
     {
         FilesPage.Save(folder, scenario: FilesPage.Scenario.Replace("\"Họp chi bộ\"", "null"));
 
@@ -108,7 +108,7 @@ public sealed class CheckCommandTests : IDisposable
             """;
         FilesPage.Save(folder, FilesPage.Procedure.Replace("\"deadline\":", Never));
 
-        Check(Drawing).Lines.ShouldContain(line => line.StartsWith(Drawing) && line.EndsWith("[rehearsal]"));
+        Check(Workflow).Lines.ShouldContain(line => line.StartsWith(Workflow) && line.EndsWith("[rehearsal]"));
     }
 
     [Fact]

@@ -12,13 +12,13 @@ public sealed class CommandLineTests
     [InlineData("help")]
     public async Task Help_lists_every_command_and_builds_no_host(string word)
     {
-        var (code, said) = await InProcess.RunAsync(word);
+        var (code, output) = await InProcess.RunAsync(word);
 
         code.ShouldBe(0);
         foreach (var command in CommandList.Create().Subcommands)
-            said.ShouldContain($"  {command.Name} ");
+            output.ShouldContain($"  {command.Name} ");
         // the installer looks for it, to tell this program from an early release
-        said.ShouldContain("--version");
+        output.ShouldContain("--version");
     }
 
     [Fact]

@@ -82,9 +82,9 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
             var damage = new Statement("update case_events set payload = substr(payload, 1, 60) where rowid = 1");
             await store.WriteAsync([damage.With()], default);
         }
-        var (code, said) = await office.TryAsync(First, "verify");
+        var (code, output) = await office.TryAsync(First, "verify");
         code.ShouldBe(1);
-        said.ShouldContain("its content cannot be read");
+        output.ShouldContain("its content cannot be read");
     }
 
     private async Task IntroduceAndChangeAsync(Installation office)
@@ -289,7 +289,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         }
     }
 
-    /// <summary>Even who guesses all that an entry says does not arrive at its digest.</summary>
+    /// <summary>Guessing an entry's whole content must not reproduce its digest.</summary>
     private static async Task ShouldConfirmNoGuessAsync(IDatabase database, CaseId @case)
     {
         var read = new Statement($"select {Entries.Columns}, digest from case_events where case_id = $1", Column.Case);
@@ -320,15 +320,15 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
 
         public async Task RunAsync(string key, params string[] command)
         {
-            var (code, said) = await TryAsync(key, command);
-            code.ShouldBe(0, said);
+            var (code, output) = await TryAsync(key, command);
+            code.ShouldBe(0, output);
         }
 
         public async Task ShouldNotStartAsync(string key, string sentence)
         {
-            var (code, said) = await TryAsync(key, "--urls=http://127.0.0.1:0").WaitAsync(TimeSpan.FromMinutes(3));
+            var (code, output) = await TryAsync(key, "--urls=http://127.0.0.1:0").WaitAsync(TimeSpan.FromMinutes(3));
             code.ShouldBe(1);
-            said.ShouldContain(sentence);
+            output.ShouldContain(sentence);
         }
 
         private Dictionary<string, string?> SettingsWith(string key) =>

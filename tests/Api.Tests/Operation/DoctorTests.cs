@@ -22,7 +22,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-/// <summary>Each check turns bad and good again.</summary>
+/// <summary>Each check fails when its fault occurs, and passes once it is fixed.</summary>
 [Collection<WithReachableHost>]
 public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : IClassFixture<ConnectedHost>
 {
@@ -32,11 +32,11 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         using var folder = new TemporaryFolder();
         string[] data = ["--data", folder.File("live")];
         await InProcess.RunAsync(["create-administrator", "--user-name", "quantri", "--name", "Người Mẫu", .. data]);
-        var (code, said) = await InProcess.RunAsync(["doctor", .. data]);
+        var (code, output) = await InProcess.RunAsync(["doctor", .. data]);
         code.ShouldBe(1);
-        said.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures backup.*NOW +timers.*SOON +verification");
-        said.ShouldMatch($"ok +runtime: .* the server's .NET {Environment.Version}");
-        said.ShouldMatch("ok +revocation: .* No revocation lists are in use");
+        output.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures backup.*NOW +timers.*SOON +verification");
+        output.ShouldMatch($"ok +runtime: .* the server's .NET {Environment.Version}");
+        output.ShouldMatch("ok +revocation: .* No revocation lists are in use");
 
         await InProcess.RunAsync(["backup", folder.File("b.db"), .. data]);
         await InProcess.RunAsync(["verify", folder.File("b.db"), .. data]);
@@ -47,8 +47,8 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     [Theory]
     [InlineData("backup", HealthStore.Backup, 2, Urgency.Now)]
     [InlineData("verification", HealthStore.Verification, 36, Urgency.ThisWeek)]
-    public Task A_backup_and_its_verification_grow_old(string check, string @event, int days, Urgency urgency) =>
-        TurnsAsync(
+    public Task An_old_backup_or_verification_is_reported(string check, string @event, int days, Urgency urgency) =>
+        ShouldFailAndRecoverAsync(
             check,
             urgency,
             () => NoteAsync(@event, TimeSpan.FromDays(days)),
@@ -56,8 +56,8 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         );
 
     [Fact]
-    public Task The_disk_fills() =>
-        TurnsAsync(
+    public Task A_full_disk_is_reported() =>
+        ShouldFailAndRecoverAsync(
             "disk",
             Urgency.Now,
             () => Set("Health:LeastFreeMegabytes", $"{int.MaxValue}"),
@@ -65,9 +65,9 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         );
 
     [Fact]
-    public async Task A_key_is_misspelt()
+    public async Task A_misspelt_setting_is_reported_without_its_value()
     {
-        var bad = await TurnsAsync(
+        var bad = await ShouldFailAndRecoverAsync(
             "settings",
             Urgency.Now,
             () => Set("Database:Keys", "bí mật"),
@@ -112,14 +112,14 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     [Fact]
-    public async Task The_timers_stop()
+    public async Task Stopped_timers_are_reported()
     {
         var ticking = new CaseClock(host.Time, start: null);
         var doctor = new Doctor([
             new ServerChecks(host.Get<IDatabase>(), host.Get<HealthStore>(), ticking, host.Get<IConfiguration>()),
         ]);
 
-        await TurnsAsync(
+        await ShouldFailAndRecoverAsync(
             "timers",
             Urgency.Now,
             () => NoteAsync(HealthStore.Watch, TimeSpan.FromMinutes(6)),
@@ -129,8 +129,8 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     [Fact]
-    public Task The_mail_server_refuses() =>
-        TurnsAsync(
+    public Task A_refusal_by_the_mail_server_is_reported() =>
+        ShouldFailAndRecoverAsync(
             "mail",
             Urgency.Now,
             async () =>
@@ -152,8 +152,8 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         );
 
     [Fact]
-    public Task The_gateway_refuses() =>
-        TurnsAsync(
+    public Task A_refusal_by_the_gateway_is_reported() =>
+        ShouldFailAndRecoverAsync(
             "gateway",
             Urgency.Now,
             async () =>
@@ -171,11 +171,11 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         );
 
     [Fact]
-    public async Task Another_system_refuses()
+    public async Task A_failing_webhook_is_reported()
     {
         var (sent, _) = await connected.FileAsync();
 
-        await TurnsAsync(
+        await ShouldFailAndRecoverAsync(
             "webhooks",
             Urgency.Now,
             () => AnswerAsync("500"),
@@ -192,11 +192,11 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     [Fact]
-    public async Task Work_waits_for_somebody_who_cannot_sign_in()
+    public async Task A_task_whose_assignee_cannot_sign_in_is_reported()
     {
         await host.MeetingAsync(24);
 
-        await TurnsAsync(
+        await ShouldFailAndRecoverAsync(
             "work",
             Urgency.Now,
             () => EnableAsync(TheRecords.SecretaryOf(24), false),
@@ -205,8 +205,8 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     [Fact]
-    public Task An_approver_is_missing() =>
-        TurnsAsync(
+    public Task A_missing_approver_is_reported() =>
+        ShouldFailAndRecoverAsync(
             "approvers",
             Urgency.ThisWeek,
             () => EnableAsync(SecondPerson.OfProvince, false),
@@ -214,7 +214,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         );
 
     [Fact]
-    public async Task The_next_90_days_reach_a_year_that_is_not_confirmed()
+    public async Task Unconfirmed_holidays_are_reported_90_days_before_their_year()
     {
         var clock = host.Get<CaseClock>();
         var now = clock.Now;
@@ -231,7 +231,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
                 .Urgency.ShouldBe(Urgency.Fine);
 
             clock.Backdate(Instant.StartOf(new(2027, 10, 3)));
-            await TurnsAsync(
+            await ShouldFailAndRecoverAsync(
                 "holidays",
                 Urgency.ThisWeek,
                 () => Task.CompletedTask,
@@ -247,7 +247,7 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     [Fact]
     public async Task A_check_that_turns_bad_is_on_the_first_page_and_is_mailed_once()
     {
-        await ReachAdministratorAsync();
+        await SetAdministratorContactAsync();
         await NoteAsync(HealthStore.Backup, TimeSpan.Zero);
         await host.Get<HealthWatch>().RunAsync();
         await host.Get<OutboxSender>().SendDueAsync();
@@ -268,18 +268,18 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     }
 
     /// <returns>the check while it was bad</returns>
-    private async Task<Check> TurnsAsync(
+    private async Task<Check> ShouldFailAndRecoverAsync(
         string id,
         Urgency urgency,
-        Func<Task> spoil,
-        Func<Task> mend,
+        Func<Task> causeFault,
+        Func<Task> fix,
         Doctor? doctor = null
     )
     {
         doctor ??= host.Get<Doctor>();
-        await spoil();
+        await causeFault();
         var bad = (await doctor.CheckAsync()).Single(check => check.Id == id);
-        await mend();
+        await fix();
 
         bad.Urgency.ShouldBe(urgency);
         bad.Remedy.Vi.ShouldNotBeEmpty();
@@ -299,16 +299,16 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     private Task EnableAsync(string userName, bool enabled) =>
         host.RunSqlAsync($"update accounts set enabled = {enabled} where user_name = '{userName}'");
 
-    private async Task QueueAsync(string key, string kind, MailModel says)
+    private async Task QueueAsync(string key, string kind, MailModel model)
     {
-        var administrator = await ReachAdministratorAsync();
+        var administrator = await SetAdministratorContactAsync();
         var call = host.Get<Outbox>()
-            .Queuing(key, kind, administrator.Person, administrator.Name, says, host.Get<CaseClock>().Now);
+            .Queuing(key, kind, administrator.Person, administrator.Name, model, host.Get<CaseClock>().Now);
         await host.Get<IDatabase>().WriteAsync([call]);
     }
 
-    /// <summary>Gives him an address and a phone.</summary>
-    private async Task<Account> ReachAdministratorAsync()
+    /// <summary>Gives the administrator an email address and a phone number.</summary>
+    private async Task<Account> SetAdministratorContactAsync()
     {
         var administrator = await host.AccountAsync("quantri");
         await host.Get<AccountStore>().SaveAsync(administrator with { Email = "quantri@example.org" });

@@ -21,11 +21,11 @@ public sealed class InstalledTests : IDisposable
         var script = string.Concat(blocks).Replace("5080", $"{Repository.FreePort()}");
         File.Copy(await Packages.ArchiveAsync(), folder.File("procedures-linux-x64.tar.gz"));
 
-        var said = await Bash.RunAsync("trap 'kill $(jobs -p)' EXIT\n" + script, folder.Path);
+        var output = await Bash.RunAsync("trap 'kill $(jobs -p)' EXIT\n" + script, folder.Path);
 
-        said.ShouldContain("Backup:Key");
-        said.ShouldMatch("(?s)ok +backup.*ok +verification");
-        said.ShouldContain("quantri");
+        output.ShouldContain("Backup:Key");
+        output.ShouldMatch("(?s)ok +backup.*ok +verification");
+        output.ShouldContain("quantri");
         File.Exists(folder.File("office/first.backup")).ShouldBeTrue();
     }
 
@@ -43,10 +43,10 @@ public sealed class InstalledTests : IDisposable
             """,
             environment: new Dictionary<string, string?> { ["archive"] = archive, ["folder"] = folder.Path }
         );
-        string[] another =
+        string[] asOtherUser =
             Environment.UserName == "root" ? ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"] : [];
-        await CarryAsync(
-            [.. another, "env", "-i", folder.File("procedures/procedures"), "demo"],
+        await RunDemoJourneyAsync(
+            [.. asOtherUser, "env", "-i", folder.File("procedures/procedures"), "demo"],
             folder.File("office")
         );
         Directory.GetFileSystemEntries(folder.File("office")).ShouldBe([folder.File("office/data")]);
@@ -83,10 +83,10 @@ public sealed class InstalledTests : IDisposable
                 environment: new Dictionary<string, string?> { ["folder"] = folder.Path }
             )
         ).ShouldContain("There is no database");
-        await CarryAsync([folder.File("clone/run")], folder.File("office"));
+        await RunDemoJourneyAsync([folder.File("clone/run")], folder.File("office"));
     }
 
-    private static async Task CarryAsync(string[] program, string office)
+    private static async Task RunDemoJourneyAsync(string[] program, string office)
     {
         var port = Repository.FreePort();
         await using var demo = ChildProcess.StartGuarded(

@@ -47,9 +47,9 @@ public sealed class OverloadTests(AHostWithOnePlace host) : IClassFixture<AHostW
         var page = await refused.Content.ReadAsStringAsync();
         page.ShouldContain("Hệ thống đang bận");
         (await browser.GetAsync(item)).ShouldNotContain($"Thôn Bình An {tries}");
-        var kept = new HtmlParser().ParseDocument(page).QuerySelectorAll($"form[action='{item}'] input");
+        var inputs = new HtmlParser().ParseDocument(page).QuerySelectorAll($"form[action='{item}'] input");
         using var again = new FormUrlEncodedContent(
-            kept.ToDictionary(input => input.GetAttribute("name")!, input => input.GetAttribute("value")!)
+            inputs.ToDictionary(input => input.GetAttribute("name")!, input => input.GetAttribute("value")!)
         );
         await browser.Client.PostAsync(item, again);
         (await browser.GetAsync(item)).ShouldContain($"Thôn Bình An {tries}");
@@ -70,7 +70,7 @@ public sealed class OverloadTests(AHostWithOnePlace host) : IClassFixture<AHostW
     }
 
     /// <summary>Asks behind a queue of uploads that do not end. A request can overtake them, so it is tried a few times.</summary>
-    private async Task<HttpResponseMessage> RefusedAsync(Func<Task<HttpResponseMessage>> ask)
+    private async Task<HttpResponseMessage> RefusedAsync(Func<Task<HttpResponseMessage>> send)
     {
         var clerk = await host.AsAsync(host.UserWith("clerk"));
         for (var round = 0; round < 10; round++)
@@ -83,7 +83,7 @@ public sealed class OverloadTests(AHostWithOnePlace host) : IClassFixture<AHostW
                 uploads.Add(UploadAsync(clerk, files[^1]));
                 await Task.Delay(50);
             }
-            var answer = await ask();
+            var answer = await send();
             files.ForEach(file => file.Writer.Complete());
             await Task.WhenAll(uploads);
             if (answer.StatusCode != HttpStatusCode.ServiceUnavailable)

@@ -199,7 +199,7 @@ public sealed partial class PackageTests : IAsyncLifetime
         return status == "200";
     }
 
-    private static string PasswordIn(string said) => OneTimePassword().Match(said).Groups[1].Value;
+    private static string PasswordIn(string output) => OneTimePassword().Match(output).Groups[1].Value;
 
     [GeneratedRegex(@"one-time password: (\S+)")]
     private static partial Regex OneTimePassword();

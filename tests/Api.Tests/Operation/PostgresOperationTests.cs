@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Schema;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Tests;
+using static Procedures.Api.Tests.Faults.PostgresSessions;
 
 namespace Procedures.Api.Tests.Operation;
 
@@ -31,23 +32,23 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     [Fact]
     public async Task A_database_in_SQL_ASCII_is_refused_at_the_start_with_the_line_that_makes_a_good_one()
     {
-        var other = await postgres.NewDatabaseAsync();
-        await AskAsync(other, "create database ascii encoding 'SQL_ASCII' locale 'C' template template0");
+        var database = await postgres.NewDatabaseAsync();
+        await AskAsync(database, "create database ascii encoding 'SQL_ASCII' locale 'C' template template0");
 
-        var (code, said) = await InProcess.RunAsync(
+        var (code, output) = await InProcess.RunAsync(
             "--postgres",
-            $"{other};Database=ascii",
+            $"{database};Database=ascii",
             "--port",
             $"{Repository.FreePort()}"
         );
 
         code.ShouldBe(1);
-        said.ShouldContain("the encoding SQL_ASCII");
-        said.ShouldContain(
+        output.ShouldContain("the encoding SQL_ASCII");
+        output.ShouldContain(
             "createdb --owner postgres --encoding UTF8 --locale C.UTF-8 --template template0 ascii_utf8"
         );
         (
-            await AskAsync($"{other};Database=ascii", "select 1 from pg_tables where schemaname = 'public'")
+            await AskAsync($"{database};Database=ascii", "select 1 from pg_tables where schemaname = 'public'")
         ).ShouldBeNull();
     }
 
@@ -93,11 +94,11 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     [InlineData("Host=localhost", 25, 300)]
     [InlineData("Host=localhost;Maximum Pool Size=60;Max Auto Prepare=0;", 60, 0)]
     [InlineData("Host=localhost;maxpoolsize=60;MaxAutoPrepare=7", 60, 7)]
-    public void The_operators_values_win_over_the_defaults(string written, int pool, int prepared)
+    public void The_operators_values_win_over_the_defaults(string connectionString, int pool, int prepared)
     {
-        var settings = new NpgsqlConnectionStringBuilder(PostgresSettings.ForStore(written));
+        var settings = new NpgsqlConnectionStringBuilder(PostgresSettings.ForStore(connectionString));
         (settings.MaxPoolSize, settings.MaxAutoPrepare).ShouldBe((pool, prepared));
-        new NpgsqlConnectionStringBuilder(PostgresSettings.ForScheduler(written)).MaxPoolSize.ShouldBe(5);
+        new NpgsqlConnectionStringBuilder(PostgresSettings.ForScheduler(connectionString)).MaxPoolSize.ShouldBe(5);
     }
 
     [Fact]
@@ -125,7 +126,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     [Trait("part", "operation")]
     [InlineData("session", "")]
     [InlineData("transaction", ";Max Auto Prepare=0")]
-    public async Task Behind_PgBouncer_it_migrates_runs_its_jobs_and_is_backed_up(string mode, string more)
+    public async Task Behind_PgBouncer_the_host_migrates_runs_its_jobs_and_is_backed_up(string mode, string more)
     {
         var database = await postgres.NewDatabaseAsync();
         var port = Repository.FreePort();
@@ -137,7 +138,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
             await store.MigrateAsync(default);
 
         await using (var host = await TimersHost.StartAsync(clock: null, server.Settings(), pooled, probationers: true))
-            await QuartzTests.OpenedAndToldOnceAsync(host, server);
+            await QuartzTests.ShouldOpenAndSendOnceAsync(host, server);
 
         // the test has queued these itself, and verify would miss their entries
         await AskAsync(database, "delete from outbox where key like '%/test.%'");
@@ -145,13 +146,5 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
         verified.Code.ShouldBe(0, verified.Said);
         var saved = await InProcess.RunAsync("backup", folder.File("backup.db"), "--postgres", pooled);
         saved.Code.ShouldBe(0, saved.Said);
-    }
-
-    private static async Task<object?> AskAsync(string database, string sql)
-    {
-        await using var connection = new NpgsqlConnection($"{database};Pooling=false");
-        await connection.OpenAsync();
-        await using var command = new NpgsqlCommand(sql, connection);
-        return await command.ExecuteScalarAsync();
     }
 }

@@ -55,7 +55,7 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         }
         await using var restarted = HostOn.Sqlite(file);
         await restarted.InitializeAsync();
-        (await AskAsync(restarted, token)).ShouldBe(HttpStatusCode.Unauthorized);
+        (await StatusWithAsync(restarted, token)).ShouldBe(HttpStatusCode.Unauthorized);
         (await (await restarted.AdministratorAsync()).GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.OK);
         (await ReadAsync(restarted, Keys)).Intersect(before).ShouldBeEmpty();
     }
@@ -88,24 +88,26 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         await using var copy = HostOn.Sqlite(file);
         await copy.InitializeAsync();
         (await ReadAsync(copy, Passwords)).ShouldBeEmpty();
-        (await AskAsync(copy, token)).ShouldBe(HttpStatusCode.Unauthorized);
+        (await StatusWithAsync(copy, token)).ShouldBe(HttpStatusCode.Unauthorized);
         var password = (await RunAsync(copy, CommandList.ResetAdministrator)).Trim().Split(' ')[^1];
         var signedIn = await copy
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = copy.UserWith("administrator"), password })
             .JsonAsync();
-        (await AskAsync(office, new("Bearer", signedIn.Text("accessToken")))).ShouldBe(HttpStatusCode.Unauthorized);
-        (await AskAsync(office, token)).ShouldBe(HttpStatusCode.OK);
+        (await StatusWithAsync(office, new("Bearer", signedIn.Text("accessToken")))).ShouldBe(
+            HttpStatusCode.Unauthorized
+        );
+        (await StatusWithAsync(office, token)).ShouldBe(HttpStatusCode.OK);
     }
 
     private static async Task<string> RunAsync(AHost host, params string[] arguments)
     {
         using var line = CommandLine.Read(arguments);
-        using var said = new StringWriter();
-        (await host.Factory.Services.RunAsync(line, said, said)).ShouldBe(0, said.ToString());
-        return said.ToString();
+        using var output = new StringWriter();
+        (await host.Factory.Services.RunAsync(line, output, output)).ShouldBe(0, output.ToString());
+        return output.ToString();
     }
 
-    private static async Task<HttpStatusCode> AskAsync(AHost host, AuthenticationHeaderValue token)
+    private static async Task<HttpStatusCode> StatusWithAsync(AHost host, AuthenticationHeaderValue token)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/api/me") { Headers = { Authorization = token } };
         using var answer = await host.Anonymous.SendAsync(request);

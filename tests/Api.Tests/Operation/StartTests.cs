@@ -6,7 +6,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-/// <summary>A start that cannot be: the program says in a sentence which setting to correct, ends with 1 and has not listened.</summary>
+/// <summary>When the host cannot start, it names the setting to fix and exits with 1 before it listens.</summary>
 [Trait("speed", "slow")]
 public sealed class StartTests : IDisposable
 {
@@ -27,7 +27,7 @@ public sealed class StartTests : IDisposable
     [InlineData("OpenIdConnect:ClientId", "", "OpenIdConnect:Authority")]
     [InlineData("Access:TokenKey", "short", "32")]
     [InlineData("Proxy:Addresses", "the proxy", "10.0.0.5, 10.0.1.0/24")]
-    public async Task A_setting_that_cannot_be_is_named_with_what_to_write(string setting, string value, string wanted)
+    public async Task An_invalid_setting_is_reported_with_a_hint(string setting, string value, string expectedHint)
     {
         var settings = new Dictionary<string, string?> { [setting] = value };
         if (setting.StartsWith("Smtp:", StringComparison.Ordinal))
@@ -36,27 +36,31 @@ public sealed class StartTests : IDisposable
             (settings["OpenIdConnect:Authority"], settings["OpenIdConnect:ClientSecret"]) = ("https://id.example", "x");
         if (setting == "Clock:Start")
             settings["Demo:Enabled"] = "true";
-        await RefusesAsync(settings, setting, wanted);
+        await ShouldNotStartAsync(settings, setting, expectedHint);
     }
 
     [Fact]
-    public async Task A_port_that_another_program_has_is_named()
+    public async Task A_port_in_use_is_reported()
     {
-        using var other = new TcpListener(IPAddress.Loopback, 0);
-        other.Start();
-        await RefusesAsync(
-            new() { ["urls"] = $"http://localhost:{((IPEndPoint)other.LocalEndpoint).Port}" },
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        await ShouldNotStartAsync(
+            new() { ["urls"] = $"http://localhost:{((IPEndPoint)listener.LocalEndpoint).Port}" },
             "urls",
             "another program has this port"
         );
     }
 
     [Fact]
-    public async Task A_file_that_is_no_database_and_a_folder_that_cannot_be_are_named()
+    public async Task An_invalid_database_file_or_folder_is_reported()
     {
         await File.WriteAllTextAsync(folder.File("letter.db"), new string('x', 5000));
-        await RefusesAsync(new() { ["Database:Sqlite"] = folder.File("letter.db") }, "Database:Sqlite", "no database");
-        await RefusesAsync(
+        await ShouldNotStartAsync(
+            new() { ["Database:Sqlite"] = folder.File("letter.db") },
+            "Database:Sqlite",
+            "no database"
+        );
+        await ShouldNotStartAsync(
             new() { ["Database:Sqlite"] = folder.File("letter.db/procedures.db") },
             "Database:Sqlite",
             "Name a file in a folder"
@@ -64,12 +68,12 @@ public sealed class StartTests : IDisposable
     }
 
     [Fact, Trait("part", "operation")]
-    public async Task A_second_host_on_one_SQLite_file_is_refused_until_the_first_has_gone_however_it_went()
+    public async Task A_second_host_on_one_SQLite_file_is_refused_until_the_first_is_killed()
     {
         var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") };
         await using (var first = await AppProcess.StartAsync(settings))
         {
-            await RefusesAsync(settings, "Database:Sqlite", "another host works on");
+            await ShouldNotStartAsync(settings, "Database:Sqlite", "another host works on");
             await first.KillAsync();
         }
         await using var next = await AppProcess.StartAsync(settings);
@@ -95,7 +99,7 @@ public sealed class StartTests : IDisposable
             command.CommandText = """insert into "__EFMigrationsHistory" values ('29990101000000_Later', '99.0.0')""";
             await command.ExecuteNonQueryAsync();
         }
-        await RefusesAsync(settings, "29990101000000_Later", "Install the newer version");
+        await ShouldNotStartAsync(settings, "29990101000000_Later", "Install the newer version");
     }
 
     [Fact]
@@ -123,7 +127,7 @@ public sealed class StartTests : IDisposable
     }
 
     [Fact, Trait("part", "operation")]
-    public async Task A_demo_keeps_real_time_where_it_is_told_to()
+    public async Task A_demo_keeps_real_time_with_the_clock_set_to_now()
     {
         var before = TimeProvider.System.GetUtcNow();
         var port = Repository.FreePort();
@@ -142,14 +146,14 @@ public sealed class StartTests : IDisposable
         now.ShouldBeInRange(before, TimeProvider.System.GetUtcNow());
     }
 
-    private async Task RefusesAsync(Dictionary<string, string?> settings, string setting, string wanted)
+    private async Task ShouldNotStartAsync(Dictionary<string, string?> settings, string setting, string expectedHint)
     {
         List<string> arguments =
         [
             AppProcess.Program,
             "--environment",
             "Production",
-            .. settings.Select(one => $"--{one.Key}={one.Value}"),
+            .. settings.Select(pair => $"--{pair.Key}={pair.Value}"),
         ];
         if (!settings.Keys.Any(key => key.StartsWith("Database:", StringComparison.Ordinal)))
             arguments.Add($"--Database:Sqlite={folder.File("new.db")}");
@@ -157,12 +161,12 @@ public sealed class StartTests : IDisposable
             arguments.Add($"--urls=http://localhost:{Repository.FreePort()}");
         await using var program = ChildProcess.StartGuarded("dotnet", arguments, folder.Path);
         await program.WaitForExitAsync();
-        var said = string.Join('\n', program.Lines);
-        program.ExitCode.ShouldBe(1, said);
-        said.ShouldContain(setting);
-        said.ShouldContain(wanted);
-        said.ShouldNotContain("   at ");
-        said.ShouldNotContain("secret");
-        program.Lines.Count.ShouldBeLessThanOrEqualTo(2, said);
+        var output = string.Join('\n', program.Lines);
+        program.ExitCode.ShouldBe(1, output);
+        output.ShouldContain(setting);
+        output.ShouldContain(expectedHint);
+        output.ShouldNotContain("   at ");
+        output.ShouldNotContain("secret");
+        program.Lines.Count.ShouldBeLessThanOrEqualTo(2, output);
     }
 }

@@ -34,15 +34,15 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
             folder.Path
         );
 
-        var (code, said) = await InProcess.RunAsync("changes", folder.Path, "--format", "13");
+        var (code, output) = await InProcess.RunAsync("changes", folder.Path, "--format", "13");
 
-        code.ShouldBe(0, said);
-        said.ShouldContain($"data format: 13 → {DataFormat.Current}");
-        said.ShouldContain("new (1): badge\n  sửa / changed (1): admission\n  bỏ / removed (1): medal\n");
-        said.ShouldContain("new (1): cadres.ranks\n  sửa / changed (1): cadres.managed-above\n");
-        said.ShouldContain("calendars: không đổi");
-        said.ShouldContain("must be submitted again");
-        said.ShouldNotContain("Older installations");
+        code.ShouldBe(0, output);
+        output.ShouldContain($"data format: 13 → {DataFormat.Current}");
+        output.ShouldContain("new (1): badge\n  sửa / changed (1): admission\n  bỏ / removed (1): medal\n");
+        output.ShouldContain("new (1): cadres.ranks\n  sửa / changed (1): cadres.managed-above\n");
+        output.ShouldContain("calendars: không đổi");
+        output.ShouldContain("must be submitted again");
+        output.ShouldNotContain("Older installations");
     }
 
     [Fact]
@@ -58,20 +58,20 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
             folder.Path
         );
 
-        var (code, said) = await InProcess.RunAsync("changes", folder.Path);
+        var (code, output) = await InProcess.RunAsync("changes", folder.Path);
 
-        code.ShouldBe(0, said);
-        var changed = said.Split('\n').Where(line => line.Contains("sửa / changed", StringComparison.Ordinal));
+        code.ShouldBe(0, output);
+        var changed = output.Split('\n').Where(line => line.Contains("sửa / changed", StringComparison.Ordinal));
         changed.ShouldHaveSingleItem().ShouldEndWith("changed (1): digest");
     }
 
     [Fact]
     public async Task A_folder_without_a_program_is_named()
     {
-        var (code, said) = await InProcess.RunAsync("changes", folder.Path);
+        var (code, output) = await InProcess.RunAsync("changes", folder.Path);
 
         code.ShouldBe(1);
-        said.ShouldContain($"There is no folder {folder.File("workflows")}");
+        output.ShouldContain($"There is no folder {folder.File("workflows")}");
     }
 
     [Fact]
@@ -88,9 +88,9 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
     {
         var database = await postgres.NewDatabaseAsync();
 
-        var said = await SetAsideAndRestoreAsync("Database:Postgres", database);
+        var output = await SetAsideAndRestoreAsync("Database:Postgres", database);
 
-        var schema = said.Split(' ')[^1].TrimEnd('.', '\n');
+        var schema = output.Split(' ')[^1].TrimEnd('.', '\n');
         (await MarkInAsync("Database:Postgres", $"{database};Search Path={schema}")).ShouldBe("after the backup");
     }
 
@@ -107,17 +107,17 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
             await office.GetRequiredService<IStore>().WriteAsync([SettingStore.Setting(Mark, "after the backup")]);
         }
 
-        var (code, said) = await InProcess.RunAsync("set-aside", $"--{setting}={database}");
-        code.ShouldBe(0, said);
+        var (code, output) = await InProcess.RunAsync("set-aside", $"--{setting}={database}");
+        code.ShouldBe(0, output);
 
-        foreach (var wrong in new[] { "", "the key of another database" })
+        foreach (var wrongKey in new[] { "", "the key of another database" })
         {
-            var refusal = await Should.ThrowAsync<ConfigurationFaultException>(() => RestoreAsync(wrong));
+            var refusal = await Should.ThrowAsync<ConfigurationFaultException>(() => RestoreAsync(wrongKey));
             refusal.Message.ShouldContain("needs the Database:Key");
         }
         await RestoreAsync(Key);
         (await MarkInAsync(setting, database)).ShouldBe("in the backup");
-        return said;
+        return output;
 
         async Task RestoreAsync(string key)
         {

@@ -8,7 +8,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-/// <summary>What whoever keeps the server sees from outside: whether a host can work, how much it does, who asks it.</summary>
+/// <summary>Health checks, metrics and traces, as an operator sees them.</summary>
 [Trait("speed", "slow")]
 [Collection<WithShippedProcedures>]
 public sealed class WatchingTests(AHost host)
@@ -17,7 +17,7 @@ public sealed class WatchingTests(AHost host)
         Applicant = "Người xin vào Đảng Qxw";
 
     [Fact]
-    public async Task Numbers_are_for_who_has_the_key_and_name_nobody()
+    public async Task Metrics_need_the_key_and_contain_no_names()
     {
         await using var app = await AppProcess.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Metrics:Key"] = Key }
@@ -28,7 +28,7 @@ public sealed class WatchingTests(AHost host)
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", "another key of this test");
         (await http.GetAsync("/metrics")).IsSuccessStatusCode.ShouldBeFalse();
         http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", Key);
-        var numbers = await http.GetStringAsync("/metrics");
+        var metrics = await http.GetStringAsync("/metrics");
         foreach (
             var name in (string[])
                 [
@@ -39,17 +39,17 @@ public sealed class WatchingTests(AHost host)
                     "http_server_request_duration_seconds_count",
                 ]
         )
-            numbers.ShouldContain(name);
-        numbers.ShouldContain("http_route=\"/api/cases");
-        numbers.ShouldNotContain("Qxw");
+            metrics.ShouldContain(name);
+        metrics.ShouldContain("http_route=\"/api/cases");
+        metrics.ShouldNotContain("Qxw");
     }
 
     [Fact]
-    public async Task Numbers_are_not_there_until_somebody_asks_for_them() =>
+    public async Task Metrics_are_not_served_unless_configured() =>
         (await host.Anonymous.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
 
     [Fact, Trait("part", "operation")]
-    public async Task A_collector_is_sent_numbers_and_traces_without_addresses_and_names()
+    public async Task A_collector_is_sent_metrics_and_traces_without_addresses_and_names()
     {
         await using var collector = ACollector.Start();
         await using var app = await AppProcess.StartAsync(
@@ -72,7 +72,7 @@ public sealed class WatchingTests(AHost host)
     }
 
     [Fact]
-    public async Task A_host_without_room_on_its_disk_is_not_ready_and_lives()
+    public async Task A_host_with_a_full_disk_reports_that_it_is_not_ready()
     {
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?>
@@ -125,11 +125,11 @@ public sealed class WatchingTests(AHost host)
         return opened.Text("id");
     }
 
-    /// <summary>Takes what a collector of OpenTelemetry takes, and keeps it.</summary>
+    /// <summary>A fake OpenTelemetry collector that records what it receives.</summary>
     private sealed class ACollector : IAsyncDisposable
     {
         private readonly HttpListener listener = new();
-        private readonly ConcurrentQueue<(string Path, string Body)> heard = new();
+        private readonly ConcurrentQueue<(string Path, string Body)> received = new();
         private readonly Task listening;
 
         private ACollector(string url)
@@ -141,15 +141,17 @@ public sealed class WatchingTests(AHost host)
         }
 
         public string Url { get; }
-        public string Everything => string.Concat(heard.Select(one => one.Body));
+        public string Everything => string.Concat(received.Select(request => request.Body));
 
         public static ACollector Start() => new($"http://127.0.0.1:{Repository.FreePort()}");
 
         public async Task HeardAsync(string path, string words)
         {
-            using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-            while (!heard.Any(one => one.Path == path && one.Body.Contains(words, StringComparison.Ordinal)))
-                await Task.Delay(50, patience.Token);
+            using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+            while (
+                !received.Any(request => request.Path == path && request.Body.Contains(words, StringComparison.Ordinal))
+            )
+                await Task.Delay(50, timeout.Token);
         }
 
         public async ValueTask DisposeAsync()
@@ -166,7 +168,7 @@ public sealed class WatchingTests(AHost host)
                 {
                     var call = await listener.GetContextAsync();
                     using var body = new StreamReader(call.Request.InputStream, Encoding.UTF8);
-                    heard.Enqueue((call.Request.Url!.AbsolutePath, await body.ReadToEndAsync()));
+                    received.Enqueue((call.Request.Url!.AbsolutePath, await body.ReadToEndAsync()));
                     call.Response.Close();
                 }
                 catch (Exception closed) when (closed is HttpListenerException or ObjectDisposedException)

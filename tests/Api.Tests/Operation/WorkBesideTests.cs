@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Operation;
 public sealed class WorkBesideTests
 {
     [Fact]
-    public async Task Work_that_is_told_to_stop_ends_without_a_fault_for_which_the_host_would_stop_the_program()
+    public async Task Background_work_ends_without_an_exception_when_it_is_stopped()
     {
         using var work = new Endless();
         await work.StartAsync(TestContext.Current.CancellationToken);

@@ -22,7 +22,7 @@ public sealed class RegisterActTests(AHost host)
 {
     private Task<HttpClient> OfficerAsync() => host.AsAsync(host.UserWith("provincial-organisation-officer"));
 
-    private static object Somebody(string name, int cell, string born = "25/09/1961") =>
+    private static object NewMember(string name, int cell, string born = "25/09/1961") =>
         new
         {
             name,
@@ -35,7 +35,7 @@ public sealed class RegisterActTests(AHost host)
             officialDate = "",
         };
 
-    private static async Task<string> SentenceAsync(Task<HttpResponseMessage> answer, string field) =>
+    private static async Task<string> FieldErrorAsync(Task<HttpResponseMessage> answer, string field) =>
         (await answer.ProblemAsync(422, "invalid"))
             .GetProperty("errors")
             .EnumerateObject()
@@ -44,21 +44,21 @@ public sealed class RegisterActTests(AHost host)
             .GetString()!;
 
     [Fact]
-    public async Task Scenario_27_a_cell_with_members_is_not_dissolved_and_a_commune_does_not_hang_below_its_own_cell()
+    public async Task A_cell_with_members_is_not_dissolved_and_a_commune_cannot_move_below_its_own_cell()
     {
         var http = await OfficerAsync();
         var cell = await NewCellAsync(http, "Chi bộ thôn 27");
         foreach (var number in new[] { 1, 2, 3 })
-            await http.PostAsJsonAsync("/api/members", Somebody($"Hồ Văn Mẫu 270{number}", cell)).JsonAsync();
+            await http.PostAsJsonAsync("/api/members", NewMember($"Hồ Văn Mẫu 270{number}", cell)).JsonAsync();
 
         (
-            await SentenceAsync(
+            await FieldErrorAsync(
                 http.PostAsJsonAsync($"/api/organisations/{cell}/end", new { lastDay = "04/01/2026" }),
                 "members"
             )
         ).ShouldBe("Còn 3 đảng viên chưa có nơi sinh hoạt mới.");
         (
-            await SentenceAsync(
+            await FieldErrorAsync(
                 http.PostAsJsonAsync(
                     $"/api/organisations/{DemoProvince.Commune}/move",
                     new { parent = cell, from = "05/01/2026" }
@@ -69,17 +69,17 @@ public sealed class RegisterActTests(AHost host)
     }
 
     [Fact]
-    public async Task Somebody_is_added_once_and_what_is_known_of_his_days_stands_there()
+    public async Task A_member_is_added_once_and_partial_dates_are_kept()
     {
         var http = await OfficerAsync();
-        var added = await http.PostAsJsonAsync("/api/members", Somebody("Trần Văn Mẫu 2801", host.Cell, "1961"))
+        var added = await http.PostAsJsonAsync("/api/members", NewMember("Trần Văn Mẫu 2801", host.Cell, "1961"))
             .JsonAsync();
 
         var person = added.GetProperty("person").GetInt32();
         var member = (await http.GetAsync($"/api/members/{person}").JsonAsync()).GetProperty("member");
         (member.Text("birthKnown"), member.Text("joinKnown")).ShouldBe(("year", "month"));
         (
-            await http.PostAsJsonAsync("/api/members", Somebody("TRẦN VĂN MẪU 2801", host.Cell))
+            await http.PostAsJsonAsync("/api/members", NewMember("TRẦN VĂN MẪU 2801", host.Cell))
                 .ProblemAsync(409, "person-exists")
         )
             .Text("title")
@@ -90,18 +90,18 @@ public sealed class RegisterActTests(AHost host)
     public async Task A_correction_needs_a_reason_and_its_history_says_who_and_why()
     {
         var http = await OfficerAsync();
-        var person = (await http.PostAsJsonAsync("/api/members", Somebody("Lê Văn Mẫu 2901", host.Cell)).JsonAsync())
+        var person = (await http.PostAsJsonAsync("/api/members", NewMember("Lê Văn Mẫu 2901", host.Cell)).JsonAsync())
             .GetProperty("person")
             .GetInt32();
 
         await http.PostAsJsonAsync($"/api/members/{person}/correct", new { birthDate = "25/09/1962" })
             .ProblemAsync(422, "invalid");
-        var seen = await http.PostAsJsonAsync(
+        var preview = await http.PostAsJsonAsync(
                 $"/api/members/{person}/correct?preview=true",
                 new { birthDate = "25/09/1962", reason = "gõ nhầm năm sinh" }
             )
             .JsonAsync();
-        seen.Text("detail").ShouldBe("Ngày sinh: 25/09/1961 → 25/09/1962");
+        preview.Text("detail").ShouldBe("Ngày sinh: 25/09/1961 → 25/09/1962");
         await http.PostAsJsonAsync(
                 $"/api/members/{person}/correct",
                 new { birthDate = "25/09/1962", reason = "gõ nhầm năm sinh" }
@@ -123,7 +123,7 @@ public sealed class RegisterActTests(AHost host)
     {
         var http = await OfficerAsync();
         var cell = await NewCellAsync(http, "Chi bộ thôn 30");
-        var person = (await http.PostAsJsonAsync("/api/members", Somebody("Bùi Văn Mẫu 3001", host.Cell)).JsonAsync())
+        var person = (await http.PostAsJsonAsync("/api/members", NewMember("Bùi Văn Mẫu 3001", host.Cell)).JsonAsync())
             .GetProperty("person")
             .GetInt32();
 
@@ -157,10 +157,10 @@ public sealed class RegisterActTests(AHost host)
     }
 
     [Fact]
-    public async Task A_code_belongs_to_one_organisation_and_the_same_request_founds_one()
+    public async Task A_duplicate_code_is_refused_and_a_repeated_request_creates_one_organisation()
     {
         var http = await OfficerAsync();
-        var taken = (await http.GetAsync($"/api/organisations/{host.Cell}").JsonAsync()).Text("code");
+        var usedCode = (await http.GetAsync($"/api/organisations/{host.Cell}").JsonAsync()).Text("code");
         var body = new
         {
             name = "Chi bộ thôn 31",
@@ -169,7 +169,7 @@ public sealed class RegisterActTests(AHost host)
             from = "05/01/2026",
         };
         (
-            await SentenceAsync(
+            await FieldErrorAsync(
                 http.PostAsJsonAsync(
                     "/api/organisations",
                     new
@@ -177,14 +177,14 @@ public sealed class RegisterActTests(AHost host)
                         body.name,
                         body.type,
                         body.parent,
-                        code = taken,
+                        code = usedCode,
                     }
                 ),
                 "code"
             )
-        ).ShouldStartWith($"Mã {taken} đã dùng cho ");
+        ).ShouldStartWith($"Mã {usedCode} đã dùng cho ");
         (
-            await SentenceAsync(
+            await FieldErrorAsync(
                 http.PostAsJsonAsync(
                     "/api/organisations",
                     new
@@ -207,7 +207,7 @@ public sealed class RegisterActTests(AHost host)
     }
 
     [Fact]
-    public async Task Only_officers_edit_and_nobody_his_own_record()
+    public async Task Only_officers_edit_and_nobody_edits_their_own_record()
     {
         var secretary = await host.AsAsync(host.Secretary);
         var person = (await secretary.GetAsync("/api/members").JsonAsync()).Items()[0].GetProperty("id").GetInt32();
@@ -252,7 +252,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             store.Get<CaseClock>(),
             Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance
         );
-        var acts = new RegisterCommands(
+        var commands = new RegisterCommands(
             new MovePreview(
                 store.Get<RegisterEditStore>(),
                 store.Get<OpenCaseStore>(),
@@ -286,15 +286,15 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             );
         var members = store.Get<MemberStore>();
         var before = await members.CountAsync(from);
-        var there = await members.CountAsync(into);
+        var targetCount = await members.CountAsync(into);
 
         var act = new EndOrganisation(from, DemoProvince.Start.AddDays(-1), into);
-        (await acts.PreviewAsync(officer, act))
+        (await commands.PreviewAsync(officer, act))
             .Touches[0]
             .Vi.ShouldStartWith($"{before} đảng viên, 1 hồ sơ đang mở chuyển theo");
-        (await acts.DoAsync(officer, act)).Refusal.ShouldBeNull();
+        (await commands.DoAsync(officer, act)).Refusal.ShouldBeNull();
 
-        (await members.CountAsync(from), await members.CountAsync(into)).ShouldBe((0, before + there));
+        (await members.CountAsync(from), await members.CountAsync(into)).ShouldBe((0, before + targetCount));
         (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State.Organisation.ShouldBe(into);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }

@@ -24,7 +24,7 @@ public sealed class TreePlaceTests
         {
             var (first, next) = OrganisationQueries.PageAfter(all, null, size, directory, today);
             var (rest, last) = OrganisationQueries.PageAfter(
-                all.Where(one => one != first[^1]),
+                all.Where(organisation => organisation != first[^1]),
                 next,
                 all.Length,
                 directory,
