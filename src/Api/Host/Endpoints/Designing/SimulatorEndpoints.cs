@@ -47,11 +47,7 @@ internal static class SimulatorEndpoints
         string? Refused
     );
 
-    public sealed record CompareAnswer(
-        SimulationView Left,
-        SimulationView Right,
-        IReadOnlyList<PartingView> Divergences
-    );
+    public sealed record CompareAnswer(SimulationView Left, SimulationView Right, IReadOnlyList<PartingView> Parts);
 
     public static void MapSimulator(this IEndpointRouteBuilder routes)
     {
@@ -136,7 +132,7 @@ internal static class SimulatorEndpoints
     }
 
     /// <summary>Returns each step at which the differences between the two runs are not the same as at the step before.</summary>
-    private static IEnumerable<PartingView> Divergences(
+    private static IEnumerable<PartingView> Parts(
         IReadOnlyList<ScenarioMoment> left,
         IReadOnlyList<ScenarioMoment> right
     )
