@@ -1,5 +1,3 @@
-using Procedures.Definitions;
-
 namespace Procedures.Campaigns;
 
 /// <summary>
@@ -9,10 +7,14 @@ namespace Procedures.Campaigns;
 public readonly record struct Share(int Part, int Whole)
 {
     /// <summary>"0,57 %"; empty if the whole is zero.</summary>
-    public string Percent => Whole == 0 ? "" : Procedures.Percent.Of(Part, Whole);
+    public string Percent => PercentIn(Language.Vietnamese);
 
     /// <summary>"20/3.494".</summary>
-    public string Fraction => $"{Written(Part)}/{Written(Whole)}";
+    public string Fraction => FractionIn(Language.Vietnamese);
 
-    private static string Written(int number) => number.ToString("#,0", Vietnamese.Culture);
+    /// <summary>The percentage in the given language.</summary>
+    public string PercentIn(Language language) => Whole == 0 ? "" : Procedures.Percent.Of(Part, Whole, language);
+
+    /// <summary>The fraction in the given language.</summary>
+    public string FractionIn(Language language) => $"{language.Number(Part)}/{language.Number(Whole)}";
 }

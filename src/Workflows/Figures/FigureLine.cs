@@ -28,7 +28,7 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
         Live is { N: { } live } && Now.N is { } locked && live != locked
             ? new(
                 $"nhập sau khi chốt: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}",
-                $"entered after the lock: {(live > locked ? "+" : "−")}{FigureNumber.Written(Math.Abs(live - locked))}"
+                $"entered after locking: {(live > locked ? "+" : "−")}{Numbers.Of(Math.Abs(live - locked)).En}"
             )
             : null;
 }

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Procedures.Definitions;
 
 namespace Procedures.Figures;
 
@@ -30,7 +29,11 @@ public readonly record struct FigureNumber(
 
     /// <summary>"92,95 %", truncated and never rounded. Null if the number is unknown or has no total above zero.</summary>
     [JsonIgnore]
-    public string? Percent => N is { } part && Of is { } whole and > 0 ? Procedures.Percent.InFull(part, whole) : null;
+    public string? Percent => PercentIn(Language.Vietnamese);
+
+    /// <summary>The percentage in the given language.</summary>
+    public string? PercentIn(Language language) =>
+        N is { } part && Of is { } whole and > 0 ? Procedures.Percent.InFull(part, whole, language) : null;
 
     /// <summary>"1.465/1.576", "787", "chưa có", "–".</summary>
     [JsonIgnore]
@@ -39,8 +42,8 @@ public readonly record struct FigureNumber(
         {
             (null, _) => new("chưa có", "none yet"),
             (_, 0) => new("–"),
-            ({ } n, null) => new(Written(n)),
-            ({ } n, { } of) => new($"{Written(n)}/{Written(of)}"),
+            ({ } n, null) => Numbers.Of(n),
+            ({ } n, { } of) => new($"{Written(n)}/{Written(of)}", $"{Numbers.Of(n).En}/{Numbers.Of(of).En}"),
         };
 
     /// <summary>Adds up shares. The sum of an empty list is unknown.</summary>
@@ -58,19 +61,22 @@ public readonly record struct FigureNumber(
         Since(before) switch
         {
             null => null,
-            0 => new("không đổi", "the same"),
-            > 0 and var more => new($"tăng {Written(more)}", $"{Written(more)} more"),
-            var less => new($"giảm {Written(-less.Value)}", $"{Written(-less.Value)} fewer"),
+            0 => new("không đổi", "no change"),
+            > 0 and var more => new($"tăng {Written(more)}", $"up {Numbers.Of(more).En}"),
+            var less => new($"giảm {Written(-less.Value)}", $"down {Numbers.Of(-less.Value).En}"),
         };
 
     /// <summary>
     /// Returns the growth since another number, truncated: "+70,01 %", "−50,00 %". Null if the other number is zero or either is unknown.
     /// </summary>
-    public string? GrowthSince(FigureNumber before) =>
+    public string? GrowthSince(FigureNumber before) => GrowthSince(before, Language.Vietnamese);
+
+    /// <summary>The growth in the given language.</summary>
+    public string? GrowthSince(FigureNumber before, Language language) =>
         N is { } now && before.N is { } then and > 0
-            ? $"{(now < then ? "−" : "+")}{Procedures.Percent.InFull(Math.Abs(now - then), then)}"
+            ? $"{(now < then ? "−" : "+")}{Procedures.Percent.InFull(Math.Abs(now - then), then, language)}"
             : null;
 
     /// <summary>147.994</summary>
-    public static string Written(long number) => number.ToString("#,0", Vietnamese.Culture);
+    public static string Written(long number) => Language.Vietnamese.Number(number);
 }

@@ -7,9 +7,9 @@ public readonly record struct ToldFigure(int? Number, bool IsSmall)
 {
     /// <param name="least">the smallest figure that is shown</param>
     public Text Words(int least) =>
-        Number is { } number ? new(number.ToString("#,0", Definitions.Vietnamese.Culture))
+        Number is { } number ? Numbers.Of(number)
         : IsSmall ? new($"dưới {least}", $"fewer than {least}")
-        : new("không nêu", "not given");
+        : new("không nêu", "withheld");
 }
 
 /// <summary>A table as it is published: its last row and its last column are sums.</summary>

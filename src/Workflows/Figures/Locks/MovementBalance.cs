@@ -19,15 +19,15 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
             if (Opening is not { } opening)
                 return new(
                     "Chưa có số đảng viên đầu kỳ.",
-                    "Nobody knows how many members there were when the period began."
+                    "The number of members at the start of the period is unknown."
                 );
-            var sum =
-                $"{Written(opening)} + {Written(Increase)} − {Written(Decrease)} = {Written(opening + Increase - Decrease)}";
+            var sum = new Text(Sum(opening, Language.Vietnamese), Sum(opening, Language.English));
             return Off == 0
-                ? new(sum)
+                ? sum
                 : new(
-                    $"{sum}; danh sách có {Written(Members)}: lệch {Written(Math.Abs(Off!.Value))}",
-                    $"{sum}; the list has {Written(Members)}: {Written(Math.Abs(Off.Value))} off"
+                    $"{sum.Vi}; danh sách có {Numbers.Of(Members).Vi}: lệch {Numbers.Of(Math.Abs(Off!.Value)).Vi}",
+                    $"{sum.En}; the member list shows {Numbers.Of(Members).En}, a difference of "
+                        + $"{Numbers.Of(Math.Abs(Off.Value)).En}"
                 );
         }
     }
@@ -46,5 +46,7 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
         long Count(string figure) => figures.GetValueOrDefault(figure).N ?? 0;
     }
 
-    private static string Written(long number) => FigureNumber.Written(number);
+    private string Sum(long opening, Language language) =>
+        $"{language.Number(opening)} + {language.Number(Increase)} − {language.Number(Decrease)} = "
+        + language.Number(opening + Increase - Decrease);
 }
