@@ -20,9 +20,9 @@ export interface Phase {
   readonly steps: readonly NumberedStep[];
 }
 
-const Whole = text('Các bước', 'The steps');
-const Opening = text('Mở đầu', 'Opening');
-const Other = text('Trường hợp khác', 'Other cases');
+const Whole = text('Các bước', 'Steps');
+const Opening = text('Mở đầu', 'Initial steps');
+const Other = text('Trường hợp khác', 'Other situations');
 
 /** Groups the steps by phase, without the start. The host does the same. Tests compare both with tests/Examples/drawings/phases.txt. */
 export function phasesOf(workflow: Workflow, kinds: Kinds, rows = rowsOf(workflow, kinds)): readonly Phase[] {

@@ -204,5 +204,5 @@ public sealed record Milestone(
     /// <summary>Whether the cell itself is responsible for it, so that its secretary can be reminded.</summary>
     public bool IsOfCell =>
         Who.IsEmpty || Who.Any(who => who.Role is not null && who.Of is null or Organisations.Places.Cell);
-    public Text LateWords => Late ?? new Text($"Chậm: {Label.Vi}", Label.English is { } en ? $"Late: {en}" : null);
+    public Text LateWords => Late ?? new Text($"Chậm: {Label.Vi}", Label.English is { } en ? $"Overdue: {en}" : null);
 }

@@ -29,23 +29,23 @@ internal static class CampaignReader
             Plan = activity["plan"].Input.Text is { Length: > 0 } plan ? plan : null,
         };
         if (campaign.Opens.IsEmpty && activity["opens"].Input.IsNothing)
-            activity["opens"].Error("Chưa chọn quy trình để mở cho cấp dưới.", "Nothing is chosen to be opened.");
+            activity["opens"].Error("Chưa chọn quy trình để mở cho cấp dưới.", "Choose a procedure for the sub-cases.");
         if (campaign.Milestones.Length > Campaign.MostMilestones)
             milestones.Error(
                 $"Nhiều nhất {Campaign.MostMilestones} mốc.",
-                $"There may be {Campaign.MostMilestones} milestones at most."
+                $"You can add up to {Campaign.MostMilestones} milestones."
             );
         if (campaign.Structure.Length > Campaign.MostOfStructure)
             activity["structure"]
                 .Error(
                     $"Nhiều nhất {Campaign.MostOfStructure} mục cơ cấu.",
-                    $"There may be {Campaign.MostOfStructure} conditions of the structure at most."
+                    $"The breakdown can have up to {Campaign.MostOfStructure} conditions."
                 );
         if (campaign.Structure.Count(named => named.People is not null) > StructureMark.MostOfPeople)
             activity["structure"]
                 .Error(
                     $"Nhiều nhất {StructureMark.MostOfPeople} mục cơ cấu đếm số người.",
-                    $"At most {StructureMark.MostOfPeople} conditions of the structure may count people."
+                    $"Up to {StructureMark.MostOfPeople} conditions in the breakdown can count people."
                 );
         if (campaign.Plan is { } compared && campaign.Milestones.All(milestone => milestone.Id != compared))
             activity["plan"].Error($"Không có mốc “{compared}”.", $"There is no milestone “{compared}”.");
@@ -67,7 +67,7 @@ internal static class CampaignReader
         {
             scope.Error(
                 "Cho ai: chọn đúng một cách, là các tổ chức, các đảng viên hoặc danh sách của hồ sơ này.",
-                "For whom: choose exactly one way, organisations, members or rows of this case."
+                "Choose exactly one scope: organisations, members or a list in this case."
             );
             return null;
         }
@@ -124,7 +124,7 @@ internal static class CampaignReader
     {
         var id = source["id"].RequiredText("id");
         if (source["reached"].IsNothing)
-            source["reached"].Error("Thiếu bước đạt mốc này.", "The step that reaches it is missing.");
+            source["reached"].Error("Thiếu bước đạt mốc này.", "Choose the step that completes this milestone.");
         return new Milestone(
             id,
             source.Label(id),

@@ -9,39 +9,35 @@ public static class CampaignRefusals
         new(
             "already-open",
             $"{name} đang có hồ sơ {number}; đồng chí dùng hồ sơ đó.",
-            $"{name} already has the open case {number}; use that one."
+            $"{name} already has an open case, {number}. Use that case."
         );
 
     public static Refusal LaunchedTwice(string campaign, DateOnly on) =>
         new(
             "launched-twice",
             $"{campaign} đã mở ngày {on.Print()}; đồng chí bổ sung đơn vị trong đợt đó.",
-            $"{campaign} was opened on {on.Print()}; add units there."
+            $"{campaign} was launched on {on.Print()}. Add units to that campaign."
         );
 
     public static Refusal Order(Text lower, Text higher) =>
         new(
             "milestones-order",
             $"Hạn của {lower.Vi.LowerFirst()} phải trước hạn của {higher.Vi.LowerFirst()}.",
-            $"The limit of {lower.En} must be before that of {higher.En}."
+            $"The deadline for {lower.En} must be before the deadline for {higher.En}."
         );
 
     public static Refusal SummedUp(DateOnly on) =>
-        new(
-            "summed-up",
-            $"Đợt lấy ý kiến đã tổng hợp ngày {on.Print()}.",
-            $"The answers were summed up on {on.Print()}."
-        );
+        new("summed-up", $"Đợt lấy ý kiến đã tổng hợp ngày {on.Print()}.", $"The consultation closed on {on.Print()}.");
 
     public static Text Done(string name, DateOnly on) =>
         new(
             $"{name} đã hoàn thành ngày {on.Print()}, không đưa ra khỏi phạm vi được.",
-            $"{name} was done on {on.Print()} and stays in."
+            $"{name} finished on {on.Print()} and cannot be removed from the campaign."
         );
 
     public static Text InScope(string name) =>
-        new($"{name} đã có trong phạm vi của đợt.", $"{name} is in the scope of the campaign already.");
+        new($"{name} đã có trong phạm vi của đợt.", $"{name} is already included in the campaign.");
 
     public static Text NotInScope(string name) =>
-        new($"{name} không có trong phạm vi của đợt.", $"{name} is not in the scope of the campaign.");
+        new($"{name} không có trong phạm vi của đợt.", $"{name} is not included in the campaign.");
 }

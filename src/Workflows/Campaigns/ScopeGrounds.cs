@@ -7,7 +7,7 @@ public static class ScopeGrounds
     [
         ("merged", new("Sáp nhập", "Merged")),
         ("dissolved", new("Giải thể", "Dissolved")),
-        ("founded", new("Thành lập mới", "Newly founded")),
+        ("founded", new("Thành lập mới", "Newly established")),
         ("appointed", new("Chỉ định cấp ủy", "Committee appointed")),
         ("not-eligible", new("Không đủ điều kiện", "Not eligible")),
         ("other", new("Lý do khác", "Other")),

@@ -23,7 +23,7 @@ internal sealed class AgendaWithoutWork : DefinitionCheck
                 step.Id,
                 "lines",
                 $"{At(step).Vi}: không bước nào nằm trên phiếu chung “{step.Agenda}”.",
-                $"{At(step).En}: no step stands on the shared sheet “{step.Agenda}”."
+                $"{At(step).En}: no step uses the shared sheet “{step.Agenda}”."
             );
     }
 }

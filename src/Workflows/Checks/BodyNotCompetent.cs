@@ -25,7 +25,7 @@ internal sealed class BodyNotCompetent : DefinitionCheck
                     null,
                     "matter",
                     "Quy trình có bước theo cấp đề nghị hoặc cấp quyết định. Đề nghị chọn việc mà bảng thẩm quyền hôm nay có nêu.",
-                    "Steps of the procedure ask who proposes or decides. Choose a matter that the competence table names today."
+                    "Some steps depend on who proposes or decides. Choose a matter from the current competence table."
                 );
             yield break;
         }
@@ -35,7 +35,9 @@ internal sealed class BodyNotCompetent : DefinitionCheck
                     node.Id,
                     use.Path,
                     $"{At(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
-                    $"{At(node).En}: the competence table lets the {drawing.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level neither propose nor decide in this procedure ({parties[0].Basis})."
+                    $"{At(node).En}: under the competence table, the "
+                        + $"{drawing.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level "
+                        + $"cannot propose or decide in this procedure ({parties[0].Basis})."
                 );
             else if (
                 use is MatterUse { Of: { CompetentAs: null } voters }
@@ -46,14 +48,14 @@ internal sealed class BodyNotCompetent : DefinitionCheck
                     node.Id,
                     use.Path,
                     $"{At(node).Vi} lấy tỷ lệ theo bảng thẩm quyền, nhưng tập thể biểu quyết không lấy theo bảng.",
-                    $"{At(node).En} takes its share from the competence table, but not its body."
+                    $"{At(node).En} takes its threshold from the competence table, but not its voting body."
                 );
             else if (use is DecisionUse && !IsDecided(drawing, node.Id))
                 yield return Error(
                     node.Id,
                     use.Path,
                     $"{At(node).Vi} ban hành quyết định, nhưng có đường tới đây mà tập thể có thẩm quyền chưa biểu quyết đạt.",
-                    $"{At(node).En} issues a decision, but a way leads here without a vote of the competent body."
+                    $"{At(node).En} issues a decision, but can be reached without a vote by the competent body."
                 );
 
         bool HasPart(VotingBody body) =>

@@ -33,7 +33,9 @@ internal sealed class BranchEndsAndReturns : DefinitionCheck
                     step.Id,
                     $"outcomes[{outcome.Id}].returnsTo",
                     $"“{outcome.Label}” của bước “{step.Label}” trở lại trước chỗ tách nhánh “{drawing.Definition[fork].Label}”, trong khi nhánh này có thể tự kết thúc: hồ sơ có thể chạy hai đường chính.",
-                    $"“{outcome.Label.En}” of “{step.Label.En}” returns to before the fork “{drawing.Definition[fork].Label.En}”, while this branch may end by itself: the case could run two main roads."
+                    $"The outcome “{outcome.Label.En}” of “{step.Label.En}” returns to a step before the fork "
+                        + $"“{drawing.Definition[fork].Label.En}”, but this branch can also end separately. The "
+                        + "case could run along two main paths at once."
                 );
         }
     }

@@ -22,7 +22,7 @@ internal sealed class ClosesBeforeOpening : DefinitionCheck
                     null,
                     $"start.openings[#{index}].closes",
                     $"Hồ sơ mở ngày {on.Print()} nhưng chỉ nhập được đến {closes.Print()}.",
-                    $"The case opens on {on.Print()} and may be entered until {closes.Print()} only."
+                    $"The case opens on {on.Print()}, but the last date for entry is {closes.Print()}."
                 );
         }
     }

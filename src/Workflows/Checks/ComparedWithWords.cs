@@ -33,7 +33,8 @@ internal sealed class ComparedWithWords : DefinitionCheck
                         mention.Node,
                         mention.Path,
                         $"{At(drawing, mention.Node).Vi}: điều kiện hỏi kết quả “{word}”, nhưng không có kết quả này.",
-                        $"{At(drawing, mention.Node).En}: asks for the outcome “{word}”, which there is not."
+                        $"{At(drawing, mention.Node).En}: the condition refers to the outcome “{word}”, which "
+                            + "does not exist."
                     );
                 continue;
             }
@@ -44,7 +45,9 @@ internal sealed class ComparedWithWords : DefinitionCheck
                     mention.Node,
                     mention.Path,
                     $"{At(drawing, mention.Node).Vi}: “{field.Label.Vi}” là ô gõ chữ tự do, gõ khác “{words[0]}” một chữ là điều kiện không đúng. Đổi thành trường “Chọn một”.",
-                    $"{At(drawing, mention.Node).En}: “{field.Label.En}” is typed freely; one letter other than “{words[0]}” and the condition does not hold. Make it a choice."
+                    $"{At(drawing, mention.Node).En}: “{field.Label.En}” is a free-text field, so the "
+                        + $"condition is met only if the user types exactly “{words[0]}”. Change it to a "
+                        + "single-choice field."
                 );
             else if (field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: false })
                 foreach (var word in words.Where(word => field.Options.All(option => option.Id != word)))

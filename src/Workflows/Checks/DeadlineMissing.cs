@@ -23,7 +23,7 @@ internal sealed class DeadlineMissing : DefinitionCheck
                     step.Id,
                     "deadline",
                     $"{At(step).Vi} không có thời hạn nào; không ai được nhắc khi việc để lâu.",
-                    $"{At(step).En} has no deadline; nobody is reminded when it waits for long."
+                    $"{At(step).En} has no deadline, so nobody is reminded if it is delayed."
                 )
             );
 

@@ -35,7 +35,8 @@ internal sealed class DeadlineShorterThanReminder : DefinitionCheck
                 step.Id,
                 deadline.Lasts.IsEmpty ? "deadline.rule" : "deadline.lasts",
                 $"{At(step).Vi}: thời hạn {allowed.Vi} không dài hơn mốc nhắc trước {early.Vi}, nên lần nhắc đó không đến.",
-                $"{At(step).En}: the deadline of {allowed.En} is no longer than the reminder {early.En} before it, which will not go out."
+                $"{At(step).En}: the deadline is only {allowed.En}, so the reminder {early.En} before it will "
+                    + "not be sent."
             );
         }
     }

@@ -18,7 +18,8 @@ internal sealed class DecidesBlind : DefinitionCheck
                     step.Id,
                     "fields",
                     $"{At(step).Vi}: người được hỏi không thấy hỏi về việc gì. Ghi câu hỏi, hoặc thêm mục chỉ đọc lấy từ hồ sơ.",
-                    $"{At(step).En}: those asked do not see what it is about. Write the question, or add a read-only field from the case."
+                    $"{At(step).En}: respondents cannot see what they are being asked. Enter a question, or "
+                        + "add a read-only field from the case."
                 );
             if (
                 step.NeedsFacts
@@ -30,7 +31,7 @@ internal sealed class DecidesBlind : DefinitionCheck
                     step.Id,
                     "fields",
                     $"{At(step).Vi}: người quyết định không có gì để xem. Thêm mục nhập vào một bước trước đó.",
-                    $"{At(step).En}: whoever decides has nothing to read. Add a field to an earlier step."
+                    $"{At(step).En}: the decision maker has nothing to review. Add a field to an earlier step."
                 );
         }
     }

@@ -42,7 +42,7 @@ public abstract class DefinitionCheck
     private protected static Text At(Drawing drawing, string? node) =>
         node is not null && drawing.Definition.Nodes.TryGetValue(node, out var found)
             ? At(found)
-            : new("Phần chung", "The procedure's own part");
+            : new("Phần chung", "The procedure");
 
     private protected static Text At(Node node) => new($"Bước “{node.Label.Vi}”", $"Step “{node.Label.En}”");
 }

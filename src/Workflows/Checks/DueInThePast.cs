@@ -24,7 +24,8 @@ internal sealed class DueInThePast : DefinitionCheck
                     step.Id,
                     "deadline",
                     $"{At(step).Vi}: hạn tính theo “{field.Label.Vi}”, mà trường này không nhận ngày trong tương lai. Việc vừa giao đã hết hạn.",
-                    $"{At(step).En}: the deadline depends on “{field.Label.En}”, which takes no future date. The work is due as soon as it opens."
+                    $"{At(step).En}: the deadline depends on “{field.Label.En}”, which does not allow future "
+                        + "dates. The task will be due as soon as it is assigned."
                 );
         }
     }

@@ -17,21 +17,21 @@ internal sealed class EmptyMail : DefinitionCheck
                     node.Id,
                     mail.ToPath,
                     $"{At(node).Vi}: thư chưa có người nhận.",
-                    $"{At(node).En}: nobody gets the mail."
+                    $"{At(node).En}: the email has no recipients."
                 );
             if (MailUse.IsBlank(mail.Subject))
                 yield return Error(
                     node.Id,
                     $"{mail.Path}.subject",
                     $"{At(node).Vi}: thư chưa có tiêu đề.",
-                    $"{At(node).En}: the mail has no subject."
+                    $"{At(node).En}: the email has no subject."
                 );
             if (MailUse.IsBlank(mail.Words))
                 yield return Error(
                     node.Id,
                     $"{mail.Path}.text",
                     $"{At(node).Vi}: thư chưa có nội dung.",
-                    $"{At(node).En}: the mail has no text."
+                    $"{At(node).En}: the email has no message."
                 );
         }
         foreach (var (index, opening) in drawing.Definition.Start.Openings.Index())
@@ -41,14 +41,14 @@ internal sealed class EmptyMail : DefinitionCheck
                     null,
                     $"start.openings[#{index}].suggest.to",
                     "Chưa chọn ai nhận gợi ý mở hồ sơ.",
-                    "Nobody gets the suggestion to open a case."
+                    "The suggestion to open a case has no recipients."
                 );
             if (opening is { AlertAfter: not null, AlertTo.IsEmpty: true })
                 yield return Error(
                     null,
                     $"start.openings[#{index}].alert.to",
                     "Chưa chọn ai được báo khi nhiều kỳ liền không nhập.",
-                    "Nobody is told when several periods have no entry."
+                    "Choose who is notified when several periods in a row have no entry."
                 );
         }
     }

@@ -27,7 +27,8 @@ internal sealed class EmptyOnSomePath : DefinitionCheck
                     node.Id,
                     path,
                     $"{At(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
-                    $"{At(node).En}: “{Label(drawing.Definition, name).En}” is empty in the mail when the case has not gone through “{step.En}”, or nothing was given there."
+                    $"{At(node).En}: “{Label(drawing.Definition, name).En}” will be blank in the email if the "
+                        + $"case skips “{step.En}” or no value is entered there."
                 );
         foreach (var problem in drawing.Schedules.SelectMany(schedule => OwnFields(drawing.Definition, schedule)))
             yield return problem;
@@ -55,7 +56,7 @@ internal sealed class EmptyOnSomePath : DefinitionCheck
             schedule.Node,
             mention.Path,
             $"{schedule.Name.Vi}: “{label.Vi}” còn trống khi nhắc, vì bước này chưa xong.",
-            $"{schedule.Name.En}: “{label.En}” is still empty in the reminder, because this step is not done yet."
+            $"{schedule.Name.En}: “{label.En}” will be blank in the reminder, because the step is not yet complete."
         );
 
     /// <summary>Names the step that may leave the value empty. Returns null if the value is always set, or if no step fills it.</summary>

@@ -28,7 +28,7 @@ internal sealed class EndlessTerm : DefinitionCheck
                 null,
                 $"terms.{cycle[0]}",
                 $"Cách tính “{cycle[0]}” dựa vào chính nó: {chain}. Đề nghị bỏ một chỗ dẫn chiếu.",
-                $"The term “{cycle[0]}” is computed from itself: {chain}. Remove one of these references."
+                $"The named value “{cycle[0]}” depends on itself: {chain}. Remove one of these references."
             );
         }
         var tooLarge = costs.Keys.Where(name =>
@@ -40,7 +40,8 @@ internal sealed class EndlessTerm : DefinitionCheck
                 null,
                 $"terms.{name}",
                 $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MostDepth} tầng, {MaxTerms} lượt).",
-                $"The term “{name}” stands on too many others ({MostDepth} levels and {MaxTerms} uses at most)."
+                $"The named value “{name}” depends on too many others. The limit is {MostDepth} levels and "
+                    + $"{Numbers.Of(MaxTerms).En} references."
             );
         }
     }

@@ -36,8 +36,11 @@ internal sealed class FieldNeverFilled : DefinitionCheck
                 "chỉ để xem nhưng không có giá trị nào để hiện",
                 "is read-only and has no value to show"
             ),
-            { Type: FieldType.Repeat } => new("là nhóm lặp nhưng chưa có cột nào", "repeats and has no columns"),
-            _ => new("để chọn nhưng chưa có lựa chọn nào", "is a choice and has no options"),
+            { Type: FieldType.Repeat } => new(
+                "là nhóm lặp nhưng chưa có cột nào",
+                "is a repeating group with no columns"
+            ),
+            _ => new("để chọn nhưng chưa có lựa chọn nào", "has no choices"),
         };
 
     /// <param name="isPrefilled">true if the fields are columns of prefilled rows</param>

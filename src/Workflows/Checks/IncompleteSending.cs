@@ -21,7 +21,7 @@ internal sealed class IncompleteSending : DefinitionCheck
                 node.Id,
                 "connection",
                 $"{at.Vi}: chưa chọn hệ thống nhận trong danh sách.",
-                $"{at.En}: no receiving system is chosen from the list."
+                $"{at.En}: choose a receiving system from the list."
             );
         else if (drawing.Facts.Connections?.Contains(sending.Connection) == false)
             yield return Warning(
@@ -39,14 +39,14 @@ internal sealed class IncompleteSending : DefinitionCheck
                     node.Id,
                     $"sends[#{index}].value",
                     $"{at.Vi}: chưa chọn “{field.Label.Vi}” lấy từ đâu.",
-                    $"{at.En}: “{field.Label.En}” is taken from nowhere."
+                    $"{at.En}: choose a source for “{field.Label.En}”."
                 );
             if (!ids.Add(field.Id))
                 yield return Error(
                     node.Id,
                     $"sends[#{index}].id",
                     $"{at.Vi}: hai thông tin gửi đi có cùng mã “{field.Id}”.",
-                    $"{at.En}: two sent fields have the id “{field.Id}”."
+                    $"{at.En}: two outgoing fields have the ID “{field.Id}”."
                 );
         }
 
@@ -55,14 +55,14 @@ internal sealed class IncompleteSending : DefinitionCheck
                 node.Id,
                 "deadline",
                 $"{at.Vi}: chưa có thời hạn chờ trả lời.",
-                $"{at.En}: the answer has no deadline."
+                $"{at.En}: set a deadline for the answer."
             );
         if (node is HumanStep { AsksSystem: true } && !drawing.Definition.Map.From(node.Id, HumanStep.Overdue).IsEmpty)
             yield return Error(
                 node.Id,
                 "deadline",
                 $"{at.Vi}: hết hạn thì hồ sơ đi theo “Không có trả lời”. Đề nghị bỏ đường “Quá hạn”.",
-                $"{at.En}: after the deadline the case leaves by “No answer”. Remove the line “Overdue”."
+                $"{at.En}: after the deadline, the case follows “No answer”. Delete the “Overdue” connection."
             );
     }
 }

@@ -20,7 +20,8 @@ internal sealed class JoinOfDyingBranch : DefinitionCheck
                     join.Id,
                     "mode",
                     $"Chỗ gộp “{join.Label}” chờ mọi nhánh, nhưng nhánh qua “{exitNode.Label}” có thể đi nơi khác. Đề nghị chọn cách chờ “Mọi nhánh còn chạy”.",
-                    $"The join “{join.Label.En}” waits for every branch, but the one through “{exitNode.Label.En}” may go elsewhere. Let it wait for the branches still running."
+                    $"The join “{join.Label.En}” waits for all branches, but the branch through "
+                        + $"“{exitNode.Label.En}” may never reach it. Set its mode to “All active branches”."
                 );
     }
 

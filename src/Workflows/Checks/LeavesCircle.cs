@@ -26,14 +26,16 @@ internal sealed class LeavesCircle : DefinitionCheck
                     schedule.Node,
                     path,
                     $"{schedule.Name.Vi}: thư về việc hạn chế người biết không nêu nội dung, nên lời nhắc này không được gửi.",
-                    $"{schedule.Name.En}: an email about restricted work has no details, so this sentence is not sent."
+                    $"{schedule.Name.En}: emails about restricted tasks contain no details, so this message "
+                        + "will not be sent."
                 );
             foreach (var (path, _) in schedule.Recipients.Where(recipient => recipient.To != LadderRung.Handler))
                 yield return Warning(
                     schedule.Node,
                     path,
                     $"{schedule.Name.Vi}: đây là việc hạn chế người biết, nên người không xử lý có thể không được nhắc.",
-                    $"{schedule.Name.En}: this work is restricted, so people other than the assignee may not be reminded."
+                    $"{schedule.Name.En}: this task is restricted, so people other than the assignee might "
+                        + "not be reminded."
                 );
         }
     }
@@ -56,7 +58,8 @@ internal sealed class LeavesCircle : DefinitionCheck
                     node,
                     path,
                     $"{At(drawing, node).Vi}: mốc nhắc “{id}” báo cả người không xử lý; hồ sơ này chỉ nhắc người xử lý.",
-                    $"{At(drawing, node).En}: the ladder “{id}” also tells others than who handles it; in this case only he is reminded."
+                    $"{At(drawing, node).En}: the reminder schedule “{id}” includes other recipients, but in "
+                        + "a restricted case only the assignee is reminded."
                 );
 
         var assignees = drawing.Steps.SelectMany(step => step.Who).SelectMany(WithFallbacks).ToArray();
@@ -76,7 +79,7 @@ internal sealed class LeavesCircle : DefinitionCheck
                     notice.Id,
                     $"to[#{index}]",
                     $"{At(notice).Vi}: thư gửi cho người không có việc trong hồ sơ, nên sẽ không được gửi.",
-                    $"{At(notice).En}: the mail is to somebody without work in the case, so it will not be sent."
+                    $"{At(notice).En}: the email will not be sent, because the recipient has no task in the case."
                 );
     }
 
@@ -91,7 +94,7 @@ internal sealed class LeavesCircle : DefinitionCheck
                     null,
                     $"related[#{index}].procedure",
                     $"“{other.Name.Vi}”: hồ sơ chỉ người cần biết mới được xem và hồ sơ khác không hỏi nhau.",
-                    $"“{other.Name.En}”: need-to-know cases and others do not ask about each other."
+                    $"“{other.Name.En}”: restricted and unrestricted cases cannot refer to each other."
                 );
     }
 

@@ -19,7 +19,7 @@ internal sealed class LoopWithoutExit : DefinitionCheck
                     node.Id,
                     "",
                     $"Bước “{node.Label}” nằm trong một vòng lặp không có lối ra.",
-                    $"“{node.Label.En}” lies on a loop that nothing leaves."
+                    $"“{node.Label.En}” is in a loop with no exit."
                 )
             );
     }

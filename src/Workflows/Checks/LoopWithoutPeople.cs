@@ -25,7 +25,7 @@ internal sealed class LoopWithoutPeople : DefinitionCheck
                     node.Id,
                     "",
                     $"“{node.Label}” nằm trong một vòng lặp không có bước nào do người làm.",
-                    $"“{node.Label.En}” lies on a loop in which nobody does anything."
+                    $"“{node.Label.En}” is in a loop that contains only automatic steps."
                 )
             );
     }

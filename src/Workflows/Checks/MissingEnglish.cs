@@ -72,7 +72,7 @@ internal sealed class MissingEnglish : DefinitionCheck
                     entry.Node,
                     entry.Path,
                     $"“{entry.Text!.Vi}” chưa có tiếng Anh.",
-                    $"“{entry.Text!.Vi}” has no English."
+                    $"“{entry.Text!.Vi}” has no English translation."
                 )
             );
     }

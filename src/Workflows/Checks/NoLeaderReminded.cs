@@ -19,6 +19,6 @@ internal sealed class NoLeaderReminded : DefinitionCheck
             schedule.Node,
             schedule.Path,
             $"{schedule.Name.Vi}: không lần nhắc nào báo lãnh đạo. Đề nghị thêm một lần nhắc sau hạn cho người đứng đầu.",
-            $"{schedule.Name.En}: no reminder goes to a leader. Add one after the due day for the head of the unit."
+            $"{schedule.Name.En}: no reminder goes to a leader. Add one for the head of the unit after the due date."
         );
 }

@@ -20,7 +20,7 @@ internal sealed class NoPathToAnEnd : DefinitionCheck
                     node.Id,
                     "",
                     $"Từ bước “{node.Label}” không có đường nào tới chỗ kết thúc.",
-                    $"No way leads from the step “{node.Label.En}” to an end."
+                    $"No path leads from the step “{node.Label.En}” to an end."
                 )
             );
     }

@@ -19,7 +19,7 @@ internal sealed class NotAPerson : DefinitionCheck
                     entry.Node.Id,
                     entry.Use.Path,
                     $"{At(entry.Node).Vi}: “{entry.Use.Of}” không phải là một đảng viên.",
-                    $"{At(entry.Node).En}: “{entry.Use.Of}” is no member."
+                    $"{At(entry.Node).En}: “{entry.Use.Of}” does not refer to a member."
                 )
             );
 

@@ -88,7 +88,8 @@ internal sealed class OpenedProcedure : DefinitionCheck
                 node.Id,
                 "until",
                 $"{At(node).Vi} chờ tất cả mà không có ngày kết thúc; một hồ sơ bỏ quên sẽ giữ lại cả đợt.",
-                $"{At(node).En} waits for all and has no last day: one forgotten case holds up the whole."
+                $"{At(node).En} waits for all sub-cases and has no end date. One forgotten case will hold up "
+                    + "the whole campaign."
             );
         foreach (
             var (path, of) in campaign
@@ -110,7 +111,7 @@ internal sealed class OpenedProcedure : DefinitionCheck
                 node.Id,
                 "noted",
                 $"{At(node).Vi}: loại ghi nhận “{noted.Record}” không có giá trị “{noted.Reason}”.",
-                $"{At(node).En}: no kind of record “{noted.Record}” has a value “{noted.Reason}”."
+                $"{At(node).En}: the record type “{noted.Record}” has no field “{noted.Reason}”."
             );
         if (drawing.Facts.Procedures is not { } latest)
             yield break;
@@ -122,7 +123,7 @@ internal sealed class OpenedProcedure : DefinitionCheck
                     node.Id,
                     $"opens[#{index}].procedure",
                     $"{At(node).Vi} mở chính quy trình này.",
-                    $"{At(node).En} opens this very procedure."
+                    $"{At(node).En} opens the procedure it belongs to."
                 );
                 continue;
             }

@@ -29,7 +29,8 @@ internal sealed class OtherSheetHeader : DefinitionCheck
                 step.Id,
                 "together.header",
                 $"{At(step).Vi}: phần ghi một lần của phiếu chung “{together.Sheet}” phải giống các bước khác ({string.Join(", ", header[together.Sheet])}).",
-                $"{At(step).En}: what is typed once on the shared sheet “{together.Sheet}” must be the same as at its other steps ({string.Join(", ", header[together.Sheet])})."
+                $"{At(step).En}: the common fields of the shared sheet “{together.Sheet}” must match those of "
+                    + $"its other steps ({string.Join(", ", header[together.Sheet])})."
             );
         }
     }

@@ -29,7 +29,9 @@ internal sealed class PaperNotAllowed : DefinitionCheck
             var vi =
                 $"{At(step).Vi}: loại văn bản “{type}” không thuộc các loại mà nơi này được ban hành ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "giả định, chờ xác nhận" : rule.Basis.ToString())}.";
             var en =
-                $"{At(step).En}: this body does not issue documents of the type “{type}” ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "assumed, to be confirmed" : rule.Basis.ToString())}.";
+                $"{At(step).En}: this body cannot issue papers of type “{type}” (allowed: "
+                + $"{string.Join(", ", allowed)}) – "
+                + $"{(rule.Basis is null ? "assumed, to be confirmed" : rule.Basis.ToString())}.";
             // An unconfirmed rule gives only a warning, so it does not block publishing.
             yield return rule.State == Confidence.Confirmed
                 ? Error(step.Id, "document.series", vi, en)

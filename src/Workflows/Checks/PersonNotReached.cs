@@ -10,7 +10,7 @@ internal sealed class PersonNotReached : DefinitionCheck
 
     private static readonly Text OnlyPosts = new(
         "gợi ý mở hồ sơ chỉ đến một chức danh, không đến người trong hồ sơ. Đề nghị chọn chức danh",
-        "a suggestion goes only to a post, not to a person of the case. Choose a post"
+        "a suggestion can only go to a post, not to a person from the case. Choose a post"
     );
     private static readonly Text NoPerson = new(
         "hồ sơ về một tổ chức không có người được xét. Đề nghị chọn chức danh",
@@ -18,7 +18,7 @@ internal sealed class PersonNotReached : DefinitionCheck
     );
     private static readonly Text OutsideCircle = new(
         "người được xét không được biết hồ sơ này, nên không nhận được gì",
-        "the person concerned has no access to this case, and gets nothing"
+        "the person concerned has no access to this case and will not receive anything"
     );
     private static readonly Text NotOwnCase = new(
         "người được xét sẽ không nhận được. Nếu cần, đánh dấu “Kể cả khi hồ sơ về chính người đó”",

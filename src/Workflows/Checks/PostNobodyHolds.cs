@@ -54,23 +54,21 @@ internal sealed class PostNobodyHolds : DefinitionCheck
             return null;
         var standIns = PostCoverage.StandIns(role, place, matter, directory, competence, today);
         var inVietnamese = standIns.Select(post => Vietnamese(post.Role) + (post.IsAbove ? " cấp trên" : ""));
-        var inEnglish = standIns.Select(post => English(post.Role) + (post.IsAbove ? " above" : ""));
+        var inEnglish = standIns.Select(post => English(post.Role) + (post.IsAbove ? " at the next level up" : ""));
         Text result =
             standIns.Length == 0
-                ? new("không ai nhận được việc", "nobody gets the work")
+                ? new("không ai nhận được việc", "the task cannot be assigned")
                 : new(
                     $"việc sẽ chuyển {string.Join(" hoặc ", inVietnamese)} nhập thay",
-                    $"the {string.Join(" or the ", inEnglish)} will enter the work on behalf"
+                    $"the {string.Join(" or the ", inEnglish)} will complete the task on their behalf"
                 );
         return new(
-            $"ở {Print(without, "vi-VN")}/{Print(units, "vi-VN")} đơn vị hôm nay không ai giữ chức danh {Vietnamese(role)}; {result.Vi}.",
-            $"in {Print(without, "en-GB")} of {Print(units, "en-GB")} units nobody is {English(role)} today; {result.En}."
+            $"ở {Numbers.Of(without).Vi}/{Numbers.Of(units).Vi} đơn vị hôm nay không ai giữ chức danh {Vietnamese(role)}; {result.Vi}.",
+            $"the post of {English(role)} is currently vacant in {Numbers.Of(without).En} of "
+                + $"{Plural.Of(units, "unit")}; {result.En}."
         );
 
         string Vietnamese(string post) => directory.Roles.NameOf(post).ToLowerInvariant();
         string English(string post) => directory.Roles.LabelOf(post).En.ToLowerInvariant();
     }
-
-    private static string Print(int number, string culture) =>
-        number.ToString("#,0", CultureInfo.GetCultureInfo(culture));
 }

@@ -29,7 +29,8 @@ internal sealed class PostNotAtPlace : DefinitionCheck
                 step.Id,
                 "who[#0].of",
                 $"{At(step).Vi}: “{place.Vi}” không có chức danh “{post.Vi}”, nên việc sẽ đến “{roles.NameOf(standIn)}”. Đề nghị chọn lại nơi.",
-                $"{At(step).En}: “{place.En}” has no post “{post.Name.En}”, so the work goes to “{roles.LabelOf(standIn).En}”. Choose another place."
+                $"{At(step).En}: “{place.En}” has no post “{post.Name.En}”, so the task will go to "
+                    + $"“{roles.LabelOf(standIn).En}”. Choose another level."
             );
         }
     }

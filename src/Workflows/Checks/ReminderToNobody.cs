@@ -26,7 +26,8 @@ internal sealed class ReminderToNobody : DefinitionCheck
                     schedule.Node,
                     path,
                     $"{schedule.Name.Vi}: chưa rõ nhắc ai. Đề nghị chọn chức danh và cấp, hoặc một người trong hồ sơ.",
-                    $"{schedule.Name.En}: it is not clear who is reminded. Choose a post and a level, or a person of the case."
+                    $"{schedule.Name.En}: the recipient is incomplete. Choose a post and a level, or a person "
+                        + "from the case."
                 );
         }
     }

@@ -26,7 +26,8 @@ internal sealed class SameName : DefinitionCheck
                 null,
                 "title",
                 "Một tổ chức có thể có nhiều hồ sơ cùng lúc nhưng hồ sơ nào cũng mang tên tổ chức; nên gọi hồ sơ theo một trường.",
-                "An organisation may have several cases at once, and all bear its name; let a field name them."
+                "An organisation can have several open cases, and they will all have the same title. Choose "
+                    + "a field for the case title."
             );
     }
 }

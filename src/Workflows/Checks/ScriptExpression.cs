@@ -27,7 +27,7 @@ internal sealed class ScriptExpression : DefinitionCheck
         ];
 
     private static string En(string type) =>
-        $"Expressions of type “{type}” do not run here; use Condition, Literal or Object.";
+        $"Expressions of type “{type}” are not supported. Use Condition, Literal or Object.";
 
     private static IEnumerable<(string Path, string Type)> In(JsonNode? node, string path) =>
         node switch

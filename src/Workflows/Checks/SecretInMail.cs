@@ -26,7 +26,7 @@ internal sealed class SecretInMail : DefinitionCheck
                 null,
                 "title",
                 $"Tên gọi của hồ sơ nêu “{title}”, {titleReason.Vi}.",
-                $"The title of a case tells “{title}”, {titleReason.En}."
+                $"The case title reveals “{title}”, {titleReason.En}."
             );
         foreach (var (node, path, text) in Mails(drawing))
         foreach (var mergeField in Merge.References(text).Where(reference => !reference.IsRule))
@@ -35,7 +35,7 @@ internal sealed class SecretInMail : DefinitionCheck
                     node.Id,
                     path,
                     $"{At(node).Vi}: thư nêu “{mergeField.Name}”, {why.Vi}.",
-                    $"{At(node).En}: the mail tells “{mergeField.Name}”, {why.En}."
+                    $"{At(node).En}: the email reveals “{mergeField.Name}”, {why.En}."
                 );
     }
 
@@ -52,7 +52,7 @@ internal sealed class SecretInMail : DefinitionCheck
                     schedule.Node,
                     mention.Path,
                     $"{schedule.Name.Vi}: thư nhắc nêu “{mergeField.Name}”, {why.Vi}.",
-                    $"{schedule.Name.En}: the reminder tells “{mergeField.Name}”, {why.En}."
+                    $"{schedule.Name.En}: the reminder reveals “{mergeField.Name}”, {why.En}."
                 );
     }
 
@@ -90,14 +90,14 @@ internal sealed class SecretInMail : DefinitionCheck
                 .Dossier.FirstOrDefault(line => path.StartsWith($"dossier.{line.Code}.", StringComparison.Ordinal))
                 ?.Class.IsNeedToKnow() == true
         )
-            return new("là giấy tờ chỉ người có trách nhiệm được biết", "a paper that is need-to-know");
+            return new("là giấy tờ chỉ người có trách nhiệm được biết", "which is a restricted paper");
         var step = definition.Nodes.GetValueOrDefault(names[0]) as HumanStep ?? at as HumanStep;
         if (step is null)
             return null;
         if (step.Id == names[0] && step.Class.IsNeedToKnow())
             return new(
                 $"thuộc bước “{step.Label.Vi}” chỉ người có trách nhiệm được biết",
-                $"of the need-to-know step “{step.Label.En}”"
+                $"which belongs to the restricted step “{step.Label.En}”"
             );
         IEnumerable<Field> fields = step.Fields;
         foreach (var name in step.Id == names[0] ? names.Skip(1) : names)
@@ -105,7 +105,7 @@ internal sealed class SecretInMail : DefinitionCheck
             if (fields.FirstOrDefault(field => field.Id == name) is not { } field)
                 return null;
             if (field.Private || field.Identity)
-                return new("là thông tin riêng của cá nhân", "which is private to a person");
+                return new("là thông tin riêng của cá nhân", "which is personal information");
             fields = field.Fields;
         }
         return null;

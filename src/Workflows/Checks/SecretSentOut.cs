@@ -21,7 +21,7 @@ internal sealed class SecretSentOut : DefinitionCheck
                 node.Id,
                 "connection",
                 $"{At(node).Vi}: không gửi được từ hồ sơ hạn chế người biết, hoặc ngay sau một bước có nội dung hạn chế.",
-                $"{At(node).En}: nothing is sent from a need-to-know case, or right after a step with restricted content."
+                $"{At(node).En}: data cannot be sent from a restricted case, or directly after a restricted step."
             );
         foreach (var field in sending.Fields.Where(field => field.Path.Length > 0))
             if (OutgoingContent.IsRestricted(definition, field.Path))
@@ -29,14 +29,15 @@ internal sealed class SecretSentOut : DefinitionCheck
                     node.Id,
                     $"sends[{field.Id}].value",
                     $"{At(node).Vi}: “{field.Label.Vi}” là thông tin riêng hoặc hạn chế người biết, không được gửi đi.",
-                    $"{At(node).En}: “{field.Label.En}” is private or need-to-know and may not be sent."
+                    $"{At(node).En}: “{field.Label.En}” is personal or restricted and cannot be sent."
                 );
             else if (!OutgoingContent.IsSendable(definition, field.Path))
                 yield return Error(
                     node.Id,
                     $"sends[{field.Id}].value",
                     $"{At(node).Vi}: không gửi được “{field.Label.Vi}”. Đề nghị chọn một trường của biểu mẫu (trừ tệp), kết quả của bước, số văn bản hoặc thông tin chung của hồ sơ.",
-                    $"{At(node).En}: “{field.Label.En}” cannot be sent. Choose a field of a form (not a file), an outcome, a paper's number or a basic fact of the case."
+                    $"{At(node).En}: “{field.Label.En}” cannot be sent. Choose a form field (not a file), an "
+                        + "outcome, a paper number or a basic case detail."
                 );
     }
 }

@@ -25,21 +25,21 @@ internal sealed class Soundness : DefinitionCheck
                 join,
                 "mode",
                 $"Chỗ gộp “{Label(join).Vi}” có thể chờ mãi một nhánh không còn tới được.",
-                $"The join “{Label(join).En}” can wait for ever for a branch that no longer comes."
+                $"The join “{Label(join).En}” could wait forever for a branch that can no longer reach it."
             );
         foreach (var join in walk.Stuck)
             yield return Error(
                 join,
                 "",
                 $"Chỗ gộp “{Label(join).Vi}” có thể chờ mãi, vì các chỗ gộp chờ lẫn nhau.",
-                $"The join “{Label(join).En}” can wait for ever: joins wait for each other."
+                $"The join “{Label(join).En}” could wait forever, because joins are waiting for each other."
             );
         foreach (var step in walk.Twice)
             yield return Warning(
                 step,
                 "",
                 $"Bước “{Label(step).Vi}” có thể mở hai lần cùng một lúc. Đề nghị gộp các nhánh trước bước này.",
-                $"The step “{Label(step).En}” can be open twice at once. Join the branches before it."
+                $"The step “{Label(step).En}” could run twice at the same time. Join the branches before it."
             );
         if (!walk.IsWhole)
         {
@@ -47,7 +47,8 @@ internal sealed class Soundness : DefinitionCheck
                 null,
                 "",
                 $"Quy trình có quá nhiều cách đi: đã thử {MaxStates:#,0} trạng thái đầu, phần còn lại chưa thử.",
-                $"There are too many ways to go: the first {MaxStates:#,0} states were tried, the others were not."
+                $"The workflow has too many possible paths. Only the first {Numbers.Of(MaxStates).En} states "
+                    + "were checked."
             );
             yield break;
         }
@@ -63,7 +64,7 @@ internal sealed class Soundness : DefinitionCheck
                 node,
                 "",
                 $"Có đường vẽ tới bước “{Label(node).Vi}”, nhưng không hồ sơ nào đi tới được.",
-                $"Lines lead to “{Label(node).En}”, but no case ever comes there."
+                $"“{Label(node).En}” is connected, but no case can reach it."
             );
 
         Text Label(string node) => drawing.Definition[node].Label;

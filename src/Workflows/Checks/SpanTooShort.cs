@@ -26,14 +26,13 @@ internal sealed class SpanTooShort : DefinitionCheck
                 yield return Warning(
                     null,
                     $"spans[#{index}].rule",
-                    $"Thời hạn “{span.Name}” là {Print(allowed)} ngày làm việc, nhưng các bước trong đó cộng lại {Print(sum)}.",
-                    $"The deadline “{span.Name.En}” is {Print(allowed)} working days, but its steps come to {Print(sum)}."
+                    $"Thời hạn “{span.Name}” là {Numbers.Of(allowed).Vi} ngày làm việc, nhưng các bước trong đó cộng lại {Numbers.Of(sum).Vi}.",
+                    $"The deadline “{span.Name.En}” is {Plural.Of(allowed, "working day")}, but its steps add "
+                        + $"up to {Numbers.Of(sum).En}."
                 );
         }
     }
 
     private static Duration? LengthOf(Drawing drawing, string? rule) =>
         (drawing.Facts.Rule(rule)?.Content as DurationRule)?.Duration;
-
-    private static string Print(decimal days) => Value.Of(days).Print();
 }

@@ -14,9 +14,14 @@ internal sealed class StepWithoutWho : DefinitionCheck
                 step.Id,
                 "who",
                 $"Bước “{step.Label}” chưa có người xử lý.",
-                $"Nobody handles the step “{step.Label.En}”."
+                $"The step “{step.Label.En}” has no assignee."
             );
         if (drawing.Definition.Start is { Who.IsEmpty: true, OpensByItself: false })
-            yield return Error(null, "start.who", "Chưa chọn ai được mở hồ sơ.", "Nobody may open a case.");
+            yield return Error(
+                null,
+                "start.who",
+                "Chưa chọn ai được mở hồ sơ.",
+                "Nobody has permission to open a case."
+            );
     }
 }

@@ -17,7 +17,8 @@ internal sealed class TypedStatutoryDeadline : DefinitionCheck
                     step.Id,
                     "deadline.lasts",
                     $"{At(step).Vi}: thời hạn pháp định được nhập bằng số; nên lấy từ quy định để khi văn bản thay đổi thì hạn đổi theo.",
-                    $"{At(step).En}: a statutory deadline is typed as a number; take it from a rule, so that it follows when the text changes."
+                    $"{At(step).En}: the statutory deadline is a fixed number. Use a rule, so that it is "
+                        + "updated when the regulation changes."
                 )
             );
 }

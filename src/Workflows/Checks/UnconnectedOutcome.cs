@@ -26,7 +26,7 @@ internal sealed class UnconnectedOutcome : DefinitionCheck
                 node.Id,
                 Path(node, port),
                 $"Kết quả “{Name(node, port).Vi}” của bước “{node.Label}” chưa nối tới bước nào.",
-                $"The outcome “{Name(node, port).En}” of the step “{node.Label.En}” leads nowhere."
+                $"The outcome “{Name(node, port).En}” of the step “{node.Label.En}” is not connected."
             );
         }
     }

@@ -24,19 +24,19 @@ internal sealed class UnfinishedStep : DefinitionCheck
                 node,
                 "condition",
                 "đề nghị đặt điều kiện. Hiện mọi hồ sơ đều đi theo nhánh “Đúng”.",
-                "set the condition. Now every case takes “Yes”."
+                "set a condition. Every case currently follows “Yes”."
             ),
             FlowSwitch { Cases.IsEmpty: true } => WarningAt(
                 node,
                 "cases",
                 "đề nghị thêm các trường hợp. Hiện mọi hồ sơ đều đi theo nhánh “Còn lại”.",
-                "add the branches. Now every case takes “Otherwise”."
+                "add branches. Every case currently follows “Otherwise”."
             ),
             WaitStep { Until: PathTerm { Path: "today" } } => WarningAt(
                 node,
                 "until",
                 "đề nghị chọn ngày phải chờ tới. Hiện hồ sơ đi tiếp ngay.",
-                "choose the day to wait for. Now a case continues at once."
+                "choose the date to wait until. Cases currently continue immediately."
             ),
             RegisterChange { Effects.IsEmpty: true } => WarningAt(
                 node,

@@ -45,7 +45,7 @@ internal sealed class UnfitGrades : DefinitionCheck
                         node.Id,
                         ballot.Path,
                         $"{At(node).Vi}: theo bảng thẩm quyền, không tập thể nào được quyết định “{grade.Vi}”.",
-                        $"{At(node).En}: by the competence table nobody may decide “{grade.En}”."
+                        $"{At(node).En}: the competence table does not allow any body to decide on “{grade.En}”."
                     );
             if (
                 !ballot.AsksFirst
@@ -56,7 +56,7 @@ internal sealed class UnfitGrades : DefinitionCheck
                     node.Id,
                     $"outcomes[{Grade.None}]",
                     $"{At(node).Vi}: không có mức “không áp dụng” và không có câu hỏi trước, nên kết quả này không bao giờ đến.",
-                    $"{At(node).En}: without a grade “none” or a question put first this outcome never comes."
+                    $"{At(node).En}: this outcome cannot occur without a “none” grade or a preliminary question."
                 );
             if (
                 !ballot.AsksFirst
@@ -69,7 +69,7 @@ internal sealed class UnfitGrades : DefinitionCheck
                     node.Id,
                     $"outcomes[{Grade.None}]",
                     $"{At(node).Vi}: kết quả “{none.Vi}” chưa nối tới bước nào.",
-                    $"{At(node).En}: the outcome “{none.En}” leads nowhere."
+                    $"{At(node).En}: the outcome “{none.En}” is not connected."
                 );
         }
     }

@@ -20,7 +20,8 @@ internal sealed partial class UnknownBracket : DefinitionCheck
             text.Node,
             text.Path,
             $"{At(drawing, text.Node).Vi}: không có trường {name}. Đề nghị chọn lại bằng “Chèn trường”; chữ thường thì đặt trong ngoặc tròn.",
-            $"{At(drawing, text.Node).En}: there is no field {name}. Choose it with “Insert a field”, or put plain words in round brackets."
+            $"{At(drawing, text.Node).En}: there is no field {name}. Use “Insert a field”, or put ordinary "
+                + "text in round brackets."
         );
 
     private static IEnumerable<(string? Node, string Path, string Words)> TextsOf(Drawing drawing)

@@ -35,6 +35,6 @@ internal sealed class UnknownFeed : DefinitionCheck
             null,
             path,
             $"Số liệu tính theo kết quả “{outcome}”, nhưng quy trình không có kết quả này.",
-            $"The figure counts by the outcome “{outcome}”, which the procedure does not have."
+            $"The figure counts the outcome “{outcome}”, which this procedure does not have."
         );
 }

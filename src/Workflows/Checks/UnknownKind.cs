@@ -16,7 +16,7 @@ internal sealed class UnknownKind : DefinitionCheck
                     node.Id,
                     "type",
                     $"Bước “{node.Label}” thuộc loại “{node.Type[(node.Type.LastIndexOf('.') + 1)..]}” không chạy được ở đây.",
-                    $"The step “{node.Label.En}” is of the kind “{node.Type}”, which does not run here."
+                    $"The step “{node.Label.En}” has an unsupported type, “{node.Type}”."
                 )
             );
 }

@@ -71,7 +71,7 @@ internal sealed class UnknownPath : DefinitionCheck
                         mention.Node,
                         mention.Path,
                         $"{At(drawing, mention.Node).Vi}: “{reference.Name}” không chỉ tới trường nào.",
-                        $"{At(drawing, mention.Node).En}: “{reference.Name}” names nothing that is ever filled."
+                        $"{At(drawing, mention.Node).En}: “{reference.Name}” does not refer to any field."
                     )
                 )
         );

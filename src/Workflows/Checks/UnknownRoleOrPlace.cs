@@ -34,7 +34,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                         node,
                         $"{path}.members",
                         $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi đảng viên của một tổ chức.",
-                        $"{At(drawing, node).En}: only a notice goes to everybody who belongs to an organisation."
+                        $"{At(drawing, node).En}: only a notice can be sent to all members of an organisation."
                     );
             }
             if (
@@ -49,7 +49,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                     node,
                     $"{path}.every",
                     $"{At(drawing, node).Vi}: chỉ thư thông báo gửi được cho mọi chi bộ hoặc mọi đảng ủy cơ sở.",
-                    $"{At(drawing, node).En}: only a notice goes to every cell or every grassroots committee."
+                    $"{At(drawing, node).En}: only a notice can be sent to every cell or every grassroots committee."
                 );
             if (who.Under is { } under && !Places.IsKnown(under))
                 yield return UnknownPlace(drawing, node, $"{path}.under", under);
@@ -148,6 +148,6 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             node,
             path,
             $"{At(drawing, node).Vi}: không có nơi “{place}”.",
-            $"{At(drawing, node).En}: there is no place “{place}”."
+            $"{At(drawing, node).En}: there is no level “{place}”."
         );
 }

@@ -35,7 +35,8 @@ internal sealed class UnknownRule : DefinitionCheck
                             use.Node.Id,
                             use.Use.Path,
                             $"{At(use.Node).Vi}: quy định “{((RuleUse)use.Use).Id}” có nội dung khác loại, không dùng được ở đây.",
-                            $"{At(use.Node).En}: the rule “{((RuleUse)use.Use).Id}” holds something else than is needed here."
+                            $"{At(use.Node).En}: the rule “{((RuleUse)use.Use).Id}” is the wrong type for "
+                                + "this setting."
                         )
                     ),
             ];

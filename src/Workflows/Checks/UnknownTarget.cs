@@ -96,7 +96,7 @@ internal sealed class UnknownTarget : DefinitionCheck
                     node.Id,
                     use.Path,
                     $"{At(drawing, node.Id).Vi}: bước “{other.Label.Vi}” không phải là “{kind.Vi}”.",
-                    $"{At(drawing, node.Id).En}: the step “{other.Label.En}” is no “{kind.En}”."
+                    $"{At(drawing, node.Id).En}: the step “{other.Label.En}” is not of type “{kind.En}”."
                 );
     }
 

@@ -12,7 +12,7 @@ internal sealed class UnknownTemplate : DefinitionCheck
 {
     private static readonly Text Remedy = new(
         "Đề nghị bỏ trường này khỏi mẫu ở trang Quy định, mục Mẫu văn bản, hoặc sửa lời văn ngay tại bước.",
-        "Remove the field from the template under Rules, Templates of papers, or reword the paper at its step."
+        "Remove the field from the template under Rules > Paper templates, or edit the wording in the step."
     );
 
     public override string Id => "unknown-template";
@@ -64,7 +64,7 @@ internal sealed class UnknownTemplate : DefinitionCheck
                         letter.Node,
                         letter.Path,
                         $"Chưa vẽ văn bản “{letter.Code}” gửi đi ở “{letter.Of}”.",
-                        $"The letter “{letter.Code}” that “{letter.Of}” sends is not drawn."
+                        $"The letter “{letter.Code}”, sent by “{letter.Of}”, is not defined."
                     )
                 ),
         ];
@@ -147,7 +147,7 @@ internal sealed class UnknownTemplate : DefinitionCheck
                 node,
                 path,
                 $"Mẫu của văn bản “{paper.Name.Vi}” không có. Chọn mẫu khác trong danh sách.",
-                $"The template of the paper “{paper.Name.En}” does not exist. Choose another from the list."
+                $"The template for “{paper.Name.En}” does not exist. Choose another from the list."
             );
             yield break;
         }

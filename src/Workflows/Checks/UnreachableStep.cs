@@ -15,7 +15,7 @@ internal sealed class UnreachableStep : DefinitionCheck
                     node.Id,
                     "",
                     $"Không có đường nào dẫn tới bước “{node.Label}”.",
-                    $"No way leads to the step “{node.Label.En}”."
+                    $"No path leads to the step “{node.Label.En}”."
                 )
             );
 }

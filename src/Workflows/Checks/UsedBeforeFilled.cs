@@ -30,7 +30,8 @@ internal sealed class UsedBeforeFilled : DefinitionCheck
                 mention.Node,
                 mention.Path,
                 $"“{drawing.Definition[mention.Node!].Label}” dùng “{reference.Name}” trước khi bước “{node.Label}” có thể xong.",
-                $"“{drawing.Definition[mention.Node!].Label.En}” uses “{reference.Name}” before the step “{node.Label.En}” can have been completed."
+                $"“{drawing.Definition[mention.Node!].Label.En}” uses “{reference.Name}” before the step "
+                    + $"“{node.Label.En}” has been completed."
             );
         }
     }

@@ -16,7 +16,7 @@ internal sealed class WithoutCircle : DefinitionCheck
                 null,
                 "class",
                 "Hồ sơ chỉ người cần biết mới được xem, nhưng quy trình chưa nêu ai được biết và ai không bao giờ được biết.",
-                "Its cases are need-to-know, and it does not say who may know them and who never may."
+                "Cases are restricted, but the procedure does not specify who has access and who is always denied it."
             );
     }
 }

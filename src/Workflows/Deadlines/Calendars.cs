@@ -24,7 +24,7 @@ public sealed class Calendars
         Files = files;
         Edits = [.. edits.OrderBy(edit => edit.Day).ThenBy(edit => edit.Organisation?.Value ?? 0)];
         if (Edits.DistinctBy(edit => (edit.Organisation, edit.Day)).Count() != Edits.Length)
-            throw new ArgumentException("A day is entered once for an organisation.", nameof(edits));
+            throw new ArgumentException("Each date can be entered only once per organisation.", nameof(edits));
         Province = files.Edited([.. Edits.Where(edit => edit.Organisation is null)]);
         editsByOrganisation = Edits
             .Where(edit => edit.Organisation is not null)

@@ -40,7 +40,7 @@ public sealed record DeadlineExplanation(
                 );
                 en += string.Create(
                     CultureInfo.InvariantCulture,
-                    $" ({due:MMMM yyyy} has no day {start.Day}: its last day is taken)"
+                    $" ({due:MMMM yyyy} has no day {start.Day}, so the last day of the month applies)"
                 );
             }
             return new(due, vi, en, [], [], false);
@@ -63,12 +63,12 @@ public sealed record DeadlineExplanation(
         if (off.Length > 0)
         {
             vi += ", bỏ " + Days(off, start.Year, Language.Vietnamese);
-            en += ", leaving out " + Days(off, start.Year, Language.English);
+            en += ", excluding " + Days(off, start.Year, Language.English);
         }
         if (makeUp.Length > 0)
         {
             vi += (off.Length > 0 ? "; tính " : ", tính ") + Days(makeUp, start.Year, Language.Vietnamese);
-            en += (off.Length > 0 ? "; counting " : ", counting ") + Days(makeUp, start.Year, Language.English);
+            en += (off.Length > 0 ? "; including " : ", including ") + Days(makeUp, start.Year, Language.English);
         }
         if (provisional)
         {

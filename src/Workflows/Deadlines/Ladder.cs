@@ -35,7 +35,10 @@ public sealed record LadderRung(int Offset, DeadlineUnit Unit, ImmutableArray<st
 public sealed record LadderRepeat(Duration Every, string Channel)
 {
     internal static LadderRepeat Parse(string text) =>
-        TryParse(text) ?? throw new FormatException($"a ladder repeats as \"5 working-days digest\", not \"{text}\"");
+        TryParse(text)
+        ?? throw new FormatException(
+            $"a repeating reminder must be written as \"5 working-days digest\", not \"{text}\""
+        );
 
     internal static LadderRepeat? TryParse(string text)
     {

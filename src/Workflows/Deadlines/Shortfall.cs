@@ -11,7 +11,8 @@ public sealed record Shortfall(TimeLimit Limit, int DaysNeeded)
     public Text Words =>
         new(
             $"Có thể trễ hạn pháp định: việc này và các bước sau thường cần {DaysNeeded} ngày làm việc.",
-            $"The statutory deadline is at risk: this task and the later steps usually take {DaysNeeded} working days."
+            "The statutory deadline is at risk: this task and the remaining steps usually take "
+                + $"{Plural.Of(DaysNeeded, "working day")}."
         );
 
     /// <summary>Returns the first statutory span that is at risk. Null if all fit, or if no later step waits for this one.</summary>

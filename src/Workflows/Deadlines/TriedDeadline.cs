@@ -43,7 +43,7 @@ public sealed record TriedDeadline(
         if (settings.Due is { } term)
         {
             if (term.Of(values).Day is { } day)
-                (due, explanation) = (day, new Text($"Hạn cố định {day.Print()}", $"Fixed day {day.Print()}"));
+                (due, explanation) = (day, new Text($"Hạn cố định {day.Print()}", $"Fixed date: {day.Print()}"));
         }
         else if ((settings.From is null ? start : settings.From.Of(values).Day) is { } from)
         {
@@ -58,7 +58,7 @@ public sealed record TriedDeadline(
         )
             return (
                 null,
-                Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "There is no such ladder."))
+                Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "Reminder schedule not found."))
             );
         var ladder = settings.Plan.Find(rules, start, province);
         return (
@@ -74,13 +74,13 @@ public sealed record TriedDeadline(
 
     private static readonly Text Missing = new(
         "Nhập các giá trị còn thiếu để xem ngày đến hạn.",
-        "Fill in what is missing to see the due day."
+        "Fill in the missing values to see the due date."
     );
 
     private static readonly Refusal Unknown = Refusal.At(
         "rule",
         "unknown-rule",
-        new("Không có quy định về thời hạn này vào ngày đó.", "There is no such time limit on that day.")
+        new("Không có quy định về thời hạn này vào ngày đó.", "This deadline rule is not in force on that date.")
     );
 
     /// <summary>Returns the deadline's length. If no length applies to the trial values, returns the default one.</summary>

@@ -60,7 +60,10 @@ public sealed record PassingClass(string Until, Confidentiality Then)
         var then = DefinitionReader.ReadConfidentiality(source["then"]) ?? Confidentiality.B;
         if (then.IsNeedToKnow())
             source["then"]
-                .Error("Mức bảo mật về sau phải thấp hơn mức ban đầu.", "A class may only become less strict.");
+                .Error(
+                    "Mức bảo mật về sau phải thấp hơn mức ban đầu.",
+                    "The later confidentiality level must be lower than the initial one."
+                );
         return new(until, then);
     }
 }

@@ -22,7 +22,7 @@ internal static class ConditionJson
     public static Condition Parse(JsonElement json, string path)
     {
         if (json.ValueKind != JsonValueKind.Object)
-            throw new DefinitionException(path, "Cần một điều kiện.", "A condition is needed.");
+            throw new DefinitionException(path, "Cần một điều kiện.", "Enter a condition.");
         if (json.TryGetProperty("all", out var all))
             return new All(ParseList(all, $"{path}.all"));
         if (json.TryGetProperty("any", out var any))
@@ -34,11 +34,7 @@ internal static class ConditionJson
         if (json.TryGetProperty("some", out var some))
             return new Some(TermJson.Text(some, $"{path}.some"), ParseRowCondition(json, path));
         if (!json.TryGetProperty("field", out var field))
-            throw new DefinitionException(
-                path,
-                "Điều kiện này chưa chọn dạng nào.",
-                "No form is chosen for the condition."
-            );
+            throw new DefinitionException(path, "Điều kiện này chưa chọn dạng nào.", "Choose a condition type.");
 
         var term = Term.Parse(field, $"{path}.field");
         var name = json.TryGetProperty("op", out var op) ? TermJson.Text(op, $"{path}.op") : "";
@@ -82,5 +78,5 @@ internal static class ConditionJson
     private static ImmutableArray<Condition> ParseList(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.Array
             ? [.. json.EnumerateArray().Select((item, i) => Parse(item, $"{path}[{i}]"))]
-            : throw new DefinitionException(path, "Cần một danh sách điều kiện.", "A list of conditions is needed.");
+            : throw new DefinitionException(path, "Cần một danh sách điều kiện.", "Expected a list of conditions.");
 }

@@ -39,10 +39,11 @@ internal static class DeadlineReader
         if (deadline is { Rule: null, Due: null } && !source["lasts"].Items.Any())
             source.Error(
                 "Thời hạn chưa có độ dài: nhập số ngày, chọn một quy định hoặc đặt một ngày.",
-                "The deadline has no length: type a number of days, choose a rule or set a day."
+                "The deadline has no duration. Enter a number of days, choose a rule or set a date."
             );
         if (!source["lasts"].IsNothing && deadline is not { Rule: null, Due: null })
-            source["lasts"].Error("Thời hạn có hai độ dài; chỉ giữ một.", "The deadline has two lengths; keep one.");
+            source["lasts"]
+                .Error("Thời hạn có hai độ dài; chỉ giữ một.", "The deadline has two durations. Remove one.");
         return deadline;
     }
 
@@ -53,7 +54,7 @@ internal static class DeadlineReader
             source["amount"]
                 .Error(
                     $"Độ dài là số nguyên từ 1 đến {MaxAmount}.",
-                    $"The length is a whole number from 1 to {MaxAmount}."
+                    $"The duration must be a whole number from 1 to {MaxAmount}."
                 );
             return null;
         }
@@ -83,7 +84,7 @@ internal static class DeadlineReader
         if (source.Items.Count() > MaxReminders)
             source.Error(
                 $"Một thời hạn có nhiều nhất {MaxReminders} lần nhắc.",
-                $"A deadline has {MaxReminders} reminders at most."
+                $"A deadline can have up to {MaxReminders} reminders."
             );
         return [.. source.Items.Take(MaxReminders).Select(Row)];
     }
@@ -109,7 +110,7 @@ internal static class DeadlineReader
             return offset;
         source.Error(
             $"Nhập số ngày nhắc trước hoặc sau hạn: số nguyên, không quá {MaxAmount}.",
-            $"Enter the days before or after the due day: a whole number up to {MaxAmount}."
+            $"Enter the number of days before or after the due date, as a whole number up to {MaxAmount}."
         );
         return 0;
     }
@@ -118,7 +119,7 @@ internal static class DeadlineReader
     {
         if (source.IsNothing || source.Whole is >= 1 and <= 31)
             return source.Whole;
-        source.Error("Ngày trong tháng là số từ 1 đến 31.", "The day of the month is a number from 1 to 31.");
+        source.Error("Ngày trong tháng là số từ 1 đến 31.", "The day of the month must be between 1 and 31.");
         return null;
     }
 
@@ -127,7 +128,10 @@ internal static class DeadlineReader
         var text = source.Text;
         if (text is null || LadderRepeat.TryParse(text) is { Every.Amount: <= MaxAmount })
             return text;
-        source.Error("Cách nhắc lại không đọc được.", "Write the repetition as “5 working-days digest”.");
+        source.Error(
+            "Cách nhắc lại không đọc được.",
+            "Enter the repeat interval in the format “5 working-days digest”."
+        );
         return null;
     }
 
@@ -139,7 +143,7 @@ internal static class DeadlineReader
         if (Math.Max(vietnamese.Length, english.Length) > MaxNoteLength)
             source.Error(
                 $"Lời nhắc dài quá {MaxNoteLength} ký tự.",
-                $"The sentence is longer than {MaxNoteLength} characters."
+                $"The message must be {Numbers.Of(MaxNoteLength).En} characters or fewer."
             );
         if (vietnamese.Length == 0)
             return english.Length == 0 ? null : new Text(english);
@@ -155,7 +159,7 @@ internal static class DeadlineReader
             return [.. offsets.OfType<int>().Distinct().Order()];
         source.Error(
             $"Ngày nhắc là số ngày làm việc trước hoặc sau hạn, nhiều nhất {MaxReminders} lần.",
-            $"Reminders are working days before or after the due day, {MaxReminders} at most."
+            $"Enter up to {MaxReminders} reminders, as working days before or after the due date."
         );
         return null;
     }

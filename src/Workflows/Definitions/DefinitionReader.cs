@@ -13,7 +13,7 @@ internal sealed class DefinitionReader(Source source)
     {
         var root = source["root"];
         if (root["type"].Text is not "Elsa.Flowchart")
-            root.Error("Tệp này không có sơ đồ quy trình.", "There is no flowchart in it.");
+            root.Error("Tệp này không có sơ đồ quy trình.", "The file does not contain a workflow.");
 
         var nodes = ReadNodes(root["activities"]);
         var bends = new Dictionary<Line, ImmutableArray<Spot>>();
@@ -93,7 +93,7 @@ internal sealed class DefinitionReader(Source source)
             return null;
         if (Enum.TryParse<Confidentiality>(text, out var found) && Enum.IsDefined(found))
             return found;
-        source.Error($"Không có mức bảo mật “{text}”.", $"There is no class “{text}” (A, B or C).");
+        source.Error($"Không có mức bảo mật “{text}”.", $"Unknown confidentiality level “{text}”. Use A, B or C.");
         return NeedToKnow.From;
     }
 
@@ -128,7 +128,7 @@ internal sealed class DefinitionReader(Source source)
         if (daily.IsObject && dailyStart is null)
             daily.Error(
                 "Việc mở hồ sơ hằng ngày cần điều kiện chọn đảng viên và ngày mở.",
-                "A daily opening needs a condition over members and a day."
+                "To open cases daily, set a member filter and an opening date."
             );
         return new StartRule(StepReader.Who(source["who"]), dailyStart)
         {
@@ -161,7 +161,7 @@ internal sealed class DefinitionReader(Source source)
     private static RulesOn? ReadRulesOn(Source source)
     {
         if (source["on"].IsNothing)
-            source["on"].Error("Thiếu ngày của các quy định này.", "The day of these rules is missing.");
+            source["on"].Error("Thiếu ngày của các quy định này.", "Choose the date for these rules.");
         return source["on"].Term is { } on ? new RulesOn(source["rules"].Texts, on) : null;
     }
 
@@ -191,7 +191,7 @@ internal sealed class DefinitionReader(Source source)
         if (span.Due is null && (span.Rule is null || span.From is null))
             source.Error(
                 "Thời hạn cần một ngày cố định, hoặc quy định và ngày bắt đầu tính.",
-                "A span needs a due day, or a rule and the day to count from."
+                "A multi-step deadline needs a due date, or a rule and a start date."
             );
         return span;
     }
@@ -201,8 +201,7 @@ internal sealed class DefinitionReader(Source source)
         var id = source["id"].RequiredText("id");
         var command = source["command"].RequiredText("command");
         if (command is not ("" or "withdraw" or "move" or "event"))
-            source["command"]
-                .Error($"Không có loại sự việc “{command}”.", $"Nothing such as “{command}” comes in between.");
+            source["command"].Error($"Không có loại sự việc “{command}”.", $"Unknown interrupt type “{command}”.");
         return new Interrupt(
             id,
             command,
@@ -289,7 +288,7 @@ internal sealed class DefinitionReader(Source source)
                 var missing = from is null || !nodes.ContainsKey(from) ? from : to;
                 (connection with { Node = from }).Error(
                     $"Đường nối dẫn từ hoặc đến bước không có: “{missing}”.",
-                    $"A line leads from or to a step that does not exist: “{missing}”."
+                    $"A connection refers to a step that does not exist: “{missing}”."
                 );
                 continue;
             }
@@ -319,7 +318,8 @@ internal sealed class DefinitionReader(Source source)
             root["activities"]
                 .Error(
                     "Quy trình phải có đúng một chỗ bắt đầu: bước “Bắt đầu”, hoặc một bước không có đường dẫn tới.",
-                    "A procedure begins at exactly one place: the step “Start”, or one step that no line leads to."
+                    "A procedure must have exactly one starting point: a “Start” step, or a single step with "
+                        + "no incoming connection."
                 );
         return starts.Count > 0 ? starts[0] : nodes.Keys.FirstOrDefault() ?? "";
     }

@@ -121,7 +121,7 @@ internal static class FieldReader
         if (text.Length > 0)
             source.Error(
                 $"Không có loại trường “{text}”. Có các loại: {known}.",
-                $"There is no type of field “{text}”. The types are: {known}."
+                $"Unknown field type “{text}”. Use one of: {known}."
             );
         return FieldType.Text;
     }

@@ -45,14 +45,17 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
         if (scope.IsNothing && records is null)
             source.Error(
                 "Chưa chọn mở hồ sơ cho tổ chức nào hay đảng viên nào.",
-                "It is not chosen for which organisations or members cases are opened."
+                "Choose the organisations or members to open cases for."
             );
         if (source["on"].IsNothing)
-            source["on"].Error("Thiếu ngày mở.", "The day of the opening is missing.");
+            source["on"].Error("Thiếu ngày mở.", "Choose the opening date.");
         var every = ReadEvery(source["every"]);
         if (every is not null && records is not null)
             source["every"]
-                .Error("Mở theo sổ theo dõi thì không chọn chu kỳ.", "An opening for records does not recur.");
+                .Error(
+                    "Mở theo sổ theo dõi thì không chọn chu kỳ.",
+                    "Cases opened from records cannot have a frequency."
+                );
         var condition = scope.IsNothing && records is not null ? new All([]) : scope.Condition;
         var on = source["on"].Term;
         return condition is null || on is null
@@ -78,7 +81,7 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
             return new Recurrence(null, every["rule"].RequiredText("rule"));
         if (Recurrence.Units.Contains(every.Text ?? ""))
             return new Recurrence(every.Text);
-        every.Error($"Không có chu kỳ “{every.Text}”.", $"Nothing recurs every “{every.Text}”.");
+        every.Error($"Không có chu kỳ “{every.Text}”.", $"Unknown frequency “{every.Text}”.");
         return null;
     }
 }
@@ -94,9 +97,9 @@ public sealed record Suggested(Text Words, ImmutableArray<Who> To, ImmutableSort
         if (source.IsNothing)
             return null;
         if (source["vi"].IsNothing)
-            source["vi"].Error("Thiếu câu gợi ý.", "The words of the suggestion are missing.");
+            source["vi"].Error("Thiếu câu gợi ý.", "Enter the suggestion text.");
         if (source["to"].IsNothing)
-            source["to"].Error("Thiếu người được gợi ý.", "Nobody gets the suggestion.");
+            source["to"].Error("Thiếu người được gợi ý.", "Choose who receives the suggestion.");
         return new(source.Label("…"), StepReader.Who(source["to"]), source["data"].Terms);
     }
 }

@@ -15,14 +15,14 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
     public Text Name =>
         Id.Length switch
         {
-            4 => new($"năm {Id}", $"the year {Id}"),
+            4 => new($"năm {Id}", $"{Id}"),
             > 7 => new(
                 string.Create(CultureInfo.InvariantCulture, $"đợt {End.Print()}"),
-                string.Create(CultureInfo.InvariantCulture, $"the round of {End.Print()}")
+                string.Create(CultureInfo.InvariantCulture, $"the {End.Print()} round")
             ),
             _ when Id[5] == 'Q' => new(
                 $"quý {Quarters[(End.Month - 1) / 3]}/{End.Year}",
-                $"quarter {Quarters[(End.Month - 1) / 3]} of {End.Year}"
+                $"Q{(End.Month + 2) / 3} {End.Year}"
             ),
             _ when Id[5] == 'H' => new(
                 End.Month == 6 ? $"6 tháng đầu năm {End.Year}" : $"6 tháng cuối năm {End.Year}",

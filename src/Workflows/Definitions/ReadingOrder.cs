@@ -16,9 +16,9 @@ internal sealed class ReadingOrder(
 )
 {
     private const int Letters = 26;
-    private static readonly Text Whole = new("Các bước", "The steps");
-    private static readonly Text Opening = new("Mở đầu", "Opening");
-    private static readonly Text Other = new("Trường hợp khác", "Other cases");
+    private static readonly Text Whole = new("Các bước", "Steps");
+    private static readonly Text Opening = new("Mở đầu", "Initial steps");
+    private static readonly Text Other = new("Trường hợp khác", "Other situations");
 
     private readonly ILookup<string, Line> linesFrom = lines.ToLookup(line => line.From);
     private readonly HashSet<string> visited = [];

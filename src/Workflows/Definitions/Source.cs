@@ -120,7 +120,7 @@ internal readonly record struct Source(
                 return Json.ToString();
             if (Json.ValueKind == JsonValueKind.String)
                 return Json.GetString();
-            Error("Cần một chuỗi chữ.", "A text is needed.");
+            Error("Cần một chuỗi chữ.", "Enter text.");
             return null;
         }
     }
@@ -145,7 +145,7 @@ internal readonly record struct Source(
                 return true;
             if (Json.ValueKind == JsonValueKind.String && bool.TryParse(Json.GetString(), out var yes))
                 return yes;
-            Error("Cần chọn có hoặc không.", "Yes or no is needed.");
+            Error("Cần chọn có hoặc không.", "Choose yes or no.");
             return false;
         }
     }
@@ -163,7 +163,7 @@ internal readonly record struct Source(
                 && decimal.TryParse(Json.GetString(), NumberStyles.Number, CultureInfo.InvariantCulture, out number)
             )
                 return number;
-            Error("Cần một số.", "A number is needed.");
+            Error("Cần một số.", "Enter a number.");
             return null;
         }
     }
@@ -260,7 +260,7 @@ internal readonly record struct Source(
                 default:
                     (expression with { Path = $"{expression.Path}.type" }).AddScriptError(
                         ScriptVi(type),
-                        $"Expressions of type “{type}” do not run here; use Condition, Literal or Object."
+                        $"Expressions of type “{type}” are not supported. Use Condition, Literal or Object."
                     );
                     return value with { Json = default };
             }

@@ -18,10 +18,7 @@ internal static class StepReader
         if (StepKinds.Of(type) is { } kind)
             return kind.Read(activity with { Inputs = kind.Inputs }, id, label);
         activity["type"]
-            .Error(
-                $"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.",
-                $"There is no kind of step “{type}”."
-            );
+            .Error($"Không có loại bước “{type[(type.LastIndexOf('.') + 1)..]}”.", $"Unknown step type “{type}”.");
         return new UnknownNode(id, label, type);
     }
 
@@ -49,7 +46,7 @@ internal static class StepReader
             Part = source["part"].Text,
         };
         if (who is { Role: null, Person: null, Members: null })
-            source.Error("Cần một chức danh hoặc một người của hồ sơ.", "A role or a person of the case is needed.");
+            source.Error("Cần một chức danh hoặc một người của hồ sơ.", "Choose a post or a person from the case.");
         return who;
     }
 
@@ -106,7 +103,7 @@ internal static class StepReader
         foreach (var extra in custom.Where(outcome => kind.Outcomes.All(candidate => candidate.Id != outcome.Id)))
             source.Error(
                 $"Bước “{kind.Name.Vi}” không có kết quả “{extra.Id}”.",
-                $"A step “{kind.Name.En}” has no outcome “{extra.Id}”."
+                $"Steps of type “{kind.Name.En}” have no outcome “{extra.Id}”."
             );
         return
         [
@@ -171,7 +168,7 @@ internal static class StepReader
     {
         var id = source["id"].RequiredText("id");
         if (source["that"].IsNothing)
-            source["that"].Error("Thiếu điều kiện phải đạt.", "The condition that must hold is missing.");
+            source["that"].Error("Thiếu điều kiện phải đạt.", "Enter a condition.");
         return source["that"].Condition is { } that
             ? new Check(id, source["outcomes"].Texts, source["path"].Text ?? "", that, source.Label(id))
             {
@@ -241,7 +238,7 @@ internal static class StepReader
     public static Term RequiredTerm(Source source)
     {
         if (source.IsNothing)
-            source.Missing("ngày phải chờ tới", "the day to wait for");
+            source.Missing("ngày phải chờ tới", "Wait until");
         return source.Term ?? new PathTerm("today");
     }
 

@@ -38,20 +38,20 @@ public static class SystemPaths
     public static readonly ImmutableArray<SystemPath> All =
     [
         new("subject.name", "text", new("Họ và tên người được xét", "Name of the person concerned")),
-        new("subject.state", "text", new("Tình trạng trong danh sách", "State in the register")),
+        new("subject.state", "text", new("Tình trạng trong danh sách", "Membership status")),
         new("subject.birthDate", "date", new("Ngày sinh của người được xét", "Date of birth of the person concerned")),
         new("subject.joinDate", "date", new("Ngày kết nạp", "Date of admission")),
         new("subject.probationEnd", "date", new("Ngày hết dự bị", "End of probation")),
-        new("subject.officialDate", "date", new("Ngày công nhận chính thức", "Date of official membership")),
-        new("subject.decisionDate", "date", new("Ngày quyết định kết nạp", "Date of the decision to admit")),
-        new("subject.person", "member", new("Người được xét", "The person concerned")),
+        new("subject.officialDate", "date", new("Ngày công nhận chính thức", "Full membership date")),
+        new("subject.decisionDate", "date", new("Ngày quyết định kết nạp", "Admission decision date")),
+        new("subject.person", "member", new("Người được xét", "Person concerned")),
         new("subject.cell", "organisation", new("Chi bộ của người được xét", "Cell of the person concerned")),
         new(
             "subject.formerCell",
             "organisation",
             new("Chi bộ trước đây của người được xét", "Former cell of the person concerned")
         ),
-        new("subject.helper", "member", new("Đảng viên giúp đỡ", "Helper")),
+        new("subject.helper", "member", new("Đảng viên giúp đỡ", "Mentor")),
         new(
             "subject.inCommittee",
             "yesNo",
@@ -68,74 +68,61 @@ public static class SystemPaths
             "text",
             new(
                 "Đối tượng theo bảng thẩm quyền (đảng viên, cấp ủy viên các cấp)",
-                "What the person is for the competence table (member, on a committee)"
+                "Category in the competence table (member, committee member)"
             )
         ),
         new(
             "subject.marks",
             "text",
-            new(
-                "Tình trạng kèm theo (đình chỉ, miễn sinh hoạt…)",
-                "What stands beside the state (suspended, excused …)"
-            )
+            new("Tình trạng kèm theo (đình chỉ, miễn sinh hoạt…)", "Additional status (suspended, exempt…)")
         ),
-        new(MemberPaths.Name, "text", new("Người được xét: họ và tên", "The person considered: name")),
-        new(MemberPaths.Age, "number", new("Người được xét: tuổi", "The person considered: age")),
-        new(MemberPaths.BirthDate, "date", new("Người được xét: ngày sinh", "The person considered: date of birth")),
+        new(MemberPaths.Name, "text", new("Người được xét: họ và tên", "Candidate: name")),
+        new(MemberPaths.Age, "number", new("Người được xét: tuổi", "Candidate: age")),
+        new(MemberPaths.BirthDate, "date", new("Người được xét: ngày sinh", "Candidate: date of birth")),
         new(
             MemberPaths.HasLeft,
             "yesNo",
-            new(
-                "Người được xét: không còn là đảng viên trong tỉnh",
-                "The person considered: is no member here any more"
-            )
+            new("Người được xét: không còn là đảng viên trong tỉnh", "Candidate: no longer a member in the province")
         ),
-        new(MemberPaths.IsWoman, "yesNo", new("Người được xét: là nữ", "The person considered: is a woman")),
+        new(MemberPaths.IsWoman, "yesNo", new("Người được xét: là nữ", "Candidate: female")),
         new(
             MemberPaths.Barred,
             "yesNo",
-            new("Người được xét: chưa được giữ chức vụ cao hơn", "The person considered: barred from a higher post")
+            new("Người được xét: chưa được giữ chức vụ cao hơn", "Candidate: barred from promotion")
         ),
         new("period.year", "number", new("Năm của kỳ", "Year of the period")),
-        new("period.name", "text", new("Kỳ của hồ sơ", "The case's period")),
+        new("period.name", "text", new("Kỳ của hồ sơ", "Case period")),
         new("period.start", "date", new("Ngày đầu kỳ", "First day of the period")),
         new("period.end", "date", new("Ngày cuối kỳ", "Last day of the period")),
-        new("period.planned", "date", new("Ngày dự kiến trong kỳ", "Planned day of the period")),
-        new("period.closes", "date", new("Ngày cuối được nhập của kỳ", "Last day to enter the period")),
-        new("organisation.type", "text", new("Loại tổ chức của hồ sơ", "Type of the case's organisation")),
-        new("organisation.kind", "text", new("Loại hình của tổ chức", "Kind of place at which the organisation is")),
-        new("organisation.area", "text", new("Khu vực của tổ chức", "Area of the organisation")),
+        new("period.planned", "date", new("Ngày dự kiến trong kỳ", "Planned date in the period")),
+        new("period.closes", "date", new("Ngày cuối được nhập của kỳ", "Last date for entry")),
+        new("organisation.type", "text", new("Loại tổ chức của hồ sơ", "Organisation type")),
+        new("organisation.kind", "text", new("Loại hình của tổ chức", "Organisation sector")),
+        new("organisation.area", "text", new("Khu vực của tổ chức", "Organisation area")),
         new(
             "organisation.flags",
             "text",
-            new("Đặc điểm của tổ chức trong ngày", "Marks of the organisation on the day")
+            new("Đặc điểm của tổ chức trong ngày", "Organisation attributes on the date")
         ),
-        new("organisation.founded", "date", new("Ngày thành lập tổ chức", "Day the organisation was founded")),
-        new("organisation.members", "number", new("Số đảng viên của tổ chức", "Members of the organisation")),
-        new(
-            "organisation.officials",
-            "number",
-            new("Số đảng viên chính thức của tổ chức", "Official members of the organisation")
-        ),
-        new("organisation.committee", "repeat", new("Các cấp ủy viên của tổ chức", "The members of its committee")),
+        new("organisation.founded", "date", new("Ngày thành lập tổ chức", "Date established")),
+        new("organisation.members", "number", new("Số đảng viên của tổ chức", "Number of members")),
+        new("organisation.officials", "number", new("Số đảng viên chính thức của tổ chức", "Number of full members")),
+        new("organisation.committee", "repeat", new("Các cấp ủy viên của tổ chức", "Committee members")),
         new("organisation.hasCommittee", "yesNo", new("Tổ chức có cấp ủy", "The organisation has a committee")),
         new(
             "organisation.disciplined",
             "yesNo",
             new(
                 "Lãnh đạo hoặc đơn vị trực thuộc bị kỷ luật trong kỳ",
-                "A leader or a unit below was disciplined in the period"
+                "A leader or subordinate unit was disciplined in the period"
             )
         ),
         new(
             "organisation.overdue",
             "number",
-            new(
-                "Số việc đang quá hạn của tổ chức và cấp dưới",
-                "Open work of the organisation and below that is past its day"
-            )
+            new("Số việc đang quá hạn của tổ chức và cấp dưới", "Overdue tasks in the organisation and its units")
         ),
-        new("organisation.vacantSeats", "number", new("Số cấp ủy viên còn khuyết", "Vacant seats of its committee")),
+        new("organisation.vacantSeats", "number", new("Số cấp ủy viên còn khuyết", "Vacant committee seats")),
         .. Roles.Shipped.Kinds.Select(OfPost).OfType<SystemPath>(),
         .. RecordKinds
             .All.Where(kind => kind.OfOrganisations)
@@ -152,12 +139,12 @@ public static class SystemPaths
         .. RecordKinds.All.Select(kind => new SystemPath(
             $"records.{kind.Id}",
             "repeat",
-            new($"{kind.Name.Vi} đã ghi", $"{kind.Name.En}: rows")
+            new($"{kind.Name.Vi} đã ghi", $"{kind.Name.En}: records")
         )),
         new("case.organisation", "organisation", new("Tổ chức của hồ sơ", "The case's organisation")),
         new("case.organisationName", "text", new("Tên tổ chức của hồ sơ", "Name of the case's organisation")),
         new("case.number", "text", new("Số hồ sơ", "Case number")),
-        new("case.openedOn", "date", new("Ngày mở hồ sơ", "Day the case was opened")),
+        new("case.openedOn", "date", new("Ngày mở hồ sơ", "Date the case was opened")),
         new(
             "case.others",
             "text",
@@ -166,19 +153,16 @@ public static class SystemPaths
         new(
             "case.alike",
             "text",
-            new(
-                "Hồ sơ khác đang chờ người xem ở cùng bước",
-                "Other cases that wait at the same step with whoever looks"
-            )
+            new("Hồ sơ khác đang chờ người xem ở cùng bước", "Viewer’s other cases at the same step")
         ),
         new(
             "case.daysSuspended",
             "number",
-            new("Số ngày hồ sơ chưa xem xét theo quy trình", "Days the case was deferred as drawn")
+            new("Số ngày hồ sơ chưa xem xét theo quy trình", "Days deferred under the workflow")
         ),
         new("today", "date", new("Hôm nay", "Today")),
-        new("outcome", "text", new("Kết quả đang chọn", "The outcome being chosen")),
-        new("competence.case", "text", new("Trường hợp thẩm quyền", "Case of competence")),
+        new("outcome", "text", new("Kết quả đang chọn", "Selected outcome")),
+        new("competence.case", "text", new("Trường hợp thẩm quyền", "Applicable competence rule")),
         new("competence.proposer", "organisation", new("Tổ chức đề nghị", "Proposing organisation")),
         new("competence.proposerBody", "text", new("Tập thể đề nghị", "Proposing body")),
         new("competence.decider", "organisation", new("Tổ chức quyết định", "Deciding organisation")),
@@ -187,20 +171,20 @@ public static class SystemPaths
         new("place.sectional", "organisation", new("Đảng ủy bộ phận (nếu có)", "Sectional committee (if any)")),
         new("place.grassroots", "organisation", new("Đảng ủy cơ sở", "Grassroots committee")),
         new("place.grassroots.name", "text", new("Tên đảng ủy cơ sở", "Name of the grassroots committee")),
-        new("place.above", "organisation", new("Cấp ủy cấp trên trực tiếp", "The next committee above")),
+        new("place.above", "organisation", new("Cấp ủy cấp trên trực tiếp", "Parent committee")),
         new(
             "from.above",
             "organisation",
-            new("Cấp trên của nơi đã làm bước trước", "The committee above whoever handled the step before")
+            new("Cấp trên của nơi đã làm bước trước", "Parent committee of the previous step’s organisation")
         ),
         new("place.province", "organisation", new("Tỉnh ủy", "The province")),
-        new("roll.official", "number", new("Số đảng viên chính thức được tính", "Official members counted")),
-        new("register.nextNumber", "text", new("Số tiếp theo của sổ văn bản", "Next number of the register of papers")),
+        new("roll.official", "number", new("Số đảng viên chính thức được tính", "Full members eligible to vote")),
+        new("register.nextNumber", "text", new("Số tiếp theo của sổ văn bản", "Next number in the paper register")),
         new(
             "register.founded",
             "organisation",
-            new("Tổ chức vừa thành lập ở bước này", "The organisation that this step has founded")
+            new("Tổ chức vừa thành lập ở bước này", "Organisation created in this step")
         ),
-        new("move.sameCommune", "yesNo", new("Nơi đến cùng đảng bộ xã", "The new place is in the same commune")),
+        new("move.sameCommune", "yesNo", new("Nơi đến cùng đảng bộ xã", "Destination is in the same commune")),
     ];
 }

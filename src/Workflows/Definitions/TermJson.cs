@@ -21,7 +21,7 @@ internal static class TermJson
                 throw new DefinitionException(
                     path,
                     "Đề nghị chọn một giá trị của hồ sơ hoặc một phép tính.",
-                    "A path or a computation is needed."
+                    "Choose a case field or a calculation."
                 );
         }
 
@@ -29,7 +29,7 @@ internal static class TermJson
             throw new DefinitionException(
                 path,
                 "Phép tính này chưa chọn cách tính, hoặc chọn nhiều cách.",
-                "A computation has exactly one way to compute."
+                "Choose exactly one operation for this calculation."
             );
         return ParseComputation(name, json, path);
     }
@@ -77,39 +77,35 @@ internal static class TermJson
                         (item, i) =>
                             item is PathTerm term
                                 ? term.Path
-                                : throw new DefinitionException($"{at}[{i}]", "Cần một đường dẫn.", "A path is needed.")
+                                : throw new DefinitionException($"{at}[{i}]", "Cần một đường dẫn.", "Enter a path.")
                     ),
             ]),
             "holds" => new HoldsTerm(ConditionJson.Parse(part, at)),
             "cap" => new CapTerm(
                 Text(part, at),
-                Required(
-                    "of",
-                    "Thiếu số dùng để tính mức tối đa.",
-                    "The number of which the largest share is taken is missing."
-                )
+                Required("of", "Thiếu số dùng để tính mức tối đa.", "Choose the number that the maximum is based on.")
             ),
             "needed" => new NeededTerm(
                 Text(part, at),
-                Required("of", "Thiếu số người được tính.", "The number of those who count is missing.")
+                Required("of", "Thiếu số người được tính.", "Choose the number of eligible voters.")
             ),
             "first" => new FirstTerm(
                 part.ValueKind == JsonValueKind.Array
                     ? [.. part.EnumerateArray().Select((element, i) => Case(element, $"{at}[{i}]"))]
-                    : throw new DefinitionException(at, "Cần một danh sách.", "A list is needed.")
+                    : throw new DefinitionException(at, "Cần một danh sách.", "Choose a list.")
             ),
             "members" => new MembersTerm(ConditionJson.Parse(part, at), Optional("of"), Columns(json, path)),
             "within" => ParsePair(part, at, (a, b) => new WithinTerm(a, b)),
             "yearsBetween" => ParsePair(part, at, (a, b) => new YearsBetween(a, b)),
             "reached" => new ReachedTerm(
                 Text(part, at),
-                Required("of", "Thiếu số để so với các mốc.", "The number that is held against the list is missing.")
+                Required("of", "Thiếu số để so với các mốc.", "Choose the number to compare with the thresholds.")
             ),
             "startOfYear" => new StartOfYear(Parse(part, at)),
             "startOfQuarter" => new StartOfQuarter(Parse(part, at)),
             "cases" => new CasesTerm(
                 Text(part, at),
-                Required("since", "Thiếu ngày bắt đầu đếm.", "The day since which they are counted is missing."),
+                Required("since", "Thiếu ngày bắt đầu đếm.", "Choose the date to count from."),
                 json.TryGetProperty("ended", out var ended) ? Texts(ended, $"{path}.ended") : [],
                 json.TryGetProperty("give", out _) ? ParseFigure(json, path) : null
             ),
@@ -144,7 +140,7 @@ internal static class TermJson
             : throw new DefinitionException(
                 path,
                 "Thiếu giá trị khi điều kiện đúng.",
-                "The value while the condition holds is missing."
+                "Enter the value to use when the condition is met."
             );
 
     private static ImmutableSortedDictionary<string, Term> Columns(
@@ -179,12 +175,12 @@ internal static class TermJson
     private static Term ParsePair(JsonElement json, string path, Func<Term, Term, Term> create) =>
         ParseList(json, path) is [var a, var b]
             ? create(a, b)
-            : throw new DefinitionException(path, "Cần đúng hai giá trị.", "Exactly two terms are needed.");
+            : throw new DefinitionException(path, "Cần đúng hai giá trị.", "Enter exactly two values.");
 
     private static ImmutableArray<Term> ParseList(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.Array
             ? [.. json.EnumerateArray().Select((item, i) => Parse(item, $"{path}[{i}]"))]
-            : throw new DefinitionException(path, "Cần một danh sách giá trị.", "A list of terms is needed.");
+            : throw new DefinitionException(path, "Cần một danh sách giá trị.", "Enter a list of values.");
 
     /// <summary>Reads "give": which figure of the cases' meetings the term returns.</summary>
     private static string ParseFigure(JsonElement json, string path) =>
@@ -207,5 +203,5 @@ internal static class TermJson
     public static string Text(JsonElement json, string path) =>
         json.ValueKind == JsonValueKind.String && json.GetString() is { Length: > 0 } text
             ? text
-            : throw new DefinitionException(path, "Cần một tên.", "A name is needed.");
+            : throw new DefinitionException(path, "Cần một tên.", "Enter a name.");
 }

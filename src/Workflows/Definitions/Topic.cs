@@ -21,7 +21,7 @@ public sealed record Topic(string Id, Text Name)
         Ratings,
         new("oversight", new("Kiểm tra, kỷ luật", "Inspection and discipline")),
         new("cadres", new("Công tác cán bộ", "Cadres")),
-        new("tasks", new("Công tác của cấp ủy", "A committee's work")),
+        new("tasks", new("Công tác của cấp ủy", "Committee work")),
         Other,
     ];
 

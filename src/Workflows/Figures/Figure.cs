@@ -54,17 +54,13 @@ public sealed record Figure(string Id, Text Name, Text Counts)
             new("Tổng số đảng viên", "Members"),
             new(
                 "đảng viên chính thức và dự bị, mỗi người ở một chi bộ",
-                "official members and probationers, each in one cell"
+                "full and probationary members, each counted in one cell"
             )
         )
         {
             IsOfPeople = true,
         },
-        new(
-            Admitted,
-            new("Kết nạp đảng viên", "Admitted"),
-            new("theo ngày tổ chức lễ kết nạp", "by the day of the ceremony")
-        )
+        new(Admitted, new("Kết nạp đảng viên", "Admitted"), new("theo ngày tổ chức lễ kết nạp", "by ceremony date"))
         {
             IsFlow = true,
             HasTarget = true,
@@ -72,8 +68,8 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         },
         new(
             AdmittedDecided,
-            new("Có quyết định kết nạp", "Admission decided"),
-            new("theo ngày quyết định", "by the day of the decision")
+            new("Có quyết định kết nạp", "Admissions approved"),
+            new("theo ngày quyết định", "by decision date")
         )
         {
             IsFlow = true,
@@ -82,10 +78,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         new(
             StruckOff,
             new("Xóa tên", "Struck off"),
-            new(
-                "chính thức và dự bị, theo ngày quyết định",
-                "official members and probationers, by the day of the decision"
-            )
+            new("chính thức và dự bị, theo ngày quyết định", "full and probationary members, by decision date")
         )
         {
             IsFlow = true,
@@ -94,7 +87,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         new(
             Disciplined,
             new("Đảng viên bị kỷ luật", "Disciplined"),
-            new("số của ủy ban kiểm tra", "as the inspection commission says")
+            new("số của ủy ban kiểm tra", "as reported by the inspection commission")
         )
         {
             IsFlow = true,
@@ -102,32 +95,32 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         },
         new(
             Committees,
-            new("Đảng bộ trực thuộc", "Committees directly below"),
-            new("theo loại tổ chức của ngày cuối kỳ", "by their type on the last day")
+            new("Đảng bộ trực thuộc", "Subordinate committees"),
+            new("theo loại tổ chức của ngày cuối kỳ", "by type at the end of the period")
         ),
         new(
             Grassroots,
             new("Tổ chức cơ sở đảng", "Grassroots organisations"),
             new("đảng bộ cơ sở và chi bộ cơ sở", "grassroots committees and cells")
         ),
-        new(Cells, new("Chi bộ", "Cells"), new("kể cả chi bộ cơ sở", "grassroots cells too")),
+        new(Cells, new("Chi bộ", "Cells"), new("kể cả chi bộ cơ sở", "including grassroots cells")),
         new(
             SmallCells,
-            new("Chi bộ ít đảng viên chính thức", "Cells with few official members"),
-            new("nhiều nhất một người trên mức tối thiểu", "at most one above the least number")
+            new("Chi bộ ít đảng viên chính thức", "Cells with few full members"),
+            new("nhiều nhất một người trên mức tối thiểu", "no more than one above the minimum")
         ),
         new(
             VillageCommittees,
             new("Chi bộ thôn có chi ủy", "Village cells with a committee"),
             new(
                 "chi bộ thôn, làng, tổ dân phố có từ 2 chi ủy viên",
-                "cells of villages and street groups where two or more sit in the committee"
+                "village and neighbourhood cells with two or more committee members"
             )
         ),
         new(
             VillageHeads,
             new("Trưởng thôn là đảng viên", "Village heads who are members"),
-            new("trên tổng số thôn, làng, tổ dân phố", "of all villages and street groups")
+            new("trên tổng số thôn, làng, tổ dân phố", "of all villages and neighbourhoods")
         )
         {
             Counted = new("Là đảng viên", "Members"),
@@ -136,7 +129,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         new(
             VillageSecretaries,
             new("Trưởng thôn là bí thư chi bộ", "Village heads who are secretaries"),
-            new("trên tổng số thôn, làng, tổ dân phố", "of all villages and street groups")
+            new("trên tổng số thôn, làng, tổ dân phố", "of all villages and neighbourhoods")
         )
         {
             Counted = new("Là bí thư", "Secretaries"),
@@ -145,12 +138,12 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         new(
             VacantSeats,
             new("Cấp ủy còn khuyết", "Committees with vacant seats"),
-            new("ít người hơn số lượng đại hội đã quyết định", "fewer sit there than their congress has decided")
+            new("ít người hơn số lượng đại hội đã quyết định", "fewer members than their congress approved")
         ),
         new(
             Congresses,
             new("Chi bộ đã đại hội", "Cells that held their congress"),
-            new("trên số chi bộ trong phạm vi của đợt", "of the cells in the campaign's scope")
+            new("trên số chi bộ trong phạm vi của đợt", "of the cells in the campaign")
         )
         {
             Counted = new("Đã đại hội", "Held"),
@@ -158,18 +151,18 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         },
         new(
             Rhythm,
-            new("Chi bộ duy trì nền nếp sinh hoạt", "Cells that keep their meetings"),
-            new("họp đủ các tháng, có chuyên đề mỗi quý", "met every month, with a topic every quarter")
+            new("Chi bộ duy trì nền nếp sinh hoạt", "Cells that meet regularly"),
+            new("họp đủ các tháng, có chuyên đề mỗi quý", "met every month, with a thematic meeting every quarter")
         )
         {
             IsFlow = true,
-            Counted = new("Đủ các kỳ", "Kept all"),
-            Missing = new("Chưa đủ", "Missed some"),
+            Counted = new("Đủ các kỳ", "All held"),
+            Missing = new("Chưa đủ", "Some missed"),
         },
         new(
             Proposals,
             new("Kiến nghị đã trả lời", "Proposals answered"),
-            new("trên số kiến nghị gửi lên cấp trên trong kỳ", "of those raised to a level above in the period")
+            new("trên số kiến nghị gửi lên cấp trên trong kỳ", "of those sent to a higher level in the period")
         )
         {
             IsFlow = true,
@@ -178,42 +171,36 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         },
         new(
             Informed,
-            new("Đảng viên đã được quán triệt", "Members who have been told"),
-            new("cộng các văn bản đến hạn phổ biến trong kỳ", "over all texts that were to be made known in the period")
+            new("Đảng viên đã được quán triệt", "Members briefed"),
+            new("cộng các văn bản đến hạn phổ biến trong kỳ", "across all documents due to be circulated in the period")
         )
         {
             IsFlow = true,
         },
         new(
             Tasks,
-            new("Đề án, nhiệm vụ hoàn thành", "Tasks finished"),
-            new(
-                "trên số việc của chương trình công tác đến hạn trong kỳ",
-                "of those of work programmes that were due in the period"
-            )
+            new("Đề án, nhiệm vụ hoàn thành", "Tasks completed"),
+            new("trên số việc của chương trình công tác đến hạn trong kỳ", "of work programme tasks due in the period")
         )
         {
             IsFlow = true,
-            Counted = new("Hoàn thành", "Finished"),
+            Counted = new("Hoàn thành", "Completed"),
             Missing = new("Quá hạn", "Overdue"),
         },
         new(
             TasksInTime,
-            new("Hoàn thành đúng hạn đầu", "Finished by the first day"),
-            new(
-                "trên số việc đã hoàn thành; dời hạn vẫn tính theo hạn đầu",
-                "of those that are finished, whatever day they were moved to"
-            )
+            new("Hoàn thành đúng hạn đầu", "Completed by the original deadline"),
+            new("trên số việc đã hoàn thành; dời hạn vẫn tính theo hạn đầu", "of completed tasks, ignoring extensions")
         )
         {
             IsFlow = true,
-            Counted = new("Đúng hạn đầu", "In time"),
-            Missing = new("Sau hạn đầu", "After it"),
+            Counted = new("Đúng hạn đầu", "On time"),
+            Missing = new("Sau hạn đầu", "Late"),
         },
         new(
             LateTransfers,
-            new("Chuyển sinh hoạt quá hạn", "Transfers that are late"),
-            new("hồ sơ có việc đã quá hạn hôm nay", "cases in which something is late today")
+            new("Chuyển sinh hoạt quá hạn", "Overdue transfers"),
+            new("hồ sơ có việc đã quá hạn hôm nay", "cases that currently have an overdue task")
         ),
         .. OrganisationKinds.All.Select(kind => new Figure(
             Kinds + kind.Id,
@@ -222,7 +209,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         )),
         new(
             Kinds + OrganisationKinds.Unsaid,
-            new("Chưa ghi loại hình", "Kind not said"),
+            new("Chưa ghi loại hình", "Type not recorded"),
             new("trên tổng số chi bộ", "of all cells")
         ),
     ];

@@ -24,13 +24,13 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
     public static readonly ImmutableArray<(string Id, Text Name)> All =
     [
         (Admissions, new("Đảng viên mới kết nạp", "New members")),
-        (RegularMeetings, new("Sinh hoạt chi bộ hằng tháng", "Monthly meetings of cells")),
+        (RegularMeetings, new("Sinh hoạt chi bộ hằng tháng", "Monthly cell meetings")),
         (ThematicMeetings, new("Sinh hoạt chuyên đề hằng quý", "Quarterly thematic meetings")),
-        (Congresses, new("Đại hội chi bộ", "Congresses of cells")),
+        (Congresses, new("Đại hội chi bộ", "Cell congresses")),
         (Proposals, new("Kiến nghị của cơ sở đã trả lời", "Answered proposals")),
-        (Tasks, new("Nhiệm vụ theo chương trình công tác", "Tasks of work programmes")),
-        (Informed, new("Đảng viên đã được quán triệt", "Members who have heard a text")),
-        (Transfers, new("Chuyển sinh hoạt đảng quá hạn", "Late transfers")),
+        (Tasks, new("Nhiệm vụ theo chương trình công tác", "Work programme tasks")),
+        (Informed, new("Đảng viên đã được quán triệt", "Members briefed")),
+        (Transfers, new("Chuyển sinh hoạt đảng quá hạn", "Overdue transfers")),
     ];
 
     private static readonly Lazy<FrozenDictionary<string, FigureFeed>> Earlier = new(ReadEarlier);

@@ -39,7 +39,7 @@ public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
     /// <summary>As sentences say it: "6 tháng đầu năm 2027", "năm 2027", "từ 01/01/2027 đến 20/11/2027".</summary>
     [JsonIgnore]
     public Text Name =>
-        this == Year(First.Year) ? new($"năm {First.Year}", $"the year {First.Year}")
+        this == Year(First.Year) ? new($"năm {First.Year}", $"{First.Year}")
         : this == HalfYear(First.Year, 1) ? new($"6 tháng đầu năm {First.Year}", $"the first half of {First.Year}")
         : this == HalfYear(First.Year, 2) ? new($"6 tháng cuối năm {First.Year}", $"the second half of {First.Year}")
         : First == Last ? new(First.Print())

@@ -107,11 +107,11 @@ public static class FigureSplit
             ByUnit => tree.Find(new OrganisationId(int.Parse(id, CultureInfo.InvariantCulture))) is { } organisation
                 ? new(organisation.Name, organisation.NameEn)
                 : new(id),
-            ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Kind not said"),
+            ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Type not recorded"),
             ByKind => OrganisationKinds.LabelOf(id),
             _ => id switch
             {
-                "" => new("Chưa ghi khu vực", "Area not said"),
+                "" => new("Chưa ghi khu vực", "Area not recorded"),
                 _ => OrganisationAreas.LabelOf(id),
             },
         };

@@ -47,7 +47,10 @@ public sealed class SmallGroups
             || counted[0].Count == 0
             || counted.Any(row => row.Count != counted[0].Count || row.Any(figure => figure < 0))
         )
-            throw new ArgumentException("A table has rows of equal length and no figure below 0.", nameof(counted));
+            throw new ArgumentException(
+                "All rows must be the same length, and no figure may be negative.",
+                nameof(counted)
+            );
         var table = new SmallGroups(counted, least);
         return table.Protect() ? table.Visible() : table.TotalAlone();
     }

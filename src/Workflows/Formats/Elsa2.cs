@@ -7,7 +7,7 @@ public static class Elsa2
 {
     public static readonly Text Sentence = new(
         "Đây là tệp của Elsa 2. Hệ thống chỉ đọc định dạng của Elsa 3; đề nghị vẽ lại quy trình.",
-        "This is an Elsa 2 file. Only the format of Elsa 3 can be read; draw the procedure again."
+        "This is an Elsa 2 file. Only Elsa 3 files are supported, so recreate the workflow in the designer."
     );
 
     /// <summary>Elsa 2 lists the activities at the top of the file. Elsa 3 has them in a root.</summary>

@@ -10,7 +10,7 @@ internal static class ProcedureFormat
 {
     public static Shape File =>
         field ??= Open([
-            new("$schema", AText, "The schema from which an editor completes."),
+            new("$schema", AText, "The schema that editors use for autocompletion."),
             Required("definitionId", AText, "The id of the procedure, in ASCII kebab-case."),
             Required("name", AText, "Its name in Vietnamese."),
             new("description", AText, "What it is for, in Vietnamese."),
@@ -52,7 +52,7 @@ internal static class ProcedureFormat
     private static ObjectShape Procedure =>
         Closed(
             new("en", English, "The English texts of the procedure."),
-            new("prefix", AText, "The letters of the case number."),
+            new("prefix", AText, "The case number prefix."),
             new(
                 "subject",
                 OneOf("organisation", "member", "applicant"),
@@ -61,21 +61,21 @@ internal static class ProcedureFormat
             new("start", Start, "Who may open a case, and when."),
             new("title", AText, "The path of the field that names a case: step.field."),
             new("topic", OneOf(Topic.All.Select(topic => topic.Id)), "Its group in lists and in the rollout."),
-            new("situations", ListOf(ASituation), "What may have happened when somebody starts it."),
-            new("class", AClass, "A is public, B internal (the default), C need-to-know."),
-            new("circle", ACircle, "Who may know a case of class C."),
+            new("situations", ListOf(ASituation), "The situations in which a user starts this procedure."),
+            new("class", AClass, "A is public, B internal (the default), C restricted."),
+            new("circle", ACircle, "Who has access to a restricted (class C) case."),
             new("discard", AFlag, "Whether a case can be discarded."),
             new("matter", AText, "What it decides, as the competence table names it. Default: its id."),
             new("matterAt", AText, "The path to the organisation for which the competence table is read."),
             new("feeds", Feeds, "The figure that its cases count towards."),
             new("terms", TermsByName, "Named computations, read as terms.<name>."),
-            new("termNames", MapOf(Closed(Label)), "What the designer calls the terms."),
-            new("rulesOn", ListOf(RulesOnDay), "Rules that are looked up on another day than the event date."),
+            new("termNames", MapOf(Closed(Label)), "Labels of the named values in the designer."),
+            new("rulesOn", ListOf(RulesOnDay), "Rules that are looked up as of a date other than the event date."),
             new("dossier", ListOf(ADossierLine), "The checklist of papers."),
             new("papers", ListOf(APaper), "The papers that are printed from steps."),
             new("spans", ListOf(DeadlineFormat.ASpan), "Deadlines over several steps."),
-            new("related", ListOf(RelatedCases), "Other cases that conditions may ask about."),
-            new("interrupts", ListOf(AnInterrupt), "What can happen at any time."),
+            new("related", ListOf(RelatedCases), "Other cases that conditions can refer to."),
+            new("interrupts", ListOf(AnInterrupt), "Events that can interrupt a case at any time."),
             new("overrides", Anything, "Rules that an import has left in the draft.")
         );
 
@@ -87,20 +87,20 @@ internal static class ProcedureFormat
             new("who", Assignees, "Who may open a case."),
             new("for", Texts, "The subjects to offer: types of organisations, or states or posts of members."),
             new("single", AFlag, "A subject has one open case at a time. Default: true."),
-            new("asks", Words, "How the page asks for the name of an applicant."),
-            new("byOrder", AFlag, "It stays off until an administrator enters an order."),
+            new("asks", Words, "The label for an applicant's name."),
+            new("byOrder", AFlag, "It stays disabled until an administrator records an authorisation."),
             new("every", Every, "A subject has one case in each period."),
             new("daily", Daily, "A daily job opens cases for members."),
             new("openings", ListOf(AnOpening), "Cases that open automatically.")
         );
 
-    private static ObjectShape Every => TextOr(Required("rule", AText, "The rule that lists the days of the rounds."));
+    private static ObjectShape Every => TextOr(Required("rule", AText, "The rule that lists the dates of the rounds."));
 
     private static ObjectShape Daily =>
         Closed(
             Required("members", ACondition, "For whom a case opens."),
-            Required("on", ATerm, "The day on which it opens."),
-            new("once", Texts, "The paths that tell one opening from another.")
+            Required("on", ATerm, "The opening date."),
+            new("once", Texts, "The paths that identify each occurrence.")
         );
 
     private static ObjectShape AnOpening =>
@@ -109,11 +109,11 @@ internal static class ProcedureFormat
             new("members", ACondition, "The members for whom a case opens."),
             new("records", AText, "One case opens for each record of this kind."),
             new("every", Every, "month, quarter, half-year, year, or a rule."),
-            Required("on", ATerm, "The day from which the case opens."),
-            new("planned", ATerm, "The planned day."),
-            new("closes", ATerm, "The last day on which the case can be entered."),
+            Required("on", ATerm, "The opening date."),
+            new("planned", ATerm, "The planned date."),
+            new("closes", ATerm, "The last date for entry."),
             new("minDays", AText, "A rule: for how many days of the period a subject must be in scope."),
-            new("once", ListOf(ATerm), "The values that tell one opening from another."),
+            new("once", ListOf(ATerm), "The values that identify each occurrence."),
             new("alert", Alert, "An email after several periods without an entry."),
             new("suggest", Suggestion, "Suggests the case instead of opening it.")
         );
@@ -125,27 +125,27 @@ internal static class ProcedureFormat
         Closed([
             .. Label,
             Required("to", Assignees, "Who gets the suggestion."),
-            new("data", TermsByName, "What the first form starts with."),
+            new("data", TermsByName, "Prefilled values for the first form."),
         ]);
 
     private static ObjectShape ASituation =>
         Closed([
             .. IdAndLabel,
-            new("follows", Words, "One sentence on what follows."),
-            new("needs", Words, "What the starter should have at hand."),
-            new("words", AText, "More words by which the search finds it."),
+            new("follows", Words, "What happens next."),
+            new("needs", Words, "What the user needs before starting."),
+            new("words", AText, "Search keywords."),
             new("icon", AText, "The name of an icon."),
             new("order", ANumber, "Lower numbers come first."),
-            new("data", Anything, "What the first form starts with."),
+            new("data", Anything, "Prefilled values for the first form."),
         ]);
 
     private static ObjectShape ACircle =>
         Closed(
-            new("never", Texts, "Paths to people who learn nothing about the case."),
-            new("knows", MapOf(Texts), "By step: paths to people who know the case while it waits there."),
+            new("never", Texts, "Paths to people who are always denied access."),
+            new("knows", MapOf(Texts), "By step: paths to people who have access during that step."),
             new("sees", MapOf(Texts), "By step: the only other steps that its assignee can read."),
             new("afterClose", AText, "A rule: for how long a closed case stays readable."),
-            new("personnel", AFlag, "It is a case of personnel work.")
+            new("personnel", AFlag, "The case is a personnel matter.")
         );
 
     private static ObjectShape Feeds =>
@@ -156,7 +156,7 @@ internal static class ProcedureFormat
         );
 
     private static ObjectShape RulesOnDay =>
-        Closed(new("rules", Texts, "Ids of rules, such as rating.*"), Required("on", ATerm, "The day."));
+        Closed(new("rules", Texts, "Ids of rules, such as rating.*"), Required("on", ATerm, "The date."));
 
     private static ObjectShape ADossierLine =>
         Closed([
@@ -187,20 +187,20 @@ internal static class ProcedureFormat
         Closed([
             .. IdAndLabel,
             Required("command", OneOf("withdraw", "move", "event"), "What happens to the case."),
-            new("consequence", Words, "What follows from it."),
+            new("consequence", Words, "What happens next."),
             new("who", Assignees, "Who may raise it."),
             new("at", Texts, "It applies only while the case waits at one of these steps."),
             new("after", AText, "It applies only after this step."),
             new("before", AText, "It applies only before this step is completed."),
             new("when", ACondition, "It applies only while this holds."),
-            new("fields", FormFormat.Fields, "More fields, besides the reason and the day."),
-            new("goTo", AText, "The step at which the case goes on."),
+            new("fields", FormFormat.Fields, "Fields in addition to the reason and date."),
+            new("goTo", AText, "The step at which the case continues."),
             new("scope", OneOf("case", "branch"), "With branch, only the branch that contains goTo is closed."),
-            new("lapse", Texts, "The dossier codes that lose their force."),
+            new("lapse", Texts, "The dossier codes that become invalid."),
             new("document", AText, "The code of the letter that goes out with it."),
-            new("suspendsUntil", ATerm, "The case is suspended until this day."),
+            new("suspendsUntil", ATerm, "The case is suspended until this date."),
             new("takesOver", AFlag, "Whoever raises it decides the matter from then on."),
-            new("byRegister", AFlag, "The register raises it."),
+            new("byRegister", AFlag, "Triggered by a change in the register."),
             new("opens", Sequels, "Opens cases of other procedures."),
             new("effects", EffectFormat.Effects, "Changes the register."),
         ]);

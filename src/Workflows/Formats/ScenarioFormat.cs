@@ -35,7 +35,7 @@ internal static class ScenarioFormat
             new(VoteSheetFields.For, ANumber, "The votes in favour."),
             new("of", ANumber, "The number present, and of the ballots issued, collected and valid."),
             new(VoteSheetFields.Against, ANumber, "The votes against."),
-            new(VoteSheetFields.NoOpinion, ANumber, "Those who gave no opinion."),
+            new(VoteSheetFields.NoOpinion, ANumber, "The abstentions."),
             new(VoteSheetFields.Form, AText, "How the vote was taken, such as member-card."),
             new(VoteSheetFields.Present, ANumber, "The number present."),
             new(VoteSheetFields.Issued, ANumber, "The ballots issued."),
@@ -50,7 +50,7 @@ internal static class ScenarioFormat
         from kind in StepKinds.All
         where kind.ToldAs is not null
         let shape = kind.ToldAs == "counts" ? Closed([.. PropertiesOf<CampaignCounts>()]) : Anything
-        select new Property(kind.ToldAs!, shape, $"The short form of a step of the kind “{kind.Name.En}”.");
+        select new Property(kind.ToldAs!, shape, $"The shorthand for a step of type “{kind.Name.En}”.");
 
     private static IEnumerable<Property> PropertiesOf<T>() => TypeShapes.PropertiesOf(typeof(T), Overridden);
 

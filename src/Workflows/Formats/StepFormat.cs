@@ -21,7 +21,7 @@ internal static class StepFormat
     public static Shape AClass =>
         field ??= new NamedShape("class", () =>
             TextOr(
-                new("is", ClassLetter, "The class at first."),
+                new("is", ClassLetter, "The initial confidentiality class."),
                 new("until", AText, "The step whose completion changes the class."),
                 new("then", ClassLetter, "The class afterwards.")
             )
@@ -39,7 +39,7 @@ internal static class StepFormat
                 new("each", AText, "A path to rows. One case opens for each."),
                 new("when", ACondition, "It opens only if this holds."),
                 new("of", ATerm, "Whom the new case is about."),
-                new("data", TermsByName, "What its first form starts with.")
+                new("data", TermsByName, "Prefilled values for the first form.")
             )
         );
 
@@ -65,7 +65,7 @@ internal static class StepFormat
                 new("role", SuchAs(Roles.Shipped.All), "The post."),
                 new("of", APlace, "Where the post is, as seen from the case, or a path to an organisation."),
                 new("person", AText, "The path to a member field."),
-                new("orElse", AnAssignee, "Who gets the work if that person has no account."),
+                new("orElse", AnAssignee, "Who gets the task if that person has no account."),
                 new("when", ACondition, "This alternative applies only while the condition holds."),
                 new("part", AText, "Only for this part of the step."),
                 new("members", APlace, "For a notice: everybody who belongs to the organisation at this place."),
@@ -79,26 +79,26 @@ internal static class StepFormat
         field ??= new NamedShape("outcome", () =>
             TextOr([
                 .. IdAndLabel,
-                new("consequence", Words, "What follows from this outcome."),
+                new("consequence", Words, "What happens next."),
                 new("commentRequired", AFlag, "The user must write a comment."),
                 new("when", ACondition, "It is offered only while this holds."),
                 new("otherwise", Words, "The message when it is chosen although its condition does not hold."),
                 new("final", AFlag, "The page asks for confirmation."),
                 new("returnsTo", Texts, "The case goes back to one of these steps."),
                 new("supplement", AFlag, "Something is requested, and the case comes straight back."),
-                new("lapse", Texts, "The documents and dossier lines that lose their force."),
+                new("lapse", Texts, "The papers and dossier items that become invalid."),
                 new("unfinished", AFlag, "Required fields may stay empty."),
                 new("document", AText, "The code of the letter that goes out with it."),
                 new("movesTo", AText, "The field with the organisation to which the case moves."),
-                new("suspendsUntil", ATerm, "The case is suspended until this day."),
+                new("suspendsUntil", ATerm, "The case is suspended until this date."),
                 new("class", ClassLetter, "The class of the step with this outcome."),
                 new("neutral", Words, "What people without access see in place of its label."),
-                new("byItself", ATerm, "On this day the step ends with this outcome automatically."),
+                new("byItself", ATerm, "The step ends automatically with this outcome on this date."),
                 new("opens", Sequels, "Opens cases of other procedures."),
-                new("joins", AText, "The field that names the case to which this one is joined."),
-                new("forJoined", AFlag, "Also taken for the cases that were joined to this one."),
+                new("joins", AText, "The field that names the case to merge this one into."),
+                new("forJoined", AFlag, "Also applies to cases merged into this one."),
                 new("closesHost", AFlag, "On a side path: closes the overdue step."),
-                new("extendsHost", ATerm, "On a side path: the new due day of the overdue step."),
+                new("extendsHost", ATerm, "On a side path: the new due date of the overdue step."),
             ])
         );
 
@@ -107,7 +107,7 @@ internal static class StepFormat
             Open([
                 new("displayText", AText, "The step's name on screen, in Vietnamese."),
                 new("phase", Words, "A phase of the diagram begins here."),
-                new("mainWay", AText, "The port by which the main path goes on."),
+                new("mainWay", AText, "The port that the main path follows."),
                 new("ports", MapOf(Words), "The labels of branches and cases."),
                 .. Kept("designer", "comments", "original", "description", "showDescription"),
             ])
@@ -121,7 +121,7 @@ internal static class StepFormat
             english = [.. english, new("instructions", AText, "The instructions.")];
         var shape = new ObjectShape([
             Required("id", AText, "Names the step in connections, paths and the API. ASCII kebab-case."),
-            Required("type", AText, "The kind of step."),
+            Required("type", AText, "The step type."),
             new("name", AText, "The step's name on screen, unless metadata.displayText gives one."),
             new("en", Closed([.. english]), "The English texts of the step."),
             new("metadata", Metadata, "How the step is shown."),
@@ -226,8 +226,8 @@ internal static class StepFormat
     private static ObjectShape Document =>
         Closed([
             .. OfPaper,
-            new("rows", AText, "A repeat of the step. One document is issued for each row."),
-            new("wording", Wording, "The words of the paper, in place of a template."),
+            new("rows", AText, "A repeating group in the step. One paper is issued for each row."),
+            new("wording", Wording, "The wording of the paper, instead of a template."),
         ]);
 
     private static ObjectShape Wording =>

@@ -14,12 +14,12 @@ internal static class TermFormat
 
     /// <summary>The example of a field. For a repeat it may be a number of rows.</summary>
     public static Shape AnExample =>
-        field ??= new NamedShape("example", () => TermOr(Operator("rows", ANumber, "This many rows of examples.")));
+        field ??= new NamedShape("example", () => TermOr(Operator("rows", ANumber, "The number of example rows.")));
 
     /// <summary>The ways to compute a term. <see cref="TermJson"/> knows no others.</summary>
     public static ImmutableArray<Variant> Computations =>
         [
-            Operator("value", Anything, "This value itself."),
+            Operator("value", Anything, "A literal value."),
             Operator("rule", AText, "The value of this rule on the step's event date."),
             Operator("addMonths", Terms, "[date, months]: a later date."),
             Operator("addDays", Terms, "[date, days]: a later date."),
@@ -30,13 +30,13 @@ internal static class TermFormat
             Operator("count", AText, "The number of rows at this path.", That, Where),
             Operator("figures", AText, "The number of digits in the text at this path."),
             Operator("sum", Terms, "The sum."),
-            Operator("min", Terms, "The least value."),
-            Operator("max", Terms, "The greatest value."),
-            Operator("mean", Terms, "The mean, cut to one decimal."),
+            Operator("min", Terms, "The minimum value."),
+            Operator("max", Terms, "The maximum value."),
+            Operator("mean", Terms, "The average, truncated to one decimal place."),
             Operator("minus", ATerm, "The negative."),
             Operator("share", Terms, "[part, whole]: an exact fraction."),
             Operator("plain", ATerm, "The number without thousands separators."),
-            Operator("latest", Terms, "Of the values at these paths, the one that was given last."),
+            Operator("latest", Terms, "The most recently entered of the values at these paths."),
             Operator("lastWorkingDayOnOrBefore", ATerm, "The date, or the working day before it."),
             Operator("firstWorkingDayOnOrAfter", ATerm, "The date, or the working day after it."),
             Operator("dayOfPeriod", ATerm, "That day in the first month of the case's period."),
@@ -56,7 +56,7 @@ internal static class TermFormat
             Operator(
                 "run",
                 AText,
-                "For how many years running the rows at this path meet a condition.",
+                "The number of consecutive years in which the rows at this path meet a condition.",
                 new("by", AText, "The column with the year."),
                 That
             ),
@@ -74,7 +74,7 @@ internal static class TermFormat
                 "Counts the cases of this procedure.",
                 new("since", ATerm, "The first day that counts."),
                 new("ended", Texts, "Only cases with one of these results."),
-                new("give", OneOf(CasesTerm.Attendance, CasesTerm.Score), "A figure of their meetings instead.")
+                new("give", OneOf(CasesTerm.Attendance, CasesTerm.Score), "Returns a meeting statistic instead.")
             ),
             Operator(
                 "records",

@@ -81,9 +81,9 @@ public static class UnknownProperties
 
     private static Text Sentence(string name, string? suggestion) =>
         suggestion is null
-            ? new($"Không có thuộc tính “{name}” ở chỗ này của tệp.", $"The property “{name}” is unknown here.")
+            ? new($"Không có thuộc tính “{name}” ở chỗ này của tệp.", $"Unknown property “{name}”.")
             : new(
                 $"Không có thuộc tính “{name}” ở chỗ này của tệp. Có phải là “{suggestion}”?",
-                $"The property “{name}” is unknown here. Did you mean “{suggestion}”?"
+                $"Unknown property “{name}”. Did you mean “{suggestion}”?"
             );
 }

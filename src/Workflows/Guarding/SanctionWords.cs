@@ -14,7 +14,7 @@ public static class SanctionWords
     /// <summary>Why a grade is not open, worded to follow "vì".</summary>
     public static readonly Text NeutralReason = new(
         "chưa đủ điều kiện theo quy định",
-        "a condition of the rules is not met"
+        "a requirement of the regulations is not met"
     );
 
     internal static readonly Text NeutralSuggestion = new(

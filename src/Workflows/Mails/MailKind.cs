@@ -18,7 +18,7 @@ public sealed class MailKind : OwnKind
     private const int MaxLength = 1000;
 
     public override string Id => Kind;
-    public override Text Name => new("Thư của hệ thống", "The system's mails");
+    public override Text Name => new("Thư của hệ thống", "System emails");
     public override bool HasBasis => false;
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
@@ -107,13 +107,13 @@ public sealed class MailKind : OwnKind
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {
         if (!look.Shipped.Mails.TryGetValue(key, out var mail))
-            return new($"Không có thư “{key}”.", $"There is no mail “{key}”.");
+            return new($"Không có thư “{key}”.", $"There is no email “{key}”.");
         foreach (var entry in content.EnumerateObject().Where(entry => entry.Value.ValueKind == JsonValueKind.Object))
         {
             if (mail.Find(entry.Name) is not { } text)
                 return new(
                     $"Thư “{mail.Name.Vi}” không có câu “{entry.Name}”.",
-                    $"The mail “{mail.Name.En}” has no text “{entry.Name}”."
+                    $"The email “{mail.Name.En}” has no text “{entry.Name}”."
                 );
             var wording = MailTemplate.Words(entry.Value);
             if (
@@ -132,11 +132,14 @@ public sealed class MailKind : OwnKind
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) => [];
 
     private static Text? Fault(MailTemplate mail, MailText text, string words) =>
-        words.Length == 0 ? new($"{text.Label.Vi}: chưa có chữ nào.", $"{text.Label.En}: nothing is written.")
+        words.Length == 0 ? new($"{text.Label.Vi}: chưa có chữ nào.", $"{text.Label.En}: enter some text.")
         : words.Length > MaxLength
-            ? new($"{text.Label.Vi}: tối đa {MaxLength} ký tự.", $"{text.Label.En}: at most {MaxLength} characters.")
+            ? new(
+                $"{text.Label.Vi}: tối đa {MaxLength} ký tự.",
+                $"{text.Label.En}: use {Numbers.Of(MaxLength).En} characters or fewer."
+            )
         : words.Contains('\n', StringComparison.Ordinal)
-            ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: write it on one line.")
+            ? new($"{text.Label.Vi}: viết liền trên một dòng.", $"{text.Label.En}: remove the line breaks.")
         : MailTemplate.FirstUnknownField(text, words) is { } unknownField
             ? new(
                 $"{text.Label.Vi}: không có trường {{{unknownField}}}. {FieldsHint(mail, text).Vi}",
@@ -149,7 +152,7 @@ public sealed class MailKind : OwnKind
     {
         var fields = mail.Fields.Where(field => text.Fields.Contains(field.Id)).ToArray();
         return fields.Length == 0
-            ? new("Câu này không dùng trường nào.", "It merges no fields.")
+            ? new("Câu này không dùng trường nào.", "This text has no merge fields.")
             : new(
                 $"Trường dùng được: {string.Join(", ", fields.Select(field => $"{{{field.Id}}} {field.Name.Vi}"))}.",
                 $"Fields: {string.Join(", ", fields.Select(field => $"{{{field.Id}}} {field.Name.En}"))}."

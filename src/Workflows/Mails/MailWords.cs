@@ -10,7 +10,7 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
     public string Say(string id, params ReadOnlySpan<(string Field, object? Value)> values)
     {
         var text = template.Find(id)
-            ?? throw new ArgumentException($"The mail {template.Id} has no text {id}.", nameof(id));
+            ?? throw new ArgumentException($"The email {template.Id} has no text {id}.", nameof(id));
         var known = new Dictionary<string, object?>();
         foreach (var (field, value) in values)
             known[field] = value;

@@ -55,21 +55,21 @@ public static partial class OrganisationActs
         if (act is FoundOrganisation found)
             return Found(found, facts);
         if (facts.Directory.Find(act.Organisation) is not { } organisation)
-            return Refuse("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
+            return Refuse("not-found", "Không tìm thấy tổ chức này.", "Organisation not found.");
         if (act is RestoreOrganisation restore)
             return OrganisationRestoration.Decide(restore, organisation, facts);
         if (organisation.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
             return Refuse(
                 "ended",
                 $"{organisation.Name} đã kết thúc hoạt động ngày {ended.Print()}.",
-                $"{organisation.NameEn} ended on {ended.Print()}."
+                $"{organisation.NameEn} ceased to operate on {ended.Print()}."
             );
         return act switch
         {
             EditOrganisation edit => Edit(edit, organisation, facts),
             MoveOrganisation move => Move(move, organisation, facts),
             EndOrganisation end => End(end, organisation, facts),
-            _ => throw new InvalidOperationException($"Nobody decides {act.Name}."),
+            _ => throw new InvalidOperationException($"There is no handler for {act.Name}."),
         };
     }
 
@@ -100,7 +100,7 @@ public static partial class OrganisationActs
         var errors = new Dictionary<string, Text>();
         var profile = Tidied(found.Profile);
         if (facts.Directory.Find(found.Parent) is not { } parent || !parent.Exists(facts.Today))
-            errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên.", "Choose the organisation above."));
+            errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên.", "Choose the parent organisation."));
         else if (OrganisationTypes.IsCell(facts.Directory.TypeAt(parent.Id, facts.Today)))
             errors.Add("parent", NothingBelow);
         else if (profile.Code.Length == 0 && OrganisationTypes.IsKnown(profile.Type))
@@ -147,7 +147,8 @@ public static partial class OrganisationActs
             return Refuse(
                 "changed-meanwhile",
                 $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(current).Vi}”. Đề nghị xem lại.",
-                $"{staleField.Name.En} was changed to “{staleField.Print(current).En}” by somebody else. Look at it again."
+                $"{staleField.Name.En} was changed to “{staleField.Print(current).En}” by another user. "
+                    + "Review the change and try again."
             );
         var errors = new Dictionary<string, Text>();
         Check(wanted, organisation.Id, facts, errors);
@@ -162,7 +163,13 @@ public static partial class OrganisationActs
         if (fields.Any(field => field.Id == "type"))
         {
             if (organisation.Id == facts.Directory.Root)
-                errors.TryAdd("type", new("Đảng bộ tỉnh không đổi loại được.", "The province stays the province."));
+                errors.TryAdd(
+                    "type",
+                    new(
+                        "Đảng bộ tỉnh không đổi loại được.",
+                        "The type of the provincial organisation cannot be changed."
+                    )
+                );
             else if (
                 OrganisationTypes.IsCell(wanted.Type) && facts.Directory.ChildrenAt(organisation.Id, facts.Today).Any()
             )
@@ -202,15 +209,19 @@ public static partial class OrganisationActs
         var directory = facts.Directory;
         var errors = new Dictionary<string, Text>();
         if (organisation.Id == directory.Root)
-            return Refuse("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
+            return Refuse(
+                "root",
+                "Đảng bộ tỉnh không trực thuộc tổ chức nào.",
+                "The provincial organisation cannot have a parent."
+            );
         if (directory.Find(move.Parent) is not { } parent || !parent.Exists(facts.Today))
-            errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên mới.", "Choose the new organisation above."));
+            errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên mới.", "Choose the new parent organisation."));
         else if (directory.IsWithin(parent.Id, organisation.Id, move.From))
             errors.Add(
                 "parent",
                 new(
                     $"{parent.Name} nằm trong chính {organisation.Name}.",
-                    $"{parent.NameEn} lies within {organisation.NameEn} itself."
+                    $"{parent.NameEn} is itself part of {organisation.NameEn}."
                 )
             );
         else if (OrganisationTypes.IsCell(directory.TypeAt(parent.Id, move.From)))
@@ -220,7 +231,7 @@ public static partial class OrganisationActs
                 "parent",
                 new(
                     $"{organisation.Name} đang trực thuộc {parent.Name}.",
-                    $"{organisation.NameEn} hangs below {parent.NameEn} already."
+                    $"{organisation.NameEn} already reports to {parent.NameEn}."
                 )
             );
         if (move.From > facts.Today)
@@ -237,7 +248,7 @@ public static partial class OrganisationActs
                 [],
                 null,
                 Changes.Describe(
-                    new("Trực thuộc", "Below"),
+                    new("Trực thuộc", "Reports to"),
                     directory.LabelOf(directory.ParentAt(organisation.Id, facts.Today)!.Value),
                     directory.LabelOf(move.Parent)
                 )
@@ -262,13 +273,13 @@ public static partial class OrganisationActs
         {
             into = directory.Find(id);
             if (into is null || !into.Exists(facts.Today))
-                errors.Add("into", new("Đề nghị chọn tổ chức nhận.", "Choose the organisation that goes on."));
+                errors.Add("into", new("Đề nghị chọn tổ chức nhận.", "Choose the receiving organisation."));
             else if (directory.IsWithin(into.Id, organisation.Id, facts.Today))
                 errors.Add(
                     "into",
                     new(
                         $"{into.Name} nằm trong chính {organisation.Name}.",
-                        $"{into.NameEn} lies within {organisation.NameEn} itself."
+                        $"{into.NameEn} is itself part of {organisation.NameEn}."
                     )
                 );
             else if (from < into.Founded)
@@ -290,7 +301,8 @@ public static partial class OrganisationActs
                 "into",
                 new(
                     $"Còn {facts.OpenCases} hồ sơ đang mở và {facts.People} quần chúng trong danh sách; đề nghị chọn chi bộ nhận.",
-                    $"{facts.OpenCases} cases are open and {facts.People} people are on its lists; choose the cell that takes them."
+                    $"It still has {Plural.Of(facts.OpenCases, "open case")} and "
+                        + $"{Plural.Of(facts.People, "non-member")} on its lists. Choose a cell to take them over."
                 )
             );
         else if (below.Length > 0)
@@ -298,7 +310,8 @@ public static partial class OrganisationActs
                 "into",
                 new(
                     $"Còn {below.Length} tổ chức trực thuộc chưa có cấp trên mới.",
-                    $"{below.Length} organisations below it have nothing above them."
+                    $"{Plural.Of(below.Length, "subordinate organisation still needs", "subordinate organisations still need")} "
+                        + "a new parent."
                 )
             );
         if (errors.Count > 0)
@@ -358,7 +371,7 @@ public static partial class OrganisationActs
                 ? new($"Ngày cuối {end.LastDay.Print()}", $"Last day {end.LastDay.Print()}")
                 : new(
                     $"Vào {into.Name}, ngày cuối {end.LastDay.Print()}",
-                    $"Into {into.NameEn}, last day {end.LastDay.Print()}"
+                    $"Merged into {into.NameEn}, last day {end.LastDay.Print()}"
                 )
         );
     }
@@ -399,7 +412,7 @@ public static partial class OrganisationActs
             errors.TryAdd(
                 "name",
                 profile.Name.Length == 0
-                    ? new("Đề nghị nhập tên tổ chức.", "Give the name.")
+                    ? new("Đề nghị nhập tên tổ chức.", "Enter a name.")
                     : new("Tên quá dài.", "The name is too long.")
             );
         if (
@@ -408,7 +421,7 @@ public static partial class OrganisationActs
         )
             errors.TryAdd("type", new("Đề nghị chọn loại tổ chức.", "Choose the type."));
         if (profile.Kind is { } kind && !OrganisationKinds.IsKnown(kind))
-            errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose the kind from the list."));
+            errors.TryAdd("kind", new("Đề nghị chọn loại hình trong danh sách.", "Choose a sector from the list."));
         if (profile.Area is { } area && !OrganisationAreas.IsKnown(area))
             errors.TryAdd("area", new("Đề nghị chọn khu vực trong danh sách.", "Choose the area from the list."));
         if (!CodeForm().IsMatch(profile.Code))
@@ -416,7 +429,7 @@ public static partial class OrganisationActs
                 "code",
                 new(
                     "Mã gồm chữ số, chữ cái và dấu chấm, ví dụ 52.201.001.",
-                    "A code has figures, letters and dots, e.g. 52.201.001."
+                    "Use only digits, letters and dots, e.g. 52.201.001."
                 )
             );
         else if (
@@ -427,7 +440,10 @@ public static partial class OrganisationActs
         )
             errors.TryAdd(
                 "code",
-                new($"Mã {profile.Code} đã dùng cho {other.Name}.", $"{other.NameEn} has the code {profile.Code}.")
+                new(
+                    $"Mã {profile.Code} đã dùng cho {other.Name}.",
+                    $"{other.NameEn} already uses the code {profile.Code}."
+                )
             );
     }
 
@@ -494,16 +510,19 @@ public static partial class OrganisationActs
     private static Text ChangedSince(DateOnly day) =>
         new(
             $"Đã ghi một thay đổi từ {day.Print()}; đề nghị chọn ngày từ đó trở đi.",
-            $"A change from {day.Print()} on is noted; choose that day or a later one."
+            $"A change is already recorded from {day.Print()}. Choose that date or a later one."
         );
 
     private static readonly Text NothingBelow = new(
         "Chi bộ không có tổ chức trực thuộc.",
-        "A cell has nothing below it."
+        "A cell cannot have subordinate organisations."
     );
 
     private static Text MembersWithoutCell(int members) =>
-        new($"Còn {members} đảng viên chưa có nơi sinh hoạt mới.", $"{members} members have no new place.");
+        new(
+            $"Còn {members} đảng viên chưa có nơi sinh hoạt mới.",
+            $"{Plural.Of(members, "member still needs", "members still need")} a new cell."
+        );
 
     private static OrganisationDecision Refuse(string code, string vi, string en) =>
         OrganisationDecision.Refuse(new(code, vi, en));

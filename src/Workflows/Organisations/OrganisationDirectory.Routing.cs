@@ -30,7 +30,7 @@ public sealed partial class OrganisationDirectory
             // these places can be resolved only from the case's own data
             Places.Former or Places.Handler => null,
             _ when Places.IsPath(of) => null,
-            _ => throw new ArgumentException($"'{of}' names no place of a case."),
+            _ => throw new ArgumentException($"'{of}' is not a valid place in a case."),
         };
 
     /// <summary>

@@ -321,13 +321,13 @@ public sealed partial class OrganisationDirectory
             {
                 if (row.Value is { } parent && !organisations.ContainsKey(parent))
                     throw new ArgumentException(
-                        $"Organisation {organisation.Id} hangs below {parent}, which does not exist."
+                        $"The parent of organisation {organisation.Id}, {parent}, does not exist."
                     );
                 var steps = 0;
                 for (var at = row.Value; at is { } current; at = ParentAt(current, row.From))
                     if (current == organisation.Id || ++steps > organisations.Count)
                         throw new ArgumentException(
-                            $"Organisation {organisation.Id} lies below itself on {row.From:yyyy-MM-dd}."
+                            $"Organisation {organisation.Id} is its own ancestor on {row.From:yyyy-MM-dd}."
                         );
             }
         }

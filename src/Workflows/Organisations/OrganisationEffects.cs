@@ -40,7 +40,7 @@ public sealed record OrganisationFounded(
         );
 }
 
-/// <summary>Changes an organisation's name, type, area, flags or parent from a day on. Values that are not given stay the same.</summary>
+/// <summary>Changes an organisation's name, type, area, flags or parent from a given date. Values that are not given stay the same.</summary>
 public sealed record OrganisationChanged(
     [property: JsonRequired] DateOnly From,
     string? Name = null,
@@ -53,7 +53,7 @@ public sealed record OrganisationChanged(
     public override Text? Refusal(TreeLook look)
     {
         if (look.Directory.Find(Place) is not { } organisation)
-            return new("Không tìm thấy tổ chức này.", "There is no such organisation.");
+            return new("Không tìm thấy tổ chức này.", "Organisation not found.");
         if (HasEdits(organisation, look) && base.Refusal(look) is { } editRefusal)
             return editRefusal;
         return
@@ -98,7 +98,7 @@ public sealed record OrganisationChanged(
 }
 
 /// <summary>
-/// Dissolves an organisation from a day on. Its members must have left before. Its posts end, and its open cases and papers go to the
+/// Dissolves an organisation from a given date. Its members must have left before. Its posts end, and its open cases and papers go to the
 /// successor.
 /// </summary>
 public sealed record OrganisationDissolved([property: JsonRequired] DateOnly From, OrganisationId? Successor = null)
@@ -106,7 +106,10 @@ public sealed record OrganisationDissolved([property: JsonRequired] DateOnly Fro
 {
     public override Text? Refusal(TreeLook look) =>
         look.MembersOf(Place, From) is > 0 and var left
-            ? new($"Còn {left} đảng viên chưa có nơi sinh hoạt mới.", $"{left} members have no new place.")
+            ? new(
+                $"Còn {left} đảng viên chưa có nơi sinh hoạt mới.",
+                $"{Plural.Of(left, "member still needs", "members still need")} a new cell."
+            )
             : base.Refusal(look);
 
     private protected override OrganisationAct Act(TreeLook look) =>

@@ -70,7 +70,7 @@ public sealed record OrganisationField(
         ),
         new(
             "kind",
-            new("Loại hình", "Kind"),
+            new("Loại hình", "Sector"),
             profile => profile.Kind,
             (profile, from) => profile with { Kind = from.Kind }
         ),
@@ -82,19 +82,19 @@ public sealed record OrganisationField(
         ),
         new(
             "flags",
-            new("Đặc điểm", "Marks"),
+            new("Đặc điểm", "Attributes"),
             profile => profile.Flags,
             (profile, from) => profile with { Flags = from.Flags }
         ),
         new(
             "place",
-            new("Nơi ghi trên văn bản", "Place on papers"),
+            new("Nơi ghi trên văn bản", "Place of issue"),
             profile => profile.Place,
             (profile, from) => profile with { Place = from.Place }
         ),
         new(
             "symbol",
-            new("Ký hiệu văn bản", "Symbol of papers"),
+            new("Ký hiệu văn bản", "Paper reference code"),
             profile => profile.Symbol,
             (profile, from) => profile with { Symbol = from.Symbol }
         ),
@@ -145,7 +145,7 @@ public static class OrganisationAreas
     [
         ("urban", new("Đô thị", "Urban")),
         ("rural", new("Nông thôn", "Rural")),
-        ("mountain", new("Miền núi", "Mountain")),
+        ("mountain", new("Miền núi", "Mountainous")),
     ];
 
     public static bool IsKnown(string area) => All.Any(entry => entry.Id == area);

@@ -9,7 +9,7 @@ internal static class OrganisationRestoration
     {
         if (ended.Dissolved is not { } lastDay)
             return OrganisationDecision.Refuse(
-                new("nothing-to-undo", "Tổ chức này đang hoạt động.", "This organisation has not ended.")
+                new("nothing-to-undo", "Tổ chức này đang hoạt động.", "This organisation is still active.")
             );
         if (string.IsNullOrWhiteSpace(restore.Reason))
             return OrganisationDecision.Refuse(Refusal.At("reason", "invalid", Refusal.ReasonMissing.Sentence));
@@ -31,7 +31,8 @@ internal static class OrganisationRestoration
             null,
             new(
                 $"Bỏ việc ghi nhầm kết thúc hoạt động ngày {lastDay.Print()}. Đảng viên và chức danh trở lại; hồ sơ đã chuyển đi không tự trở lại.",
-                $"The end of {lastDay.Print()} was noted by mistake. Members and posts come back; cases that went along do not."
+                $"The closure on {lastDay.Print()} was recorded by mistake. Members and posts are restored, "
+                    + "but transferred cases are not."
             )
         );
 

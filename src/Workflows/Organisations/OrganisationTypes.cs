@@ -21,7 +21,7 @@ public static class OrganisationTypes
         [Province] = new("Đảng bộ tỉnh", "Provincial Party organisation"),
         [DirectSuperior] = new(
             "Đảng bộ cấp trên trực tiếp của tổ chức cơ sở đảng",
-            "Party organisation directly above the grassroots"
+            "Party organisation directly above grassroots level"
         ),
         [GrassrootsCommittee] = new("Đảng bộ cơ sở", "Grassroots Party organisation"),
         [GrassrootsCell] = new("Chi bộ cơ sở", "Grassroots cell"),
@@ -79,7 +79,7 @@ public static class OrganisationFlags
 
     private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>
     {
-        [DelegatedToAdmit] = new("Được ủy quyền kết nạp", "Delegated to admit"),
+        [DelegatedToAdmit] = new("Được ủy quyền kết nạp", "Authorised to admit members"),
         [EthnicMinority] = new("Đồng bào dân tộc thiểu số", "Ethnic minority"),
         [Border] = new("Biên giới", "Border"),
         [NoStandingCommittee] = new("Không có ban thường vụ", "No standing committee"),
@@ -102,9 +102,9 @@ public static class OrganisationFlags
 
     private static readonly FrozenDictionary<string, Text> Without = new Dictionary<string, Text>
     {
-        [DelegatedToAdmit] = new("Không được ủy quyền kết nạp", "Not delegated to admit"),
-        [EthnicMinority] = new("Không phải vùng đồng bào dân tộc thiểu số", "No ethnic minority"),
-        [Border] = new("Không ở biên giới", "Not at the border"),
+        [DelegatedToAdmit] = new("Không được ủy quyền kết nạp", "Not authorised to admit members"),
+        [EthnicMinority] = new("Không phải vùng đồng bào dân tộc thiểu số", "Not an ethnic minority area"),
+        [Border] = new("Không ở biên giới", "Not a border area"),
         [NoStandingCommittee] = new("Có ban thường vụ", "Has a standing committee"),
         [OnlineMeeting] = new("Không họp trực tuyến", "Does not meet online"),
         [PartyGroups] = new("Không có tổ đảng", "No Party groups"),

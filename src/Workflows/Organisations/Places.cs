@@ -20,13 +20,13 @@ public static class Places
         (Cell, new("Chi bộ của hồ sơ", "The case's cell")),
         (Sectional, new("Đảng ủy bộ phận", "Sectional committee")),
         (Grassroots, new("Đảng ủy (chi ủy) cơ sở", "Grassroots committee")),
-        (Above, new("Cấp ủy cấp trên trực tiếp", "The next committee above")),
-        (Proposer, new("Tập thể đề nghị theo bảng thẩm quyền", "The proposing body by the competence table")),
-        (Decider, new("Tập thể quyết định theo bảng thẩm quyền", "The deciding body by the competence table")),
+        (Above, new("Cấp ủy cấp trên trực tiếp", "Parent committee")),
+        (Proposer, new("Tập thể đề nghị theo bảng thẩm quyền", "Proposing body (competence table)")),
+        (Decider, new("Tập thể quyết định theo bảng thẩm quyền", "Deciding body (competence table)")),
         (Commune, new("Đảng ủy xã, phường hoặc tương đương", "The commune, ward or equivalent committee")),
         (Province, new("Tỉnh ủy", "The province")),
-        (Former, new("Chi bộ cũ, nơi chuyển đi trong kỳ", "The cell left in the period")),
-        (Handler, new("Tổ chức đã làm bước trước", "The organisation that handled the step before")),
+        (Former, new("Chi bộ cũ, nơi chuyển đi trong kỳ", "The member’s former cell in the period")),
+        (Handler, new("Tổ chức đã làm bước trước", "The organisation that handled the previous step")),
     ];
 
     public static bool IsKnown(string place) => All.Any(known => known.Id == place);

@@ -46,7 +46,7 @@ public abstract record RegisterEffect
     public PersonId? Of { get; init; }
 }
 
-/// <summary>A change of somebody's own row. Each refuses a record in a state from which the change cannot happen (<see cref="MayApply"/> asks first).</summary>
+/// <summary>A change to a person's row. Each refuses a record in a state from which the change cannot happen (<see cref="MayApply"/> asks first).</summary>
 public abstract record MemberEffect : RegisterEffect
 {
     private protected MemberEffect() { }
@@ -59,7 +59,7 @@ public abstract record MemberEffect : RegisterEffect
     [JsonIgnore]
     public virtual int Headcount => 0;
 
-    /// <summary>The sentence of a refusal, or null when the record is in a state from which the change can happen.</summary>
+    /// <summary>The refusal message, or null when the record is in a state from which the change can happen.</summary>
     public abstract string? MayApply(MemberRecord record);
 
     /// <summary>The record after the change. Refuses what <see cref="MayApply"/> refuses.</summary>
@@ -85,7 +85,7 @@ public abstract record MemberEffect : RegisterEffect
             : $"{record.Name}: {what} không thực hiện được khi đang là “{MemberStates.OpenLabelOf(record.State).Vi}”.";
 }
 
-/// <summary>An admission was opened: the person is an applicant of the cell. What the start form says of the person is taken over.</summary>
+/// <summary>An admission was opened: the person is an applicant of the cell. Their details are copied from the first form.</summary>
 public sealed record PersonBecameApplicant(
     [property: JsonRequired] DateOnly From,
     [property: JsonRequired] OrganisationId Cell,
@@ -114,7 +114,7 @@ public sealed record PersonBecameApplicant(
 /// <summary>
 /// The case ended without admission: refused, stopped or withdrawn. The person stays on the list of sympathisers, or is taken off it.
 /// </summary>
-/// <param name="NextList"><c>keep</c> (also when nothing is said) or <c>remove</c>.</param>
+/// <param name="NextList"><c>keep</c> (the default) or <c>remove</c>.</param>
 public sealed record ReturnedToSympathiser([property: JsonRequired] DateOnly From, string? NextList = null)
     : MemberEffect
 {
@@ -208,7 +208,7 @@ public sealed record BecameProbationary(
         };
 }
 
-/// <summary>Lý lịch and phiếu đảng viên were made and the member number given.</summary>
+/// <summary>The personal history and member record were created, and a member number was assigned.</summary>
 public sealed record MemberRecordMade(
     [property: JsonRequired] string MemberNumber,
     [property: JsonRequired] DateOnly RecordDate
@@ -226,7 +226,7 @@ public sealed record MemberRecordMade(
     private protected override MemberRecord Changed(MemberRecord record) => record with { MemberNumber = MemberNumber };
 }
 
-/// <summary>Recognised: official as of the day probation ended, with the right to vote from the day the decision was signed.</summary>
+/// <summary>Recognised: a full member as of the day probation ended, with the right to vote from the day the decision was signed.</summary>
 public sealed record BecameOfficial(
     [property: JsonRequired] DateOnly OfficialDate,
     [property: JsonRequired] DateOnly VotingFrom,
@@ -253,7 +253,7 @@ public sealed record BecameOfficial(
         };
 }
 
-/// <summary>The probationer's name was struck off; the cell counts one member less.</summary>
+/// <summary>The probationer's name was struck off; the cell counts one member fewer.</summary>
 public sealed record StruckOffProbationary(
     [property: JsonRequired] DateOnly From,
     [property: JsonRequired] string DecisionNo
@@ -273,7 +273,7 @@ public sealed record StruckOffProbationary(
         };
 }
 
-/// <summary>A member was charged with helping the applicant or probationer.</summary>
+/// <summary>A mentor was assigned to the applicant or probationer.</summary>
 public sealed record HelperAssigned([property: JsonRequired] PersonId Helper, [property: JsonRequired] DateOnly From)
     : MemberEffect
 {

@@ -56,8 +56,8 @@ public static class RecordKinds
         Delegate = "delegate";
 
     private static readonly (string, string, Text) Number =
-            ("decisionNo", "text", new("Số quyết định", "Number of the decision")),
-        Decided = ("decisionDate", "date", new("Ngày quyết định", "Date of the decision")),
+            ("decisionNo", "text", new("Số quyết định", "Decision number")),
+        Decided = ("decisionDate", "date", new("Ngày quyết định", "Decision date")),
         Year = ("year", "number", new("Năm", "Year")),
         Grade = ("grade", "text", new("Mức", "Grade")),
         Points = ("points", "number", new("Điểm", "Points"));
@@ -69,16 +69,16 @@ public static class RecordKinds
             new("Xếp loại", "Rating"),
             [
                 Year,
-                ("object", "text", new("Đối tượng", "Object")),
-                ("self", "text", new("Tự xếp loại", "Own rating")),
+                ("object", "text", new("Đối tượng", "Subject")),
+                ("self", "text", new("Tự xếp loại", "Self-rating")),
                 ("cell", "text", new("Chi bộ xếp loại", "Rated by the cell")),
                 Grade,
                 Points,
-                ("how", "text", new("Cách xác định", "How it was found")),
+                ("how", "text", new("Cách xác định", "Method")),
                 ("group", "text", new("Nhóm", "Group")),
                 Number,
                 Decided,
-                ("notRated", "text", new("Lý do không xếp loại", "Why not rated")),
+                ("notRated", "text", new("Lý do không xếp loại", "Reason not rated")),
             ]
         )
         {
@@ -95,7 +95,7 @@ public static class RecordKinds
             [
                 Grade,
                 ("body", "text", new("Tập thể quyết định", "Deciding body")),
-                ("at", "organisation", new("Tổ chức quyết định", "Organisation that decided")),
+                ("at", "organisation", new("Tổ chức quyết định", "Deciding organisation")),
                 Number,
                 ("signedOn", "date", new("Ngày ký", "Signed on")),
                 ("announcedOn", "date", new("Ngày công bố", "Announced on")),
@@ -105,7 +105,7 @@ public static class RecordKinds
         new(
             Award,
             new("Khen thưởng", "Award"),
-            [Year, ("kind", "text", new("Loại", "Kind")), ("form", "text", new("Hình thức", "Form")), Number, Decided]
+            [Year, ("kind", "text", new("Loại", "Type")), ("form", "text", new("Hình thức", "Form")), Number, Decided]
         ),
         new(
             Congress,
@@ -123,7 +123,7 @@ public static class RecordKinds
         },
         new(
             Card,
-            new("Thẻ đảng viên", "Member card"),
+            new("Thẻ đảng viên", "Membership card"),
             [("number", "text", new("Số thẻ", "Number")), ("reason", "text", new("Lý do cấp", "Reason"))]
         )
         {
@@ -144,33 +144,37 @@ public static class RecordKinds
         new(Absence, new("Vắng sinh hoạt", "Absence"), []),
         new(
             Education,
-            new("Giáo dục, giúp đỡ", "Educated and helped"),
-            [("ground", "text", new("Lý do", "Ground")), ("until", "date", new("Xét lại ngày", "Looked at again on"))]
+            new("Giáo dục, giúp đỡ", "Guidance and support"),
+            [("ground", "text", new("Lý do", "Reason")), ("until", "date", new("Xét lại ngày", "Review date"))]
         ),
         new(
             Delegate,
-            new("Đại biểu đại hội", "Delegate to a congress"),
+            new("Đại biểu đại hội", "Congress delegate"),
             [
                 ("congressOf", "organisation", new("Đại hội của", "Congress of")),
                 ("substitute", "text", new("Dự khuyết", "Alternate")),
             ]
         ),
-        new("unpaid", new("Chưa đóng đảng phí", "Fee not paid"), [("month", "text", new("Tháng", "Month"))]),
+        new("unpaid", new("Chưa đóng đảng phí", "Unpaid dues"), [("month", "text", new("Tháng", "Month"))]),
         new(
             "course",
             new("Bồi dưỡng", "Course"),
             [
                 ("topic", "text", new("Chuyên đề", "Topic")),
-                ("certificateNo", "text", new("Số chứng nhận", "Number of the certificate")),
+                ("certificateNo", "text", new("Số chứng nhận", "Certificate number")),
             ]
         ),
-        new(PostManagement, new("Diện quản lý", "Managed above"), [("by", "text", new("Cấp quản lý", "By"))]),
+        new(
+            PostManagement,
+            new("Diện quản lý", "Managed at a higher level"),
+            [("by", "text", new("Cấp quản lý", "Managed by"))]
+        ),
         new(
             Profile,
-            new("Đặc điểm chi bộ", "Profile of a cell"),
+            new("Đặc điểm chi bộ", "Cell profile"),
             [
-                ("cellKind", "text", new("Loại chi bộ", "Kind of cell")),
-                ("meetingDay", "number", new("Ngày họp thường kỳ", "Day of the regular meeting")),
+                ("cellKind", "text", new("Loại chi bộ", "Cell type")),
+                ("meetingDay", "number", new("Ngày họp thường kỳ", "Regular meeting day")),
                 ("villages", "text", new("Thôn, tổ dân phố", "Villages")),
             ]
         )

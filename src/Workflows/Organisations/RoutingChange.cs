@@ -89,7 +89,8 @@ internal sealed class RoutingComparison(
         if (before.ParentAt(id, on) != parent && parent is { } above)
             return new(
                 $"{organisation.Name} nay trực thuộc {after.NameOf(above)}, từ {organisation.Parents.RowAt(then)!.From.Print()}.",
-                $"{organisation.NameEn} hangs below {after.LabelOf(above).En} from {organisation.Parents.RowAt(then)!.From.Print()}."
+                $"{organisation.NameEn} reports to {after.LabelOf(above).En} from "
+                    + $"{organisation.Parents.RowAt(then)!.From.Print()}."
             );
         if (before.TypeAt(id, on) != type)
             return new(
@@ -173,11 +174,8 @@ internal sealed class RoutingComparison(
                 .DistinctBy(seat => seat.Person)
         )
             yield return seat.OnPaper
-                ? new($"Đồng chí {Name(seat.Person)} không dùng máy.", $"{Name(seat.Person)} works on paper alone.")
-                : new(
-                    $"Đồng chí {Name(seat.Person)} nay dùng máy.",
-                    $"{Name(seat.Person)} no longer works on paper alone."
-                );
+                ? new($"Đồng chí {Name(seat.Person)} không dùng máy.", $"{Name(seat.Person)} now works offline.")
+                : new($"Đồng chí {Name(seat.Person)} nay dùng máy.", $"{Name(seat.Person)} no longer works offline.");
         foreach (
             var seat in newSeats
                 .IntersectBy(oldSeats.Select(seat => seat.Person), seat => seat.Person)
@@ -212,7 +210,8 @@ internal sealed class RoutingComparison(
             (true, null, _) => new($"Đồng chí {Name(person)} trở lại làm việc.", $"{Name(person)} is back."),
             (false, { } away, _) when newSubstitute is { } substitute => new(
                 $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}, đồng chí {Name(substitute)} làm thay.",
-                $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}; {Name(substitute)} stands in."
+                $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}; {Name(substitute)} is "
+                    + "covering."
             ),
             (false, { } away, _) => new(
                 $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}.",
@@ -220,11 +219,11 @@ internal sealed class RoutingComparison(
             ),
             _ when newSubstitute is { } other => new(
                 $"Đồng chí {Name(other)} làm thay đồng chí {Name(person)} đang vắng mặt.",
-                $"{Name(other)} stands in for {Name(person)}, who is away."
+                $"{Name(other)} is covering for {Name(person)}, who is away."
             ),
             _ => new(
                 $"Không còn người làm thay đồng chí {Name(person)} đang vắng mặt.",
-                $"Nobody stands in any more for {Name(person)}, who is away."
+                $"{Name(person)} is away and no longer has cover."
             ),
         };
     }

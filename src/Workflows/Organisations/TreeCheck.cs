@@ -22,13 +22,13 @@ internal static class TreeCheck
     public static Text FoundedOn(Organisation organisation) =>
         new(
             $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
-            $"{organisation.NameEn} was founded on {organisation.Founded.Print()}."
+            $"{organisation.NameEn} was established on {organisation.Founded.Print()}."
         );
 
     public static Text EndedOn(Organisation organisation) =>
         new(
             $"{organisation.Name} đã kết thúc hoạt động ngày {organisation.Dissolved.Print()}.",
-            $"{organisation.NameEn} ended on {organisation.Dissolved.Print()}."
+            $"{organisation.NameEn} ceased to operate on {organisation.Dissolved.Print()}."
         );
 
     /// <summary>The days on which something changes about an organisation, or about any that ever stood above it.</summary>
@@ -65,14 +65,15 @@ internal static class TreeCheck
         if (!parent.Exists(day) || OrganisationTypes.IsCell(parent.Types.RowAt(day)!.Value))
             return new(
                 $"Ngày {day.Print()}, {organisation.Name} trực thuộc {parent.Name} và sẽ không còn cấp trên hợp lệ.",
-                $"On {day.Print()} {organisation.NameEn} hangs below {parent.NameEn} and would have nothing valid above it."
+                $"On {day.Print()}, {organisation.NameEn} reports to {parent.NameEn} and would be left "
+                    + "without a valid parent."
             );
         var seen = new HashSet<OrganisationId> { id };
         for (var above = parent; above is not null; above = ParentOf(above))
             if (!seen.Add(above.Id))
                 return new(
                     $"Ngày {day.Print()}, {above.Name} sẽ nằm trong chính mình.",
-                    $"On {day.Print()} {above.NameEn} would lie within itself."
+                    $"On {day.Print()}, {above.NameEn} would be subordinate to itself."
                 );
         return null;
     }

@@ -45,10 +45,10 @@ public abstract record TreeEffect : RegisterEffect
     public abstract TreeChange Change(TreeLook look);
 
     private protected OrganisationId Place =>
-        Organisation ?? throw new InvalidOperationException($"{GetType().Name} does not say where.");
+        Organisation ?? throw new InvalidOperationException($"{GetType().Name} does not specify an organisation.");
 }
 
-/// <summary>Somebody gets a post, or a seat in a body. The former holder of a post ends the day before.</summary>
+/// <summary>Somebody gets a post, or a seat in a body. The previous holder's term ends the day before.</summary>
 /// <param name="Beyond">allows a seat beyond the number that the congress decided; only the level above may give it</param>
 public sealed record PostGiven(
     [property: JsonRequired] DateOnly From,
@@ -68,7 +68,7 @@ public sealed record PostGiven(
     public override Text? Refusal(TreeLook look)
     {
         if (Of is null)
-            return new("Chưa chọn người nhận chức danh.", "Nobody is named for the post.");
+            return new("Chưa chọn người nhận chức danh.", "Choose a person for the post.");
         if (Role is { } role)
             return look.Directory.Roles.IsKnown(role)
                 ? null
@@ -83,7 +83,7 @@ public sealed record PostGiven(
             && sitting.All(member => member.Person != Of)
             ? new(
                 $"Cấp ủy đã đủ {seats} người như đại hội quyết định.",
-                $"The committee is complete: {seats}, as its congress decided."
+                $"The committee is full: its congress approved {Plural.Of(seats, "seat")}."
             )
             : null;
     }
@@ -141,7 +141,7 @@ public sealed record PostEnded(
 {
     public override Text? Refusal(TreeLook look) =>
         Of is null && (Role is null || Everywhere)
-            ? new("Chưa chọn người thôi giữ chức danh.", "Nobody is named who leaves a post.")
+            ? new("Chưa chọn người thôi giữ chức danh.", "Choose the person who is leaving the post.")
             : null;
 
     public override TreeChange Change(TreeLook look)
@@ -188,7 +188,7 @@ public sealed record PostEnded(
 public sealed record Elected(PersonId Member, string Name = "");
 
 /// <summary>
-/// Sets the whole roster of a body from a day on. The seats of people not on it end the day before. People who stay keep their first day.
+/// Sets the whole roster of a body from a given date. The seats of people not on it end the day before. People who stay keep their first day.
 /// </summary>
 public sealed record SeatsSet(
     [property: JsonRequired] string Body,

@@ -63,7 +63,7 @@ public static class OwnFile
             var inOrder = items.OrderBy(item => item.Key, StringComparer.Ordinal);
             return [.. inOrder.SelectMany(item => EditedStretches(kind, item.Key, item.Value, look))];
         }
-        throw new FormatException("no kind of content reads this file");
+        throw new FormatException("this file type is not supported");
     }
 
     /// <summary>Null: the file is not one that <see cref="Write"/> made.</summary>
@@ -79,7 +79,7 @@ public static class OwnFile
             var pack = root.Deserialize<Pack>(Json);
             if (pack?.Entries.Any(entry => entry?.Kind is null || string.IsNullOrWhiteSpace(entry.Key)) == true)
                 throw new FormatException("an entry has no kind or no key");
-            return pack?.FormatVersion == Format ? pack : throw new FormatException("the file is of another format");
+            return pack?.FormatVersion == Format ? pack : throw new FormatException("the file format is not supported");
         }
         catch (JsonException exception)
         {
@@ -156,15 +156,13 @@ public static class OwnFile
         if (OwnKinds.Find(proposal.Kind) is not { } kind)
             return new Text(
                 $"Phiên bản này không có loại nội dung “{proposal.Kind}”.",
-                $"This version has no kind of content “{proposal.Kind}”."
+                $"This version does not support the content type “{proposal.Kind}”."
             );
         if (proposal.To < proposal.From)
-            return new Text("Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
+            return new Text("Ngày cuối ở trước ngày đầu.", "The end date is before the start date.");
         if (proposal.Content is { } content)
             return kind.Fault(proposal.Key, content, context);
-        return context.Find(kind, proposal.Key) is null
-            ? new Text("Ở đây không có mục này.", "There is no such thing here.")
-            : null;
+        return context.Find(kind, proposal.Key) is null ? new Text("Ở đây không có mục này.", "Item not found.") : null;
     }
 
     private static bool IsSameEntry(OwnEntry entry, OwnProposal proposal) =>

@@ -62,7 +62,8 @@ public abstract class OwnKind
     public abstract OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look);
 
     /// <summary>The key of a new item, from what was typed.</summary>
-    public virtual string KeyOf(JsonElement typed) => throw new NotSupportedException($"nothing new of the kind {Id}");
+    public virtual string KeyOf(JsonElement typed) =>
+        throw new NotSupportedException($"items of type {Id} cannot be created");
 
     /// <summary>What is wrong with content that did not come from the form; null: nothing.</summary>
     public abstract Text? Fault(string key, JsonElement content, OwnLook look);

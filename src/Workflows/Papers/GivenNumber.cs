@@ -22,14 +22,14 @@ public sealed record GivenNumber(string Number, DateOnly Date)
             var example = PaperNumbers.Written(12, book.Series);
             return new(
                 $"Đề nghị ghi số như trên văn bản, ví dụ {example}.",
-                $"Give the paper's number, such as {example}."
+                $"Enter the number shown on the paper, e.g. {example}."
             );
         }
         var number = In(book);
         return facts.StandingOf(book, number) == NumberStanding.Taken
             ? new(
                 $"Số {number} đã ghi trong sổ cho văn bản khác. Đề nghị xem lại số trên bản đã ký.",
-                $"The book has number {number} for another paper. Look at the number on the signed file again."
+                $"Number {number} is already registered to another paper. Check the number on the signed copy."
             )
             : null;
     }

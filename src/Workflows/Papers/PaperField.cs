@@ -25,114 +25,105 @@ public sealed record PaperField(string Path, Text Label, Text Group)
 internal static class CommonFields
 {
     private static readonly Text Paper = new("Văn bản này", "This paper"),
-        Case = new("Hồ sơ", "The case"),
-        Subject = new("Người hoặc tổ chức được xét", "Whom the case is about"),
+        Case = new("Hồ sơ", "Case"),
+        Subject = new("Người hoặc tổ chức được xét", "Case subject"),
         Rows = new("Danh sách", "Lists");
 
     public static readonly ImmutableArray<PaperField> All =
     [
         new("paper.number", new("Số văn bản", "Number"), Paper),
         new("paper.date", new("Ngày văn bản", "Date"), Paper),
-        new("paper.place", new("Nơi ghi ở dòng ngày", "Place beside the date"), Paper),
+        new("paper.place", new("Nơi ghi ở dòng ngày", "Place of issue"), Paper),
         new("paper.name", new("Tên văn bản", "Name"), Paper),
-        new("paper.code", new("Mã mẫu trong hồ sơ", "Code in the dossier"), Paper),
-        new("paper.series", new("Ký hiệu sau số", "Letters after the number"), Paper),
-        new(
-            "paper.amends",
-            new("Số, ngày của danh sách được sửa đổi", "Number and date of the list that it amends"),
-            Paper
-        ),
+        new("paper.code", new("Mã mẫu trong hồ sơ", "Dossier code"), Paper),
+        new("paper.series", new("Ký hiệu sau số", "Number suffix"), Paper),
+        new("paper.amends", new("Số, ngày của danh sách được sửa đổi", "Number and date of the amended list"), Paper),
         new("paper.issuerName", new("Cơ quan ban hành", "Issued by"), Paper),
         new("paper.issuer", new("Cơ quan ban hành, chữ hoa", "Issued by, in capitals"), Paper),
-        new("paper.congress", new("Đại hội ban hành, chữ hoa", "The congress that issues it, in capitals"), Paper),
-        new("paper.above", new("Cấp ủy cấp trên, chữ hoa", "The committee above, in capitals"), Paper),
-        new("paper.aboveName", new("Cấp ủy cấp trên của cơ quan ban hành", "The committee above the issuer"), Paper),
-        new("paper.bodyName", new("Tập thể ban hành (Ban thường vụ …)", "The body that issues it"), Paper),
-        new("paper.body", new("Ký thay mặt (T/M …)", "In whose name it is signed"), Paper),
-        new("paper.post", new("Chức danh người ký", "Post of who signs"), Paper),
-        new("paper.automatic", new("Khi hệ thống tự lập văn bản", "If the system made it automatically"), Paper)
+        new("paper.congress", new("Đại hội ban hành, chữ hoa", "Issuing congress, in capitals"), Paper),
+        new("paper.above", new("Cấp ủy cấp trên, chữ hoa", "Parent committee, in capitals"), Paper),
+        new("paper.aboveName", new("Cấp ủy cấp trên của cơ quan ban hành", "Issuer’s parent committee"), Paper),
+        new("paper.bodyName", new("Tập thể ban hành (Ban thường vụ …)", "Issuing body"), Paper),
+        new("paper.body", new("Ký thay mặt (T/M …)", "Signed on behalf of"), Paper),
+        new("paper.post", new("Chức danh người ký", "Signatory’s post"), Paper),
+        new("paper.automatic", new("Khi hệ thống tự lập văn bản", "If generated automatically"), Paper)
         {
             IsAsked = true,
         },
-        new("paper.signer", new("Họ và tên người ký", "Who signs"), Paper),
+        new("paper.signer", new("Họ và tên người ký", "Signatory"), Paper),
         new("case.number", new("Số hồ sơ", "Case number"), Case),
-        new("case.name", new("Tên hồ sơ", "What the case is called"), Case),
+        new("case.name", new("Tên hồ sơ", "Case title"), Case),
         new("case.procedure", new("Tên quy trình", "Procedure"), Case),
         new("case.organisation", new("Tổ chức của hồ sơ", "The case's organisation"), Case),
-        new("case.above", new("Cấp ủy cấp trên của tổ chức này", "The committee above it"), Case),
-        new("case.grassroots", new("Đảng ủy cơ sở phía trên", "The grassroots committee above it"), Case),
-        new(
-            "case.between",
-            new("Các cấp ủy giữa tổ chức này và nơi ban hành", "The committees between it and the issuer"),
-            Case
-        ),
-        new("case.decider", new("Cấp có thẩm quyền quyết định", "The body that decides the case"), Case),
+        new("case.above", new("Cấp ủy cấp trên của tổ chức này", "Parent committee"), Case),
+        new("case.grassroots", new("Đảng ủy cơ sở phía trên", "Grassroots committee"), Case),
+        new("case.between", new("Các cấp ủy giữa tổ chức này và nơi ban hành", "Intermediate committees"), Case),
+        new("case.decider", new("Cấp có thẩm quyền quyết định", "Deciding body"), Case),
         new("case.hasCommittee", new("Khi tổ chức của hồ sơ có cấp ủy", "If the organisation has a committee"), Case)
         {
             IsAsked = true,
         },
-        new("case.period", new("Kỳ của hồ sơ (năm, quý, tháng)", "Period of the case"), Case),
+        new("case.period", new("Kỳ của hồ sơ (năm, quý, tháng)", "Case period"), Case),
         new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
         new("case.lastDecision", new("Số, ngày của quyết định gần nhất", "Number and date of the last decision"), Case),
         new("subject.name", new("Họ và tên", "Name"), Subject),
         new("subject.birthDate", new("Ngày sinh", "Date of birth"), Subject),
-        new("subject.nativePlace", new("Quê quán", "Native place"), Subject),
+        new("subject.nativePlace", new("Quê quán", "Home town"), Subject),
         new("subject.offices", new("Chức vụ trong Đảng", "Party offices"), Subject),
         new("subject.cell", new("Chi bộ", "Cell"), Subject),
-        new("subject.helper", new("Đảng viên giúp đỡ", "Helper"), Subject),
+        new("subject.helper", new("Đảng viên giúp đỡ", "Mentor"), Subject),
         new("subject.joinDate", new("Ngày kết nạp", "Date of admission"), Subject),
-        new("subject.decisionDate", new("Ngày quyết định kết nạp", "Date of the decision to admit"), Subject),
+        new("subject.decisionDate", new("Ngày quyết định kết nạp", "Admission decision date"), Subject),
         new("subject.probationEnd", new("Ngày hết dự bị", "End of probation"), Subject),
-        new("subject.officialDate", new("Ngày công nhận chính thức", "Date of official membership"), Subject),
-        new("grounds", new("Các căn cứ", "Grounds"), Rows) { Columns = [new("this", new("Căn cứ", "Ground"), Rows)] },
-        new("fields", new("Mọi điều đã ghi ở bước lập văn bản", "Everything typed at the step that makes it"), Rows)
+        new("subject.officialDate", new("Ngày công nhận chính thức", "Full membership date"), Subject),
+        new("grounds", new("Các căn cứ", "Legal bases"), Rows)
         {
-            Columns =
-            [
-                new("label", new("Tên trường", "Field"), Rows),
-                new("words", new("Nội dung", "What it says"), Rows),
-            ],
+            Columns = [new("this", new("Căn cứ", "Legal basis"), Rows)],
+        },
+        new("fields", new("Mọi điều đã ghi ở bước lập văn bản", "All fields of the issuing step"), Rows)
+        {
+            Columns = [new("label", new("Tên trường", "Field"), Rows), new("words", new("Nội dung", "Value"), Rows)],
         },
     ];
 
     /// <summary>The merge fields of a paper that has a row for every case of the same sitting or report.</summary>
     public static readonly ImmutableArray<PaperField> OfList =
     [
-        new("list", new("Các hồ sơ trong danh sách", "The cases on the list"), Rows)
+        new("list", new("Các hồ sơ trong danh sách", "Listed cases"), Rows)
         {
             Columns =
             [
                 new("no", new("Số thứ tự", "No."), Rows),
                 new("name", new("Tên", "Name"), Rows),
                 new("cell", new("Chi bộ", "Cell"), Rows),
-                new("grades", new("Các mức của một tổ chức", "The grades of an organisation"), Rows),
+                new("grades", new("Các mức của một tổ chức", "Organisation’s grades"), Rows),
                 new("grade", new("Mức", "Grade"), Rows),
                 new("votes", new("Số phiếu", "Votes"), Rows),
             ],
         },
-        new("ballots", new("Các hội nghị đã bỏ phiếu xếp mức", "The meetings that gave the grades"), Rows)
+        new("ballots", new("Các hội nghị đã bỏ phiếu xếp mức", "Grading meetings"), Rows)
         {
             Columns =
             [
                 new("date", new("Ngày họp", "Date"), Rows),
                 new("present", new("Có mặt", "Present"), Rows),
-                new("base", new("Được tính để bỏ phiếu", "Entitled to vote"), Rows),
+                new("base", new("Được tính để bỏ phiếu", "Eligible voters"), Rows),
             ],
         },
-        new("totals", new("Tổng số theo từng mức", "How many have each grade"), Rows)
+        new("totals", new("Tổng số theo từng mức", "Totals by grade"), Rows)
         {
             Columns =
             [
                 new("grade", new("Mức", "Grade"), Rows),
-                new("count", new("Số lượng", "How many"), Rows),
-                new("share", new("Tỷ lệ", "Share"), Rows),
+                new("count", new("Số lượng", "Number"), Rows),
+                new("share", new("Tỷ lệ", "Percentage"), Rows),
             ],
         },
-        new("missing", new("Người hoặc nơi không có hồ sơ trong đợt", "Who has no case of the campaign"), Rows)
+        new("missing", new("Người hoặc nơi không có hồ sơ trong đợt", "Excluded from the campaign"), Rows)
         {
             Columns = [new("name", new("Tên", "Name"), Rows), new("reason", new("Lý do", "Reason"), Rows)],
         },
-        new("quotas", new("Chỉ tiêu của từng nhóm", "How each group stands to its places"), Rows)
+        new("quotas", new("Chỉ tiêu của từng nhóm", "Quotas by group"), Rows)
         {
             Columns = [new("this", new("Nhóm", "Group"), Rows)],
         },

@@ -44,7 +44,7 @@ public sealed class PaperFields
 
     private ImmutableArray<PaperField> Of(PrintedPaper paper)
     {
-        var ownStepGroup = new Text("Bước lập văn bản này", "The step that makes it");
+        var ownStepGroup = new Text("Bước lập văn bản này", "Issuing step");
         var steps = definition
             .Nodes.Values.OfType<HumanStep>()
             .OrderBy(step => definition.Layout.Spots.GetValueOrDefault(step.Id).Y)
@@ -60,7 +60,7 @@ public sealed class PaperFields
                 ownStepGroup
             ),
             .. paper.Rows is { } rows && FormOf(paper.Of[0]).FirstOrDefault(field => field.Id == rows) is { } repeat
-                ? OfForm("row.", repeat.Fields, new("Dòng của văn bản này", "The row of this paper"))
+                ? OfForm("row.", repeat.Fields, new("Dòng của văn bản này", "Row for this paper"))
                 : [],
             .. steps
                 .Where(step => !paper.Of.Contains(step.Id))
@@ -137,7 +137,7 @@ public sealed class PaperFields
                         rows,
                         new(
                             path + PaperWords.ByName,
-                            new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, in the order of names"),
+                            new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, sorted by name"),
                             group
                         )
                         {
@@ -179,23 +179,23 @@ public sealed class PaperFields
         var grade = new Text("mức", "grade");
         return
         [
-            new($"{path}.{Scores.Sum}", NestedLabel(field.Label, new("tổng điểm", "sum")), group),
+            new($"{path}.{Scores.Sum}", NestedLabel(field.Label, new("tổng điểm", "total score")), group),
             .. (Latest(field.Scores!.Criteria)?.Content as CriteriaRule)?.InOrder.Select(part => new PaperField(
                 $"{path}.{Scores.Group}.{part.Id}",
                 NestedLabel(field.Label, new(part.Vi, part.En)),
                 group
             ))
                 ?? [],
-            new($"{path}.{Scores.Band}", NestedLabel(field.Label, new("mức theo điểm", "grade by points")), group),
+            new($"{path}.{Scores.Band}", NestedLabel(field.Label, new("mức theo điểm", "grade by score")), group),
             new(
                 $"{path}.{Scores.Ceiling}",
-                NestedLabel(field.Label, new("mức cao nhất được xếp", "best grade open")),
+                NestedLabel(field.Label, new("mức cao nhất được xếp", "highest eligible grade")),
                 group
             ),
             new($"{path}.{Scores.Grade}", NestedLabel(field.Label, grade), group),
             new(
                 $"{path}.{Scores.Differs}",
-                NestedLabel(field.Label, new("khác lần chấm trước", "other than the time before")),
+                NestedLabel(field.Label, new("khác lần chấm trước", "differs from the previous column")),
                 group
             )
             {
@@ -203,7 +203,7 @@ public sealed class PaperFields
             },
             new(
                 $"{path}.{Scores.Blocked}",
-                NestedLabel(field.Label, new("các mức không được xếp", "grades not open")),
+                NestedLabel(field.Label, new("các mức không được xếp", "ineligible grades")),
                 group
             )
             {
@@ -212,7 +212,7 @@ public sealed class PaperFields
             .. field.Scores.Bands is { } bands && Latest(bands)?.Content is BandsRule rule
                 ? rule.Bands.Select(band => new PaperField(
                     $"{path}.{Scores.Shut}.{band.Id}",
-                    NestedLabel(field.Label, new($"không được xếp {band.Vi}", $"not open: {band.En}")),
+                    NestedLabel(field.Label, new($"không được xếp {band.Vi}", $"not eligible: {band.En}")),
                     group
                 )
                 {
@@ -235,14 +235,14 @@ public sealed class PaperFields
                         IsAsked = word.Type == RecordPath.YesNo,
                         Columns = [.. word.Columns.Select(column => OfColumn(column, group))],
                     }),
-                new(prefix + "comment", new("Ý kiến ghi kèm kết quả", "Remark beside the outcome"), group),
-                new(prefix + "outcome", new("Kết quả của bước", "How the step ended"), group),
-                new(prefix + "eventDate", new("Ngày thực hiện bước", "Day of the step"), group),
-                new(prefix + "times", new("Số lần thực hiện bước", "Times the step was done"), group),
+                new(prefix + "comment", new("Ý kiến ghi kèm kết quả", "Comment on the outcome"), group),
+                new(prefix + "outcome", new("Kết quả của bước", "Step outcome"), group),
+                new(prefix + "eventDate", new("Ngày thực hiện bước", "Step date"), group),
+                new(prefix + "times", new("Số lần thực hiện bước", "Times completed"), group),
                 .. step.Outcomes.Select(outcome =>
                     FlagField(
                         $"{prefix}outcome-{outcome.Id}",
-                        new("Kết quả của bước", "How the step ended"),
+                        new("Kết quả của bước", "Step outcome"),
                         outcome.Label,
                         group
                     )

@@ -45,7 +45,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             : new(
                 "book-closed",
                 $"Sổ này đã khóa ngày {closedOn.Print()}, không ghi thêm được.",
-                $"This book was closed on {closedOn.Print()}; nothing more is written into it."
+                $"This register was closed on {closedOn.Print()}. No more entries can be added."
             );
     public int Last => Math.Max(before, ordered is [.., var last] ? last.Serial : 0);
     public int Next => Last + 1;
@@ -80,7 +80,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 "invalid",
                 new(
                     $"Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa {BookNumber.MostTyped} số.",
-                    $"Give a number, e.g. 30 or 19–21. At most {BookNumber.MostTyped} at a time."
+                    $"Enter a number or a range, e.g. 30 or 19–21, up to {BookNumber.MostTyped} numbers at a time."
                 )
             );
         foreach (var number in wanted)
@@ -93,7 +93,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                     "invalid",
                     new(
                         $"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.",
-                        $"The numbers up to {before:00} stand in the book of before the program."
+                        $"Numbers up to {before:00} were registered before this system was introduced."
                     )
                 );
             if (state == PaperStates.Unused && number.Serial > Last)
@@ -102,7 +102,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                     "invalid",
                     new(
                         $"Chưa đến số {number.Serial:00}: số tiếp theo là {Next:00}.",
-                        $"{number.Serial:00} has not come yet: the next number is {Next:00}."
+                        $"Number {number.Serial:00} has not been reached yet. The next number is {Next:00}."
                     )
                 );
         }
@@ -114,7 +114,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 "far-ahead",
                 new(
                     $"Số {highest:00} cách số tiếp theo ({Next:00}) {jump} số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.",
-                    $"{highest:00} is {jump} numbers ahead of the next one ({Next:00}). If it is right, tick “This is the number”."
+                    $"{highest:00} is {Plural.Of(jump, "number")} ahead of the next one ({Next:00}). If this "
+                        + "is correct, tick the box to confirm it."
                 )
             )
             : null;
@@ -129,7 +130,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 "invalid",
                 new(
                     "Chỉ các số đầu sổ, trước số đầu tiên đã ghi, mới dùng trước khi có chương trình.",
-                    "Only the first numbers of a book, before the first one that is known, are of before the program."
+                    "Only numbers before the register’s first entry can be marked as used before this system."
                 )
             )
         : null;
@@ -144,13 +145,14 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             return new Refusal(
                 "book-in-use",
                 "Văn bản mới đang lấy số ở sổ này. Khóa được khi sổ của nhiệm kỳ mới đã mở.",
-                "New papers are numbered in this book. It can be closed when that of the next term is open."
+                "This register is still in use. You can close it once the register for the next term is open."
             );
         if (Gaps(today) is { IsEmpty: false } gaps)
             return new Refusal(
                 "book-has-gaps",
                 $"Còn số chưa rõ: {NumberRange.Written(gaps)}. Đề nghị ghi rõ từng số rồi khóa sổ.",
-                $"Numbers without a word: {NumberRange.Written(gaps)}. Say what became of them, then close the book."
+                $"Numbers unaccounted for: {NumberRange.Written(gaps)}. Record what happened to each, then "
+                    + "close the register."
             );
         return
             ordered.Where(booked => booked.State == PaperStates.Held).Select(booked => booked.Serial).ToArray()
@@ -158,7 +160,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             ? new Refusal(
                 "book-has-gaps",
                 $"Còn số đang giữ chỗ: {NumberRange.Written(NumberRange.Of(held))}.",
-                $"Numbers that are held: {NumberRange.Written(NumberRange.Of(held))}."
+                $"Numbers still reserved: {NumberRange.Written(NumberRange.Of(held))}."
             )
             : null;
     }
@@ -167,11 +169,11 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public Text InAll()
     {
         if (Last == before)
-            return new("Sổ này chưa có số nào.", "There is no number in this book.");
+            return new("Sổ này chưa có số nào.", "This register has no entries.");
         var count = Last - before;
         var first = before + 1;
         var vi = $"Sổ này có {count} số, từ {first:00} đến {Last:00}";
-        var en = $"There are {count} numbers in this book, from {first:00} to {Last:00}";
+        var en = $"This register contains {Plural.Of(count, "number")}, from {first:00} to {Last:00}";
         foreach (
             var (state, stateVi, stateEn) in new[]
             {
@@ -216,15 +218,15 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             {
                 { Of: null } => new(
                     $"Số {number} đã cấp cho văn bản khác.",
-                    $"Number {number} is given to another paper."
+                    $"Number {number} is already assigned to another paper."
                 ),
                 { State: PaperStates.Cancelled or PaperStates.Unused } => new(
                     $"Số {number} đã ghi là {PaperStates.NameOf(existing.State).Vi.ToLowerInvariant()}.",
-                    $"Number {number} is written down as {PaperStates.NameOf(existing.State).En.ToLowerInvariant()}."
+                    $"Number {number} is already recorded as {PaperStates.NameOf(existing.State).En.ToLowerInvariant()}."
                 ),
                 _ => new(
                     $"Số {number} đã cấp cho {existing.Of.Vi} ngày {existing.Date.Print()}.",
-                    $"Number {number} was given to {existing.Of.En} on {existing.Date.Print()}."
+                    $"Number {number} was assigned to {existing.Of.En} on {existing.Date.Print()}."
                 ),
             }
         );

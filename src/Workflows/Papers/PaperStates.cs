@@ -38,7 +38,7 @@ public static class PaperStates
         {
             Issued => new("Đã cấp", "Issued"),
             Outside => new("Ngoài hệ thống", "Outside the system"),
-            Held => new("Giữ chỗ", "Held"),
+            Held => new("Giữ chỗ", "Reserved"),
             Cancelled => new("Đã hủy", "Cancelled"),
             Unused => new("Không dùng", "Not used"),
             Lapsed => new("Hết hiệu lực", "No longer in force"),

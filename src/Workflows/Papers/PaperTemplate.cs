@@ -59,7 +59,7 @@ public sealed partial record PaperTemplate(
                             new(
                                 line,
                                 "{{else}} không nằm trong chỗ nào đã mở. Bỏ đi.",
-                                "{{else}} stands in nothing that is open. Take it out."
+                                "{{else}} is not inside a block. Remove it."
                             )
                         );
                     break;
@@ -123,16 +123,16 @@ public sealed partial record PaperTemplate(
             ? new(
                 line,
                 $"{mark} đóng nhầm chỗ: {other.Mark} ở dòng {other.Line} phải đóng trước bằng {{{{/{other.Block}}}}}.",
-                $"{mark} closes the wrong place: {other.Mark} of line {other.Line} has to be closed first, by {{{{/{other.Block}}}}}."
+                $"{mark} is out of order. First close {other.Mark} on line {other.Line} with {{{{/{other.Block}}}}}."
             )
-            : new(line, $"{mark} không đóng chỗ nào. Bỏ đi.", $"{mark} closes nothing. Take it out.");
+            : new(line, $"{mark} không đóng chỗ nào. Bỏ đi.", $"{mark} has no matching opening tag. Remove it.");
 
     private static TemplateFault UnreadableMark(string mark, string sign, int line) =>
         mark.StartsWith("{{{", StringComparison.Ordinal) || sign == "" && mark.Contains('&', StringComparison.Ordinal)
             ? new(
                 line,
                 $"{mark} in chữ như mã của trang. Viết bằng hai dấu ngoặc: {{{{…}}}}.",
-                $"{mark} would print words as code of the page. Write it with two braces: {{{{…}}}}."
+                $"{mark} would print the text as HTML. Use two braces: {{{{…}}}}."
             )
             : new(
                 line,

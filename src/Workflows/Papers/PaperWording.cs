@@ -32,7 +32,7 @@ public sealed partial record PaperWording(string Pattern, string About, string B
             source["pattern"]
                 .Error(
                     "Đề nghị chọn loại văn bản: quyết định, công văn hoặc biên bản.",
-                    "Choose the pattern: decision, letter or minutes."
+                    "Choose a layout: decision, letter or minutes."
                 );
         if (wording.About.Length + wording.Body.Length + wording.Recipients.Length > MaxCharacters)
             source["text"]

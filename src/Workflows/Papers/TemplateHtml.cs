@@ -52,7 +52,7 @@ internal static partial class TemplateHtml
             var name = tag.Groups["name"].Value.ToLowerInvariant();
             if (name.Length == 0)
             {
-                faults.Add(new(line, "dấu < đứng một mình. Viết &lt;.", "a < stands alone. Write &lt;."));
+                faults.Add(new(line, "dấu < đứng một mình. Viết &lt;.", "unexpected <. Use &lt; instead."));
                 continue;
             }
             if (!AllowedTags.Contains(name))
@@ -66,7 +66,7 @@ internal static partial class TemplateHtml
                     new(
                         line,
                         $"mẫu không dùng <{name}>. Bỏ thẻ này, giữ lại chữ.",
-                        $"a template has no <{name}>. Take the tag out and keep the words."
+                        $"<{name}> is not allowed in templates. Remove the tag and keep the text."
                     )
                 );
                 continue;
@@ -76,7 +76,7 @@ internal static partial class TemplateHtml
                     new(
                         line,
                         $"<{name}> chỉ được có class, scope, colspan, rowspan. Bỏ phần còn lại.",
-                        $"<{name}> may have class, scope, colspan and rowspan alone. Take out the rest."
+                        $"<{name}> can only have class, scope, colspan and rowspan. Remove the other attributes."
                     )
                 );
             if (VoidTags.Contains(name))
@@ -92,9 +92,13 @@ internal static partial class TemplateHtml
                         ? new(
                             last.Line,
                             $"<{last.Name}> chưa đóng. Thêm </{last.Name}> trước </{name}> ở dòng {line}.",
-                            $"<{last.Name}> is not closed. Add </{last.Name}> before </{name}> of line {line}."
+                            $"<{last.Name}> is not closed. Add </{last.Name}> before </{name}> on line {line}."
                         )
-                        : new(line, $"</{name}> không đóng thẻ nào. Bỏ đi.", $"</{name}> closes nothing. Take it out.")
+                        : new(
+                            line,
+                            $"</{name}> không đóng thẻ nào. Bỏ đi.",
+                            $"</{name}> has no matching opening tag. Remove it."
+                        )
                 );
                 // close the tags up to the matching one, so that the enclosing tags do not report the same fault again
                 while (open.Any(entry => entry.Name == name) && open.Pop().Name != name) { }

@@ -20,7 +20,7 @@ public sealed partial class TemplateKind : OwnKind
     public const char Part = '_';
 
     public override string Id => Kind;
-    public override Text Name => new("Mẫu văn bản", "Templates of papers");
+    public override Text Name => new("Mẫu văn bản", "Paper templates");
     public override Text New => new("Thêm mẫu văn bản", "Add a template");
     public override bool HasBasis => false;
 
@@ -72,7 +72,8 @@ public sealed partial class TemplateKind : OwnKind
                         Required = true,
                         Help = new(
                             "Người vẽ quy trình chọn mẫu theo tên này. Tên bắt đầu bằng “Phần chung” thì các mẫu khác chèn được.",
-                            "Who draws a procedure chooses it by this name. Other templates can take in one whose name begins with “Phần chung”."
+                            "This name appears in the designer. If it starts with “Phần chung”, other "
+                                + "templates can include this one."
                         ),
                     },
                 ]

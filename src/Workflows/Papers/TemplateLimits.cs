@@ -38,7 +38,7 @@ internal sealed class TemplateLimits
             ? new(
                 1,
                 "mẫu quá dài: tối đa 100.000 ký tự. Bớt lại.",
-                "the template is too long: at most 100,000 characters. Shorten it."
+                "the template is longer than 100,000 characters. Shorten it."
             )
             : null;
 
@@ -69,20 +69,21 @@ internal sealed class TemplateLimits
             return new(
                 line,
                 "mẫu có hơn 2.000 chỗ {{…}}, tính cả các phần chung. Bớt lại.",
-                "the template has more than 2,000 marks {{…}}, its parts included. Shorten it."
+                "the template has more than 2,000 {{…}} tags, including its shared parts. Shorten it."
             );
         if (openBlocks.Count(block => block == "each") > MaxRepeatDepth)
             return new(
                 line,
                 $"có hơn {MaxRepeatDepth} chỗ lặp lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
-                $"more than {MaxRepeatDepth} repeats stand within each other. Close one before you open the next."
+                $"loops are nested more than {MaxRepeatDepth} deep. Close one before opening the next."
             );
         // the first of the open parts is the template itself
         if (openBlocks.Count + openParts.Count - 1 > MaxDepth)
             return new(
                 line,
                 $"có hơn {MaxDepth} điều kiện, chỗ lặp và phần chung lồng trong nhau. Đóng bớt trước khi mở chỗ mới.",
-                $"more than {MaxDepth} conditions, repeats and parts stand within each other. Close one before you open the next."
+                $"conditions, loops and shared parts are nested more than {MaxDepth} deep. Close one before "
+                    + "opening the next."
             );
         return null;
     }

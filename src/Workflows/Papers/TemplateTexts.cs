@@ -63,13 +63,13 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
                 return new(
                     part.Line,
                     $"phần chung “{part.Name}” nằm trong chính nó. Bỏ {{{{> {part.Name}}}}}.",
-                    $"the part “{part.Name}” stands within itself. Take out {{{{> {part.Name}}}}}."
+                    $"the part “{part.Name}” includes itself. Remove {{{{> {part.Name}}}}}."
                 );
             if (Fault(part.Name, ancestors.Add(name)) is { } inside)
                 return new(
                     part.Line,
                     $"phần chung “{part.Name}” có lỗi ({inside.Sentence.Vi.TrimEnd('.')}).",
-                    $"the part “{part.Name}” has a mistake ({inside.Sentence.En.TrimEnd('.')})."
+                    $"the part “{part.Name}” contains an error ({inside.Sentence.En.TrimEnd('.')})."
                 );
         }
         return null;

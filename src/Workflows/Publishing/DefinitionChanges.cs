@@ -61,12 +61,13 @@ public static class DefinitionChanges
             CompareProcedure();
             foreach (var node in InOrder())
                 if (!before.Nodes.TryGetValue(node.Id, out var previous))
-                    Add(node.Id, $"Thêm {TitleOf(node).Vi.LowerFirst()}.", $"{TitleOf(node).En} is new.");
+                    Add(node.Id, $"Thêm {TitleOf(node).Vi.LowerFirst()}.", $"{TitleOf(node).En} was added.");
                 else if (previous.GetType() != node.GetType())
                     Add(
                         node.Id,
                         $"{TitleOf(node).Vi}: nay là bước “{KindOf(afterFile, node.Id).Vi}” thay vì “{KindOf(beforeFile, node.Id).Vi}”.",
-                        $"{TitleOf(node).En} is now a “{KindOf(afterFile, node.Id).En}” instead of a “{KindOf(beforeFile, node.Id).En}”."
+                        $"{TitleOf(node).En} changed type from “{KindOf(beforeFile, node.Id).En}” to "
+                            + $"“{KindOf(afterFile, node.Id).En}”."
                     );
                 else
                     CompareNode(previous, node);
@@ -75,7 +76,7 @@ public static class DefinitionChanges
                     .Nodes.Values.Where(node => !after.Nodes.ContainsKey(node.Id))
                     .OrderBy(node => node.Id, StringComparer.Ordinal)
             )
-                Add(removed.Id, $"Bỏ bước “{removed.Label.Vi}”.", $"The step “{removed.Label.En}” is gone.");
+                Add(removed.Id, $"Bỏ bước “{removed.Label.Vi}”.", $"The step “{removed.Label.En}” was removed.");
             CompareLines();
             return changes.ToImmutable();
         }
@@ -92,26 +93,27 @@ public static class DefinitionChanges
                 Add(
                     null,
                     $"Mức bảo mật của hồ sơ: {after.Class} thay vì {before.Class}.",
-                    $"Class of the cases: {after.Class} instead of {before.Class}."
+                    $"Confidentiality: {after.Class} instead of {before.Class}."
                 );
             if (before.Passing != after.Passing)
                 Add(
                     null,
                     "Hồ sơ hạn chế đến bước nào thay đổi.",
-                    "Until which step the cases are need-to-know changed."
+                    "The step at which cases stop being restricted changed."
                 );
             if (!AreEqual(Procedure(beforeFile)["circle"], Procedure(afterFile)["circle"]))
-                Add(null, "Người được biết hồ sơ thay đổi.", "Who may know the cases changed.");
+                Add(null, "Người được biết hồ sơ thay đổi.", "Access to cases changed.");
             if (before.Matter != after.Matter)
                 Add(
                     null,
                     "Việc theo bảng thẩm quyền thay đổi: cấp đề nghị và cấp quyết định có thể khác trước.",
-                    "The matter of the competence table changed: others may propose and decide."
+                    "The matter in the competence table changed, so the proposing and deciding bodies may be "
+                        + "different."
                 );
             if (!PhaseStarts(before).SequenceEqual(PhaseStarts(after)))
                 Add(null, "Cách chia giai đoạn thay đổi.", "The phases changed.");
             if (before.Feeds != after.Feeds)
-                Add(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that the cases feed changed.");
+                Add(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that cases count towards changed.");
             if (before.Topic != after.Topic)
                 Add(
                     null,
@@ -123,14 +125,14 @@ public static class DefinitionChanges
             CompareList("papers", "code", "văn bản in ra", "printed paper");
             CompareSpans();
             CompareList("interrupts", "id", "sự việc giữa chừng", "interrupt");
-            CompareList("related", "id", "hồ sơ liên quan", "related cases");
+            CompareList("related", "id", "hồ sơ liên quan", "related case list");
             foreach (var name in after.Terms.Keys.Union(before.Terms.Keys).Order(StringComparer.Ordinal))
                 CompareTerm(name);
             foreach (
                 var (name, vi, en) in new[]
                 {
-                    ("prefix", "Chữ đầu của số hồ sơ", "The letters of the case number"),
-                    ("subject", "Đối tượng của hồ sơ", "Whom the case is about"),
+                    ("prefix", "Chữ đầu của số hồ sơ", "Case number prefix"),
+                    ("subject", "Đối tượng của hồ sơ", "Case subject"),
                 }
             )
                 if (!AreEqual(Procedure(beforeFile)[name], Procedure(afterFile)[name]))
@@ -146,7 +148,7 @@ public static class DefinitionChanges
             if (!AreEqual(Procedure(beforeFile)["situations"], Procedure(afterFile)["situations"]))
                 Add(null, "Các tình huống lập hồ sơ thay đổi.", "The situations that start it changed.");
             if (!before.Start.For.SequenceEqual(after.Start.For))
-                Add(null, "Đối tượng được chọn khi lập hồ sơ thay đổi.", "The subjects that are offered changed.");
+                Add(null, "Đối tượng được chọn khi lập hồ sơ thay đổi.", "The available case subjects changed.");
             if (before.Start.Single != after.Start.Single)
                 Add(
                     null,
@@ -154,7 +156,7 @@ public static class DefinitionChanges
                         ? "Một đối tượng nay chỉ có một hồ sơ đang mở."
                         : "Một đối tượng nay có thể có nhiều hồ sơ cùng lúc.",
                     after.Start.Single
-                        ? "A subject may now have one open case only."
+                        ? "A subject can now have only one open case."
                         : "A subject may now have several open cases."
                 );
             if (
@@ -183,7 +185,7 @@ public static class DefinitionChanges
                     Add(
                         null,
                         $"Thêm thời hạn “{span.Name.Vi}”{Length(span.Rule, ": {0}").Vi}.",
-                        $"The deadline “{span.Name.En}” is new{Length(span.Rule, ": {0}").En}."
+                        $"The deadline “{span.Name.En}” was added{Length(span.Rule, ": {0}").En}."
                     );
                 else if (previous.Rule != span.Rule && Instead(previous.Rule, span.Rule) is { } instead)
                     Add(
@@ -201,7 +203,7 @@ public static class DefinitionChanges
                     );
             }
             foreach (var removed in before.Spans.Where(span => after.Spans.All(candidate => candidate.Id != span.Id)))
-                Add(null, $"Bỏ thời hạn “{removed.Name.Vi}”.", $"The deadline “{removed.Name.En}” is gone.");
+                Add(null, $"Bỏ thời hạn “{removed.Name.Vi}”.", $"The deadline “{removed.Name.En}” was removed.");
         }
 
         private static IEnumerable<(string Step, string Name)> PhaseStarts(Definition definition) =>
@@ -214,12 +216,12 @@ public static class DefinitionChanges
             var oldName = before.TermNames.GetValueOrDefault(key) ?? new(key);
             var name = after.TermNames.GetValueOrDefault(key) ?? oldName;
             if (!AreEqual(Procedure(beforeFile)["terms"]?[key], Procedure(afterFile)["terms"]?[key]))
-                Add(null, $"Cách tính “{name.Vi}” thay đổi.", $"The term “{name.En}” changed.");
+                Add(null, $"Cách tính “{name.Vi}” thay đổi.", $"The named value “{name.En}” changed.");
             else if (name.Vi != oldName.Vi)
                 Add(
                     null,
                     $"Cách tính “{oldName.Vi}” nay có tên “{name.Vi}”.",
-                    $"The term “{oldName.En}” is now called “{name.En}”."
+                    $"The named value “{oldName.En}” was renamed “{name.En}”."
                 );
         }
 
@@ -229,7 +231,7 @@ public static class DefinitionChanges
                 AddForNode(
                     node,
                     $"tên “{node.Label.Vi}” thay vì “{previous.Label.Vi}”",
-                    $"is called “{node.Label.En}” instead of “{previous.Label.En}”"
+                    $"renamed from “{previous.Label.En}” to “{node.Label.En}”"
                 );
             if (previous is HumanStep first && node is HumanStep step)
                 CompareStep(first, step);
@@ -287,13 +289,13 @@ public static class DefinitionChanges
             [
                 .. next.Where(pair => !old.ContainsKey(pair.Key))
                     .Select(pair => Label(pair.Value, pair.Key))
-                    .Select(label => new Text($"thêm “{label.Vi}”", $"“{label.En}” is new")),
+                    .Select(label => new Text($"thêm “{label.Vi}”", $"“{label.En}” was added")),
                 .. next.Where(pair => old.TryGetValue(pair.Key, out var before) && !AreEqual(before, pair.Value))
                     .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"“{label.Vi}” thay đổi", $"“{label.En}” changed")),
                 .. old.Where(pair => !next.ContainsKey(pair.Key))
                     .Select(pair => Label(pair.Value, pair.Key))
-                    .Select(label => new Text($"bỏ “{label.Vi}”", $"“{label.En}” is gone")),
+                    .Select(label => new Text($"bỏ “{label.Vi}”", $"“{label.En}” was removed")),
             ];
             return diff.Length == 0
                 ? null
@@ -311,16 +313,16 @@ public static class DefinitionChanges
                     AddForNode(
                         step,
                         $"do {vi} xử lý thay vì {People(previous.Who).Vi}",
-                        $"is handled by {en} instead of {People(previous.Who).En}"
+                        $"assigned to {en} instead of {People(previous.Who).En}"
                     );
                 else
-                    AddForNode(step, "điều kiện chọn người xử lý thay đổi", "who handles it is chosen another way");
+                    AddForNode(step, "điều kiện chọn người xử lý thay đổi", "the assignment conditions changed");
             }
             if (previous.Class != step.Class)
                 AddForNode(
                     step,
                     $"mức bảo mật {ClassOf(step)} thay vì {ClassOf(previous)}",
-                    $"class {ClassOf(step)} instead of {ClassOf(previous)}"
+                    $"confidentiality {ClassOf(step)} instead of {ClassOf(previous)}"
                 );
             CompareOutcomes(previous, step);
             CompareFields(previous, step);
@@ -331,12 +333,16 @@ public static class DefinitionChanges
             foreach (var outcome in step.Outcomes)
             {
                 if (previous.Outcome(outcome.Id) is not { } old)
-                    AddForNode(step, $"thêm kết quả “{outcome.Label.Vi}”", $"the outcome “{outcome.Label.En}” is new");
+                    AddForNode(
+                        step,
+                        $"thêm kết quả “{outcome.Label.Vi}”",
+                        $"the outcome “{outcome.Label.En}” was added"
+                    );
                 else if (old.Label.Vi != outcome.Label.Vi)
                     AddForNode(
                         step,
                         $"kết quả “{outcome.Label.Vi}” thay vì “{old.Label.Vi}”",
-                        $"the outcome “{outcome.Label.En}” instead of “{old.Label.En}”"
+                        $"the outcome “{old.Label.En}” was renamed “{outcome.Label.En}”"
                     );
                 else if (
                     !AreEqual(
@@ -351,7 +357,7 @@ public static class DefinitionChanges
                     );
             }
             foreach (var removed in previous.Outcomes.Where(outcome => step.Outcome(outcome.Id) is null))
-                AddForNode(step, $"bỏ kết quả “{removed.Label.Vi}”", $"the outcome “{removed.Label.En}” is gone");
+                AddForNode(step, $"bỏ kết quả “{removed.Label.Vi}”", $"the outcome “{removed.Label.En}” was removed");
         }
 
         private void CompareFields(HumanStep previous, HumanStep step)
@@ -362,7 +368,7 @@ public static class DefinitionChanges
                     AddForNode(
                         step,
                         $"thêm mục “{field.Label.Vi}”{(field.Required ? " (bắt buộc)" : "")}",
-                        $"the field “{field.Label.En}” is new{(field.Required ? " (required)" : "")}"
+                        $"the field “{field.Label.En}” was added{(field.Required ? " (required)" : "")}"
                     );
                 else if (old.Required != field.Required)
                     AddForNode(
@@ -379,7 +385,7 @@ public static class DefinitionChanges
                     AddForNode(step, $"mục “{field.Label.Vi}” thay đổi", $"the field “{field.Label.En}” changed");
             }
             foreach (var removed in previous.Fields.Where(field => step.Field(field.Id) is null))
-                AddForNode(step, $"bỏ mục “{removed.Label.Vi}”", $"the field “{removed.Label.En}” is gone");
+                AddForNode(step, $"bỏ mục “{removed.Label.Vi}”", $"the field “{removed.Label.En}” was removed");
         }
 
         private void CompareDeadline(HumanStep previous, HumanStep step)
@@ -392,13 +398,13 @@ public static class DefinitionChanges
                 AddForNode(
                     step,
                     $"có hạn{Length(current!, " {0}").Vi}",
-                    $"has a deadline{Length(current!, " of {0}").En}"
+                    $"now has a deadline{Length(current!, " of {0}").En}"
                 );
             else if (current is null)
                 AddForNode(
                     step,
                     $"không còn hạn{Length(old, " (trước là {0})").Vi}",
-                    $"has no deadline any more{Length(old, " (it was {0})").En}"
+                    $"no longer has a deadline{Length(old, " (it was {0})").En}"
                 );
             else
             {
@@ -421,7 +427,7 @@ public static class DefinitionChanges
                         $"due in {Instead(oldDuration, newDuration).En}"
                     );
                 else if ((old.Rule is null) != (current.Rule is null) || HasChanged("lasts"))
-                    AddForNode(step, "cách đặt thời hạn thay đổi", "its deadline is set another way");
+                    AddForNode(step, "cách đặt thời hạn thay đổi", "its deadline type changed");
                 if (old.Statutory != current.Statutory)
                     AddForNode(
                         step,
@@ -431,7 +437,7 @@ public static class DefinitionChanges
                 foreach (var change in ReminderChanges(old.Plan, current.Plan))
                     AddForNode(step, change.Vi, change.En);
                 if (HasChanged("from") || HasChanged("when") || HasChanged("due"))
-                    AddForNode(step, "ngày bắt đầu tính hạn thay đổi", "its deadline counts from another day");
+                    AddForNode(step, "ngày bắt đầu tính hạn thay đổi", "its deadline has a different start date");
             }
 
             bool HasChanged(string property) =>
@@ -503,9 +509,9 @@ public static class DefinitionChanges
             var old = previous.ToArray();
             var next = current.ToArray();
             foreach (var port in next.Except(old))
-                AddForNode(node, $"thêm nhánh “{port}”", $"the branch “{port}” is new");
+                AddForNode(node, $"thêm nhánh “{port}”", $"the branch “{port}” was added");
             foreach (var port in old.Except(next))
-                AddForNode(node, $"bỏ nhánh “{port}”", $"the branch “{port}” is gone");
+                AddForNode(node, $"bỏ nhánh “{port}”", $"the branch “{port}” was removed");
             if (
                 old.ToHashSet().SetEquals(next)
                 && !AreEqual(NodeJson(beforeFile, node.Id)[property], NodeJson(afterFile, node.Id)[property])
@@ -520,7 +526,7 @@ public static class DefinitionChanges
             var current = ItemsByKey(Procedure(afterFile)[list], key);
             foreach (var (id, item) in current)
                 if (!previous.TryGetValue(id, out var old))
-                    Add(null, $"Thêm {vi} “{Label(item, id).Vi}”.", $"The {en} “{Label(item, id).En}” is new.");
+                    Add(null, $"Thêm {vi} “{Label(item, id).Vi}”.", $"The {en} “{Label(item, id).En}” was added.");
                 else if (!AreEqual(old, item))
                     Add(
                         null,
@@ -528,7 +534,7 @@ public static class DefinitionChanges
                         $"The {en} “{Label(item, id).En}” changed."
                     );
             foreach (var (id, node) in previous.Where(pair => !current.ContainsKey(pair.Key)))
-                Add(null, $"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” is gone.");
+                Add(null, $"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” was removed.");
         }
 
         private void AddForNode(Node node, string vi, string en) =>
@@ -555,7 +561,7 @@ public static class DefinitionChanges
             if (old == next)
                 return new Text(
                     $"vẫn {next.Vi}, theo quy định khác ({RuleWords(current).Vi})",
-                    $"{next.En} as before, by another rule ({RuleWords(current).En})"
+                    $"{next.En} as before, under a different rule ({RuleWords(current).En})"
                 );
             return Instead(old, next);
         }
@@ -591,7 +597,7 @@ public static class DefinitionChanges
 
         private Text RuleWords(string? rule) =>
             string.IsNullOrEmpty(rule) ? new("không có", "none")
-            : rule == VotingBody.OfCompetence ? new("theo bảng thẩm quyền", "by the competence table")
+            : rule == VotingBody.OfCompetence ? new("theo bảng thẩm quyền", "from the competence table")
             : rules.TryAt(rule, on, out var value, province) ? new($"“{value.Vi}”", $"“{value.En}”")
             : new($"“{rule}”");
 
@@ -609,7 +615,7 @@ public static class DefinitionChanges
         private Text LabelOf(Who who)
         {
             if (who.Role is not { } role)
-                return new($"người ở mục “{who.Person}”", $"the person of “{who.Person}”");
+                return new($"người ở mục “{who.Person}”", $"the person named in “{who.Person}”");
             var post = roles.LabelOf(role);
             var place = PlaceName(who.Of ?? Places.Cell);
             return new($"{post.Vi} ({place.Vi})", $"{post.En} ({place.En})");

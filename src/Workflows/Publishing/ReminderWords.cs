@@ -32,11 +32,11 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
             var oldText = Row(replaced);
             yield return new(
                 $"nay nhắc {newText.Vi} (trước đây: {oldText.Vi})",
-                $"now reminds {newText.En} (it was: {oldText.En})"
+                $"reminder changed to {newText.En} (previously {oldText.En})"
             );
         }
         foreach (var oldText in removed.Select(Row))
-            yield return new($"bỏ lần nhắc {oldText.Vi}", $"no longer reminds {oldText.En}");
+            yield return new($"bỏ lần nhắc {oldText.Vi}", $"removed reminder {oldText.En}");
     }
 
     private Text Row(LadderRung row)
@@ -47,7 +47,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
         if (row.Note is null)
             return plain;
         var note = WithFieldNames(row.Note);
-        return new($"{plain.Vi}, kèm lời nhắc “{note.Vi}”", $"{plain.En}, with the sentence “{note.En}”");
+        return new($"{plain.Vi}, kèm lời nhắc “{note.Vi}”", $"{plain.En}, with the message “{note.En}”");
     }
 
     private static Text When(LadderRung row)
@@ -55,13 +55,10 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
         var distance = new Duration(row.Offset, row.Unit);
         return row switch
         {
-            { OnDay: { } day } => new(
-                $"ngày {day} của tháng, sau hạn",
-                $"on day {day} of the month, after the due day"
-            ),
+            { OnDay: { } day } => new($"ngày {day} của tháng, sau hạn", $"on day {day} of the month, when overdue"),
             { Offset: < 0 } => new($"trước hạn {distance.Vi}", $"{distance.En} before"),
             { Offset: > 0 } => new($"quá hạn {distance.Vi}", $"{distance.En} after"),
-            _ => new("đúng ngày đến hạn", "on the due day"),
+            _ => new("đúng ngày đến hạn", "on the due date"),
         };
     }
 
@@ -71,7 +68,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
             [LadderRung.Handler] => new("người xử lý", "the assignee"),
             [LadderRung.Head] => new("người đứng đầu đơn vị xử lý", "the head of the unit"),
             [var role, var place] => Post(role, place),
-            _ => roles.Find(to)?.Name ?? FieldName(to) ?? new("người trong hồ sơ", "a person of the case"),
+            _ => roles.Find(to)?.Name ?? FieldName(to) ?? new("người trong hồ sơ", "a person from the case"),
         };
 
     private Text Post(string role, string place)

@@ -24,7 +24,7 @@ public static partial class WordingChanges
                     step,
                     new(
                         $"Văn bản “{paper.Name.Vi}” bỏ đoạn: “{words}”",
-                        $"The paper “{paper.Name.En}” loses: “{words}”"
+                        $"Removed from the paper “{paper.Name.En}”: “{words}”"
                     )
                 );
             foreach (var words in newText.Except(oldText))
@@ -32,7 +32,7 @@ public static partial class WordingChanges
                     step,
                     new(
                         $"Văn bản “{paper.Name.Vi}” thêm đoạn: “{words}”",
-                        $"The paper “{paper.Name.En}” gains: “{words}”"
+                        $"Added to the paper “{paper.Name.En}”: “{words}”"
                     )
                 );
         }

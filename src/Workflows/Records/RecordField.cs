@@ -17,7 +17,7 @@ public sealed record RecordField(string Id, string Type, string Vi, string En, s
         ("text", new("Chữ", "Text")),
         (Number, new("Số", "Number")),
         ("date", new("Ngày", "Date")),
-        (Choice, new("Chọn trong danh mục", "One of a list")),
+        (Choice, new("Chọn trong danh mục", "Single choice")),
         (Member, new("Đảng viên", "Member")),
         (Organisation, new("Tổ chức đảng", "Organisation")),
     ];

@@ -62,7 +62,7 @@ public sealed record Criterion(
     public string? Of { get; init; } =
         By != CriterionKind.Computed || Of is not null
             ? Of
-            : throw new FormatException($"the criterion {Id} is computed of nothing");
+            : throw new FormatException($"the calculated criterion {Id} has no source value");
     public ImmutableArray<Worth> Worth { get; init; } = Worth.IsDefault ? [] : Worth;
 
     [JsonIgnore]
@@ -102,7 +102,7 @@ public sealed record Worth(Value Of, decimal PerCent)
                 && Value.From(pair[0]) is { IsEmpty: false } of
                 && pair[1].ValueKind == JsonValueKind.Number
                 ? new(of, pair[1].GetDecimal())
-                : throw new JsonException("what a value is worth is [from or option, per cent]");
+                : throw new JsonException("a scale entry must be [lower bound or option, percentage]");
         }
 
         public override void Write(Utf8JsonWriter writer, Worth value, JsonSerializerOptions options)

@@ -112,7 +112,7 @@ public sealed class RuleBook
                 throw new FormatException(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"rule {value.Id}: {value.Version} and {newestFirst[i - 1].Version} both hold on {newestFirst[i - 1].From:yyyy-MM-dd}"
+                        $"rule {value.Id}: {value.Version} and {newestFirst[i - 1].Version} are both in force on {newestFirst[i - 1].From:yyyy-MM-dd}"
                     )
                 );
         }
@@ -137,6 +137,6 @@ public sealed class RuleBook
         {
             throw new FormatException($"a rule file cannot be read: {exception.Message}", exception);
         }
-        throw new FormatException("a rule file is an object with \"rules\"");
+        throw new FormatException("a rule file must be an object with \"rules\"");
     }
 }

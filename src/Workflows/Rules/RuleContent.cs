@@ -39,7 +39,7 @@ public abstract record RuleContent
     private protected static ImmutableArray<T> Distinct<T>(ImmutableArray<T> items, Func<T, string> id) =>
         items.IsDefaultOrEmpty ? throw new FormatException($"{typeof(T).Name}: the list is empty")
         : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } twice
-            ? throw new FormatException($"{typeof(T).Name} {twice.Key} stands twice in a list")
+            ? throw new FormatException($"{typeof(T).Name} {twice.Key} appears twice in a list")
         : items;
 }
 

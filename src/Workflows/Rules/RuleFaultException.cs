@@ -18,7 +18,7 @@ public sealed class UnknownRule(string ruleId, DateOnly on)
     : RuleFaultException(
         new(
             $"Chưa có giá trị của quy định “{ruleId}” cho ngày {on.Print()}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung quy định.",
-            $"There is no value of the rule “{ruleId}” for {on.Print()}. Look at the date again, or ask an administrator to add the rule."
+            $"The rule “{ruleId}” has no value for {on.Print()}. Check the date, or ask an administrator to add one."
         )
     )
 {
@@ -31,7 +31,8 @@ public sealed class UnfitRule(string ruleId, string holds, string asked)
     : RuleFaultException(
         new(
             $"Quy định “{ruleId}” không dùng được ở bước này. Đề nghị báo quản trị xem lại quy trình.",
-            $"The rule “{ruleId}” does not fit this step (it holds a {holds}, the step asks a {asked}). Ask an administrator to look at the procedure."
+            $"The rule “{ruleId}” cannot be used in this step (found {holds}, expected {asked}). Ask an "
+                + "administrator to check the procedure."
         )
     )
 {

@@ -62,27 +62,31 @@ internal sealed class RuleKind : OwnKind
         return
         [
             .. form.Fields(rule?.Content, new(look.Rules, look.Today, look.Known.Roles)),
-            new(Vi, FieldType.LongText, new("Quy định này nói gì", "What the rule says"))
+            new(Vi, FieldType.LongText, new("Quy định này nói gì", "Rule text"))
             {
                 Required = true,
                 Help = rule is null
-                    ? new("Một câu, như trong văn bản.", "One sentence, as the document has it.")
+                    ? new("Một câu, như trong văn bản.", "One sentence, as worded in the regulation.")
                     : new(
                         "Để nguyên thì con số trong câu tự đổi theo giá trị mới.",
-                        "Leave it as it is and its number follows the new value."
+                        "If you leave the text unchanged, the number in it is updated automatically."
                     ),
             },
             .. rule?.ShortVi is null
                 ? []
                 : new[]
                 {
-                    new Field(Brief, FieldType.Text, new("Viết ngắn, đứng trong câu", "Short, inside sentences"))
+                    new Field(
+                        Brief,
+                        FieldType.Text,
+                        new("Viết ngắn, đứng trong câu", "Short form for use in sentences")
+                    )
                     {
                         Required = true,
                     },
                 },
-            new(Note, FieldType.LongText, new("Điều còn chưa chắc chắn", "What is not certain yet")),
-            new(En, FieldType.LongText, new("Câu tiếng Anh", "The sentence in English")),
+            new(Note, FieldType.LongText, new("Điều còn chưa chắc chắn", "Points to confirm")),
+            new(En, FieldType.LongText, new("Câu tiếng Anh", "Rule text in English")),
         ];
     }
 
@@ -135,10 +139,7 @@ internal sealed class RuleKind : OwnKind
             if (RuleSentence.WithNewValue(words, before.Content, newContent, Language.Vietnamese) is { } updated)
                 return updated;
             errors.Add(
-                new(
-                    field,
-                    new("Đề nghị viết lại cho khớp giá trị mới.", "Write it anew, so that it says the new value.")
-                )
+                new(field, new("Đề nghị viết lại cho khớp giá trị mới.", "Update the text to match the new value."))
             );
             return null;
         }

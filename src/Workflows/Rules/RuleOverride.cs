@@ -36,7 +36,7 @@ internal sealed record RuleOverride(
         try
         {
             return content.Deserialize<RuleOverride>(RuleJson.Strict)
-                ?? throw new FormatException("a rule value says something");
+                ?? throw new FormatException("a rule value must not be empty");
         }
         catch (Exception exception) when (exception is JsonException or ArgumentException)
         {

@@ -102,11 +102,14 @@ public sealed record RuleValue(
                 $"nhiều nhất {part}/{whole}",
                 $"at most {part}/{whole}"
             ),
-            ListRule { Items.Length: var length } => new($"{length} mục", $"{length} items"),
-            GradesRule { Grades.Length: var length } => new($"{length} mức", $"{length} grades"),
-            BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{length} bands"),
-            GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{length} gates"),
-            CriteriaRule { Criteria.Length: var length } => new($"{length} tiêu chí", $"{length} criteria"),
+            ListRule { Items.Length: var length } => new($"{length} mục", $"{Plural.Of(length, "item")}"),
+            GradesRule { Grades.Length: var length } => new($"{length} mức", $"{Plural.Of(length, "grade")}"),
+            BandsRule { Bands.Length: var length } => new($"{length} mức điểm", $"{Plural.Of(length, "band")}"),
+            GatesRule { Gates.Length: var length } => new($"{length} điều kiện", $"{Plural.Of(length, "restriction")}"),
+            CriteriaRule { Criteria.Length: var length } => new(
+                $"{length} tiêu chí",
+                $"{Plural.Of(length, "criterion", "criteria")}"
+            ),
             _ => null,
         };
 

@@ -57,7 +57,8 @@ public sealed record CaseOpened(
             Dossier = EmptyDossiers.Of(Dossier),
         };
 
-    public override CaseState ApplyTo(CaseState @case) => throw new InvalidOperationException("A case is opened once.");
+    public override CaseState ApplyTo(CaseState @case) =>
+        throw new InvalidOperationException("A case can only be opened once.");
 }
 
 /// <summary>A token was created, or moved if its id already exists.</summary>

@@ -77,7 +77,9 @@ public static class CaseJson
             json.Skip();
             events.Add(ReadEvent(utf8[start..(int)json.BytesConsumed]));
         }
-        return json.Read() ? throw new JsonException("Something follows the events.") : events.DrainToImmutable();
+        return json.Read()
+            ? throw new JsonException("Unexpected content after the events.")
+            : events.DrainToImmutable();
     }
 
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });

@@ -47,7 +47,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
     public static readonly Refusal CaseClosed = new(
         "case-closed",
         "Hồ sơ này đã kết thúc, không xử lý thêm được.",
-        "This case is closed; nothing more can be done in it."
+        "This case is closed. No further action can be taken."
     );
     public static readonly Refusal CaseSuspended = new(
         "case-suspended",
@@ -57,22 +57,22 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
     public static readonly Refusal AlreadyDone = new(
         "already-done",
         "Việc này đã được người khác làm xong. Đề nghị mở lại hồ sơ để xem bước hiện tại.",
-        "Somebody has already done this. Open the case to see the current step."
+        "Someone has already completed this task. Open the case to see the current step."
     );
     public static readonly Refusal StaleVersion = new(
         "stale-version",
         "Việc này đã thay đổi sau khi đồng chí mở trang. Nội dung đã nhập vẫn còn; đề nghị xem lại rồi gửi lại.",
-        "This has changed since you opened the page. What you typed is kept; look at it again and send it again."
+        "This task has changed since you opened the page. Your entries have been kept. Review them and submit again."
     );
     public static readonly Refusal OwnGrant = new(
         "own-grant",
         "Đồng chí không tự giao việc hay quyền này cho mình được. Đề nghị chọn người khác.",
-        "You cannot give this work or right to yourself. Choose somebody else."
+        "You cannot assign this task or permission to yourself. Choose someone else."
     );
     public static readonly Refusal NotYours = new(
         "not-yours",
         "Đồng chí không được giao việc này.",
-        "This is not assigned to you."
+        "This task is not assigned to you."
     );
     public static readonly Refusal PersonConcerned = new(
         "person-concerned",
@@ -81,15 +81,11 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
     );
 
     /// <summary>The same refusal is given for a case that does not exist and for a case that the actor may not know of.</summary>
-    public static readonly Refusal NoSuchCase = new(
-        "not-found",
-        "Không tìm thấy hồ sơ.",
-        "Not found: there is no such case."
-    );
+    public static readonly Refusal NoSuchCase = new("not-found", "Không tìm thấy hồ sơ.", "Case not found.");
     public static readonly Refusal UnknownOutcome = new(
         "unknown-outcome",
         "Kết quả này không có ở bước đang làm. Đề nghị chọn một kết quả trong danh sách.",
-        "There is no such outcome at this step. Choose one from the list."
+        "This outcome is not available at this step. Choose one from the list."
     );
 
     /// <summary>
@@ -99,18 +95,18 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
     public static readonly Refusal SpeakFirst = new(
         "speak-first",
         "Cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.",
-        "Speak with the grassroots committee before you go on."
+        "Contact the grassroots committee before continuing."
     );
-    public static readonly Refusal ReasonMissing = new("reason-missing", "Đề nghị ghi rõ lý do.", "Give the reason.");
+    public static readonly Refusal ReasonMissing = new("reason-missing", "Đề nghị ghi rõ lý do.", "Enter a reason.");
     public static readonly Refusal NotAllowed = new(
         "not-allowed",
         "Đồng chí không có quyền làm việc này.",
-        "You have no right to do this."
+        "You do not have permission to do this."
     );
     public static readonly Refusal NothingToTakeBack = new(
         "nothing-to-take-back",
         "Không lấy lại được: việc đã được người khác xử lý tiếp, hoặc không phải việc đồng chí vừa làm.",
-        "Cannot be taken back: somebody has acted since, or it was not your last act."
+        "This cannot be undone: someone has acted on it since, or it was not your most recent action."
     );
 
     public static Refusal ClaimedByAnother(WorkItem item)
@@ -119,7 +115,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
         return new(
             "claimed",
             $"Việc này đồng chí {name} đã nhận. Đề nghị trao đổi hoặc chờ đồng chí ấy trả lại.",
-            $"{name} has taken this work. Ask for it, or wait until it is given back."
+            $"{name} has claimed this task. Contact them, or wait until they release it."
         );
     }
 
@@ -128,7 +124,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
         new(
             "involved",
             $"Đồng chí {name} có liên quan đến vụ việc nên không được giao việc này.",
-            $"{name} is involved."
+            $"{name} is involved in this case and cannot be assigned the task."
         );
 
     public static Refusal Invalid(ImmutableSortedDictionary<string, ImmutableArray<Text>> errors) =>
@@ -136,7 +132,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
             "invalid",
             new Text(
                 "Có mục chưa đúng. Đề nghị sửa các mục được đánh dấu.",
-                "Some entries are not right. Correct the marked ones."
+                "Some entries are not valid. Correct the highlighted fields."
             ),
             errors
         );

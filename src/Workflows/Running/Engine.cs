@@ -46,7 +46,7 @@ public static class Engine
         command switch
         {
             OpenCase open => run.Opening.Open(open),
-            _ when @case is null => throw new InvalidOperationException("Only opening needs no case."),
+            _ when @case is null => throw new InvalidOperationException("This command requires an existing case."),
             AskToKnow ask => run.Involvement.Ask(ask),
             _ when !run.Involvement.Admits(command) => Decision.Refuse(Refusal.NoSuchCase),
             _ when Remarks.TooLongIn(command) is { } tooLong => Decision.Refuse(tooLong),
@@ -116,7 +116,7 @@ public static class Engine
             AnswerInWriting answer => run.WrittenRounds.AnswerInWriting(answer),
             StopAskingInWriting stop => run.WrittenRounds.StopAskingInWriting(stop),
             PutOff put => run.SharedSheets.PutOff(put),
-            _ => throw new InvalidOperationException($"Nobody decides {command.GetType().Name}."),
+            _ => throw new InvalidOperationException($"There is no handler for {command.GetType().Name}."),
         };
 }
 

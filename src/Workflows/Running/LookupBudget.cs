@@ -46,6 +46,7 @@ internal sealed class EndlessValueException(string path)
     : RuleFaultException(
         new(
             $"Không tính được giá trị “{path}”: cách tính dựa vào chính nó hoặc quá dài. Đề nghị báo quản trị sửa quy trình.",
-            $"The value “{path}” cannot be computed: it stands on itself or on too many others. Ask an administrator to correct the procedure."
+            $"The value “{path}” cannot be calculated, because it depends on itself or on too many other "
+                + "values. Ask an administrator to fix the procedure."
         )
     );

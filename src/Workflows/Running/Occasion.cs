@@ -47,9 +47,9 @@ public static class PeriodEnds
         outcome switch
         {
             NoEntry => new("Chưa có thông tin", "No entry"),
-            OutOfScope => new("Không thuộc diện", "Not concerned"),
+            OutOfScope => new("Không thuộc diện", "Not applicable"),
             CaseEnds.Discarded => new("Đã hủy", "Discarded"),
-            CaseEnds.SubjectDied => new("Kết thúc vì từ trần", "Ended by death"),
+            CaseEnds.SubjectDied => new("Kết thúc vì từ trần", "Closed (deceased)"),
             _ => ClosingReasons.NameOf(outcome),
         };
 }
@@ -66,8 +66,8 @@ public static class PeriodNews
     public static Text? NameOf(string of) =>
         of switch
         {
-            Missed => new("Nhiều kỳ liền chưa có thông tin", "Periods in a row without an entry"),
-            Entered => new("Đã nhập sau", "Entered later"),
+            Missed => new("Nhiều kỳ liền chưa có thông tin", "Consecutive periods without an entry"),
+            Entered => new("Đã nhập sau", "Entered late"),
             _ => null,
         };
 }

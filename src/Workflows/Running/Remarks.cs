@@ -12,7 +12,7 @@ public static class Remarks
 
     private static readonly Text TooLongSentence = new(
         $"Dài quá {Longest.ToString("#,0", Vietnamese.Culture)} ký tự. Đề nghị viết gọn lại.",
-        FormattableString.Invariant($"Longer than {Longest:#,0} characters. Make it shorter.")
+        FormattableString.Invariant($"Use {Numbers.Of(Longest).En} characters or fewer.")
     );
 
     /// <summary>Refuses a text that is too long, at its field. Null: it fits, or there is none.</summary>

@@ -59,7 +59,7 @@ internal abstract class RunPart(Run run)
                 "invalid",
                 new Text(
                     $"Ngày {on.Print()} ở sau hôm nay ({Today.Print()}).",
-                    $"{on.Print()} is after today ({Today.Print()})."
+                    $"{on.Print()} is in the future (today is {Today.Print()})."
                 )
             )
         );

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>A story of a procedure with its dates: run as a test, read as documentation, opened in the simulator. See docs/reference/scenario-format.md.</summary>
+/// <summary>A dated example of a procedure, used as a test, as documentation and in the simulator. See docs/reference/scenario-format.md.</summary>
 /// <param name="Specification">The scenario's number, for the reader.</param>
 /// <param name="Name">Its name in Vietnamese.</param>
 /// <param name="Procedure">The id of the procedure.</param>
@@ -19,7 +19,7 @@ public sealed record Scenario(
     string? En = null
 )
 {
-    /// <summary>The schema from which an editor completes.</summary>
+    /// <summary>The schema that editors use for autocompletion.</summary>
     [JsonPropertyName("$schema")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Schema { get; init; }
@@ -33,7 +33,7 @@ public sealed record Scenario(
     };
 
     /// <summary>Reads a file. Refuses unknown properties and kinds of step, naming where.</summary>
-    /// <exception cref="FormatException">The file is no scenario.</exception>
+    /// <exception cref="FormatException">The file is not a scenario.</exception>
     public static Scenario Read(string json)
     {
         try
@@ -44,13 +44,13 @@ public sealed record Scenario(
                 scenario.Cases.IsDefaultOrEmpty
                 || scenario.Cases.Any(variant => variant?.Given is null || variant.Steps.IsDefault)
             )
-                throw new FormatException("a scenario has cases, each with what is given and steps");
+                throw new FormatException("a scenario must have cases, each with “given” and “steps”");
             if (scenario.Cases.SelectMany(variant => variant.Steps).Any(step => step is null))
                 throw new FormatException("a step of a scenario is empty");
             foreach (var (index, variant) in scenario.Cases.Index())
             foreach (var (number, step) in variant.Steps.Index())
                 if (step.Do is not null && !ScenarioStep.Kinds.Contains(step.Do))
-                    throw new FormatException($"a scenario has no step “{step.Do}”")
+                    throw new FormatException($"unknown scenario command “{step.Do}”")
                     {
                         Data = { [PathOfFault] = $"$.cases[{index}].steps[{number}].do" },
                     };
@@ -60,7 +60,7 @@ public sealed record Scenario(
                     .SelectMany(step => step.OfKind?.Keys ?? [])
                     .Where(word => StepKinds.All.All(kind => kind.ToldAs != word))
             )
-                throw new FormatException($"a step of a scenario has no “{word}”");
+                throw new FormatException($"unknown property “{word}” in a scenario step");
             return scenario;
         }
         catch (JsonException exception)
@@ -82,11 +82,11 @@ public sealed record ScenarioCase(
     string? En = null
 );
 
-/// <param name="Clock">The day on which it begins, 08:00.</param>
-/// <param name="Unit">A real cell, by its id, in place of the built-in scene; only a host knows it.</param>
+/// <param name="Clock">The start date. The clock starts at 08:00.</param>
+/// <param name="Unit">A real cell, by its id, in place of the built-in scene; requires a server.</param>
 /// <param name="Records">What the register already contains: ratings of earlier years, sanctions.</param>
 /// <param name="Scene">The organisations around the cell.</param>
-/// <param name="Subject">Whom the case is about.</param>
+/// <param name="Subject">The subject of the case.</param>
 public sealed record ScenarioGiven(
     DateOnly Clock,
     ScenarioScene? Scene = null,
@@ -95,7 +95,7 @@ public sealed record ScenarioGiven(
     ImmutableArray<ScenarioRecord>? Records = null
 )
 {
-    /// <summary>The id of an earlier version on which the case runs until the step "migrate". Only a host knows it.</summary>
+    /// <summary>The id of an earlier version on which the case runs until the step "migrate". Requires a server.</summary>
     public string? Version { get; init; }
 }
 
@@ -108,15 +108,15 @@ public sealed record ScenarioRecord(
     DateOnly? To = null
 );
 
-/// <summary>The organisations around the cell, and how many people sit where.</summary>
+/// <summary>The organisations around the cell, and their sizes.</summary>
 /// <param name="Kind">cell, or grassroots-cell.</param>
 /// <param name="TermUntil">The last day of the cell's term.</param>
-/// <param name="Elsewhere">How many of the cell's last official members are in temporary activity elsewhere.</param>
-/// <param name="CellCommittee">How many of the cell's first official members form its committee.</param>
-/// <param name="FormedAt">What kind of place the cell is at, one of <see cref="Organisations.OrganisationKinds"/>.</param>
+/// <param name="Elsewhere">How many of the cell's last full members are on temporary transfer.</param>
+/// <param name="CellCommittee">How many of the cell's first full members form its committee.</param>
+/// <param name="FormedAt">The cell's sector, one of <see cref="Organisations.OrganisationKinds"/>.</param>
 /// <param name="Sectional">A sectional committee is above the cell.</param>
 /// <param name="Delegated">The grassroots committee may admit members by delegation.</param>
-/// <param name="Officials">The number of official members of the cell.</param>
+/// <param name="Officials">The number of full members of the cell.</param>
 /// <param name="Probationers">The number of probationary members of the cell.</param>
 /// <param name="Committee">The size of the grassroots committee.</param>
 /// <param name="Standing">The size of the standing committees.</param>
@@ -134,20 +134,20 @@ public sealed record ScenarioScene(
     string? FormedAt = null
 )
 {
-    /// <summary>The official members who are women, by their numbers.</summary>
+    /// <summary>The full members who are women, by their numbers.</summary>
     public ImmutableArray<int>? Women { get; init; }
 
-    /// <summary>The birthdays of official members, by their numbers.</summary>
+    /// <summary>The dates of birth of full members, by their numbers.</summary>
     public ImmutableSortedDictionary<int, DateOnly>? Born { get; init; }
 }
 
 /// <summary>The applicant, or the probationary member with their dates. In a real cell, a member given by id.</summary>
-/// <param name="Official">The number of an official member of the cell.</param>
+/// <param name="Official">The number of a full member of the cell.</param>
 /// <param name="Post">A post or seat that the subject also holds, as role@place: "organisation-head@commune", "full-committee@commune".</param>
 /// <param name="Organisation">For a procedure about organisations, the place that the case is about. Null means the cell.</param>
-/// <param name="Expelled">The day from which the subject is no longer a member.</param>
+/// <param name="Expelled">The date from which the subject is no longer a member.</param>
 /// <param name="Name">The name of an applicant.</param>
-/// <param name="JoinDate">The subject is a probationary member who joined on this day.</param>
+/// <param name="JoinDate">The subject is a probationary member who joined on this date.</param>
 /// <param name="Person">In a real cell: the id of a member.</param>
 public sealed record ScenarioSubject(
     string? Name = null,
@@ -162,7 +162,7 @@ public sealed record ScenarioSubject(
     string? Organisation = null
 );
 
-/// <summary>One thing that is done, and what must be so afterwards.</summary>
+/// <summary>An action and its expected results.</summary>
 public sealed record ScenarioStep
 {
     internal static readonly ImmutableArray<string> Kinds =
@@ -185,22 +185,22 @@ public sealed record ScenarioStep
         "migrate",
     ];
 
-    /// <summary>Moves the clock to 08:00 on this day first.</summary>
+    /// <summary>Moves the clock to 08:00 on this date first.</summary>
     public DateOnly? At { get; init; }
 
     /// <summary>The command.</summary>
     public string? Do { get; init; }
 
-    /// <summary>The procedure of the case that is meant. Default: the case that was opened last.</summary>
+    /// <summary>The procedure of the target case. Default: the case that was opened last.</summary>
     public string? Case { get; init; }
 
     /// <summary>Selects the recurring case of this period. When a case is opened, sets its period; the default is the current period.</summary>
     public string? Period { get; init; }
 
-    /// <summary>The step to complete or take back.</summary>
+    /// <summary>The step to complete or undo.</summary>
     public string? Step { get; init; }
 
-    /// <summary>Default: the first outcome on offer.</summary>
+    /// <summary>Default: the first available outcome.</summary>
     public string? Outcome { get; init; }
 
     /// <summary>Values of the form. They replace its examples.</summary>
@@ -231,7 +231,7 @@ public sealed record ScenarioStep
     /// <summary>False: only the data is sent, without examples.</summary>
     public bool Example { get; init; } = true;
 
-    /// <summary>Examples fill only the required fields. The others keep what the form begins with.</summary>
+    /// <summary>Examples fill only the required fields. The others keep their default values.</summary>
     public bool RequiredOnly { get; init; }
 
     /// <summary>For "migrate": the steps that replace removed ones.</summary>
@@ -270,7 +270,7 @@ public sealed record ScenarioStep
     /// <summary>The reason, where the command needs one.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>The day on which it happened.</summary>
+    /// <summary>The date on which it happened.</summary>
     public DateOnly? On { get; init; }
 
     /// <summary>For "move": the place to which the case moves.</summary>
@@ -279,16 +279,16 @@ public sealed record ScenarioStep
     /// <summary>For "event": the interrupt to raise.</summary>
     public string? Interrupt { get; init; }
 
-    /// <summary>For "calendar": the days to set.</summary>
+    /// <summary>For "calendar": the dates to set.</summary>
     public ImmutableArray<CalendarChange>? Set { get; init; }
 
-    /// <summary>For "calendar": the days to remove.</summary>
+    /// <summary>For "calendar": the dates to remove.</summary>
     public ImmutableArray<DateOnly>? Remove { get; init; }
 
     /// <summary>What must be true after this step.</summary>
     public ScenarioExpectation? Expect { get; init; }
 
-    /// <summary>The calendar with the days that this step removes and sets.</summary>
+    /// <summary>The calendar with the dates that this step removes and sets.</summary>
     internal WorkingCalendar Changed(WorkingCalendar calendar)
     {
         foreach (var day in Remove ?? [])
@@ -332,10 +332,10 @@ public sealed record ScenarioExpectation
     /// <summary>Exactly the steps at which the case waits.</summary>
     public ImmutableArray<string>? WaitsAt { get; init; }
 
-    /// <summary>By step: exactly the outcomes on offer.</summary>
+    /// <summary>By step: exactly the available outcomes.</summary>
     public ImmutableSortedDictionary<string, ImmutableArray<string>>? Offers { get; init; }
 
-    /// <summary>The day for which the offers are evaluated.</summary>
+    /// <summary>The date for which the offers are evaluated.</summary>
     public DateOnly? OffersOn { get; init; }
 
     /// <summary>By step: the prefilled values.</summary>
@@ -353,7 +353,7 @@ public sealed record ScenarioExpectation
     /// <summary>Emails that are among those sent so far.</summary>
     public ImmutableArray<ExpectedMail>? Mails { get; init; }
 
-    /// <summary>By day: the number of reminders.</summary>
+    /// <summary>By date: the number of reminders.</summary>
     public ImmutableSortedDictionary<string, int>? MailsOn { get; init; }
 
     /// <summary>running, suspended, finished or withdrawn.</summary>
@@ -377,10 +377,10 @@ public sealed record ScenarioExpectation
     /// <summary>The number of members in the cell.</summary>
     public int? Headcount { get; init; }
 
-    /// <summary>The base of a vote of the cell.</summary>
+    /// <summary>The cell's eligible voters.</summary>
     public ExpectedBase? Base { get; init; }
 
-    /// <summary>The answer of the competence table.</summary>
+    /// <summary>The result of the competence lookup.</summary>
     public ExpectedCompetence? Competence { get; init; }
 
     /// <summary>By step: how often it was completed.</summary>
@@ -389,7 +389,7 @@ public sealed record ScenarioExpectation
     /// <summary>By step: the working days that its last visit took.</summary>
     public ImmutableSortedDictionary<string, int>? WorkingDaysAt { get; init; }
 
-    /// <summary>The last step was entered after its event date, and is not late for that.</summary>
+    /// <summary>The last step was entered after its event date, which does not make it overdue.</summary>
     public bool? LateEntry { get; init; }
 
     /// <summary>Parts of sentences in the case's history.</summary>

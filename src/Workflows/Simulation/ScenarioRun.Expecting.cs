@@ -34,7 +34,7 @@ public sealed partial class ScenarioRun
             foreach (var (index, text) in ReadList<string>(history).Index())
                 if (!History().Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))
                     Fail(
-                        $"the history does not tell “{text}”: {string.Join(" | ", History())}",
+                        $"the history does not contain “{text}”: {string.Join(" | ", History())}",
                         $"Lịch sử hồ sơ không có câu “{text}”.",
                         new(["history", index])
                     );
@@ -51,7 +51,7 @@ public sealed partial class ScenarioRun
         {
             if (decision is not Refused { Refusal: { } refusal })
                 Fail(
-                    "it was accepted and should have been refused",
+                    "it was accepted but should have been refused",
                     "Hệ thống chấp nhận việc mà kịch bản ghi là phải từ chối.",
                     new(["refused"])
                 );
@@ -92,7 +92,7 @@ public sealed partial class ScenarioRun
             foreach (var (index, text) in ReadList<string>(explained).Index())
                 if (answer?.Explanation?.Vi.Contains(text, StringComparison.OrdinalIgnoreCase) != true)
                     Fail(
-                        $"the answer does not explain “{text}”: {answer?.Explanation?.Vi}",
+                        $"the explanation does not contain “{text}”: {answer?.Explanation?.Vi}",
                         $"Lời giải thích kết quả không có câu “{text}”.",
                         new(["explains", index])
                     );
@@ -100,13 +100,13 @@ public sealed partial class ScenarioRun
             Fail($"no case of {procedure} was opened", "Hệ thống không tự mở hồ sơ như kịch bản ghi.", new(["opened"]));
         if (expected.LateEntry is { } late)
             compare.Same(
-                new(["lateEntry"], "a late entry that was not late", "Nhập sau mà không bị tính trễ"),
+                new(["lateEntry"], "on-time status of the backdated entry", "Nhập sau mà không bị tính trễ"),
                 late,
                 IsLateEntry()
             );
         if (expected.Moves is { } moves)
             compare.SameSet(
-                new(["moves"], "what the calendar moves", "Các hạn đổi theo lịch làm việc")
+                new(["moves"], "the list of moved deadlines", "Các hạn đổi theo lịch làm việc")
                 {
                     IsConverted = true,
                     NameOf = Names.Move,
@@ -147,7 +147,7 @@ public sealed partial class ScenarioRun
             var (step, outcomes) in expected.Offers ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty
         )
             compare.SameSet(
-                new(["offers", step], $"{step} offers", $"Kết quả chọn được ở {Names.Step(step)}")
+                new(["offers", step], $"the list of outcomes at {step}", $"Kết quả chọn được ở {Names.Step(step)}")
                 {
                     NameOf = id => Names.Outcome(step, id),
                 },
@@ -171,7 +171,7 @@ public sealed partial class ScenarioRun
             );
         foreach (var (step, parts) in expected.Warns ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty)
             compare.SameSet(
-                new(["warns", step], $"the warnings of {step}", $"Lưu ý ở {Names.Step(step)}"),
+                new(["warns", step], $"the list of warnings at {step}", $"Lưu ý ở {Names.Step(step)}"),
                 parts,
                 OfferOf(step, null)?.Warnings.Select(warning => parts.FirstOrDefault(warning.Vi.Contains, warning.Vi))
                     ?? []
@@ -182,13 +182,13 @@ public sealed partial class ScenarioRun
     {
         foreach (var (step, times) in expected.Visits ?? ImmutableSortedDictionary<string, int>.Empty)
             compare.Same(
-                new(["visits", step], $"visits of {step}", $"Số lần qua {Names.Step(step)}"),
+                new(["visits", step], $"the number of visits to {step}", $"Số lần qua {Names.Step(step)}"),
                 times,
                 Current.State.Visits.GetValueOrDefault(step)?.Count ?? 0
             );
         if (expected.State is { } state)
             compare.Same(
-                new(["state"], "the state", "Trạng thái hồ sơ") { NameOf = ScenarioNames.State },
+                new(["state"], "the status", "Trạng thái hồ sơ") { NameOf = ScenarioNames.State },
                 state,
                 JsonNamingPolicy.KebabCaseLower.ConvertName(Current.State.Status.ToString())
             );
@@ -238,7 +238,7 @@ public sealed partial class ScenarioRun
             if (found is null)
             {
                 Fail(
-                    $"there is no deadline of {deadline.Of}",
+                    $"there is no deadline for {deadline.Of}",
                     $"Hồ sơ không có hạn của {name}.",
                     new(["deadline", index])
                 );
@@ -246,7 +246,7 @@ public sealed partial class ScenarioRun
             }
             if (deadline.Due is { } due)
                 compare.Same(
-                    new(["deadline", index, "due"], $"the deadline of {deadline.Of}", $"Hạn của {name}"),
+                    new(["deadline", index, "due"], $"the deadline for {deadline.Of}", $"Hạn của {name}"),
                     due,
                     found.Due
                 );
@@ -254,7 +254,7 @@ public sealed partial class ScenarioRun
                 compare.Same(
                     new(
                         ["deadline", index, "statutory"],
-                        $"statutory, of {deadline.Of},",
+                        $"the statutory flag of {deadline.Of}",
                         $"Hạn của {name} là hạn theo quy định"
                     ),
                     statutory,
@@ -275,7 +275,8 @@ public sealed partial class ScenarioRun
                 && !found.Explanation.Vi.Contains(text, StringComparison.OrdinalIgnoreCase)
             )
                 Fail(
-                    $"the deadline of {deadline.Of} does not explain “{text}”: {found.Explanation.Vi}",
+                    $"the explanation of the deadline for {deadline.Of} does not contain “{text}”: "
+                        + $"{found.Explanation.Vi}",
                     $"Cách tính hạn của {name}: {found.Explanation.Vi}; kịch bản ghi “{text}”.",
                     new(["deadline", index, "explains"], JsonSerializer.SerializeToElement(found.Explanation.Vi))
                 );
@@ -283,7 +284,7 @@ public sealed partial class ScenarioRun
         foreach (var (index, id) in (expected.NoDeadline ?? []).Index())
             if (Current.DeadlineOf(id) is { } open)
                 Fail(
-                    $"the deadline of {id} is still open ({open.Due:yyyy-MM-dd})",
+                    $"the deadline for {id} is still open ({open.Due:yyyy-MM-dd})",
                     $"Hạn của {Names.Step(id)} vẫn còn, đến {ScenarioNames.Value(open.Due)}.",
                     new(["noDeadline", index])
                 );
@@ -296,7 +297,11 @@ public sealed partial class ScenarioRun
             var lateDays = Current.Events.OfType<DeadlineEnded>().LastOrDefault(ended => ended.Of == late.Of)?.LateDays;
             ImmutableArray<object> path = lateDays is null ? ["late"] : ["late", "workingDays"];
             compare.Same(
-                new(path, $"working days late of {late.Of}", $"Số ngày làm việc trễ của {Names.Step(late.Of)}"),
+                new(
+                    path,
+                    $"the number of working days overdue for {late.Of}",
+                    $"Số ngày làm việc trễ của {Names.Step(late.Of)}"
+                ),
                 late.WorkingDays,
                 lateDays
             );
@@ -304,7 +309,9 @@ public sealed partial class ScenarioRun
         foreach (var (index, mail) in (expected.Mails ?? []).Index())
             if (!Sent.Any(sent => Matches(mail, sent)))
                 Fail(
-                    $"no such mail {mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to {string.Join(", ", mail.To ?? [])}; sent: {string.Join("; ", Sent.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}",
+                    $"no email {mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to "
+                        + $"{string.Join(", ", mail.To ?? [])}; sent: "
+                        + $"{string.Join("; ", Sent.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}",
                     $"Ngày {ScenarioNames.Value(mail.On)} không có thư như kịch bản ghi.",
                     new(["mails", index])
                 );
@@ -314,14 +321,19 @@ public sealed partial class ScenarioRun
             var found = Sent.Where(mail => mail.On == on && mail.Rung is not null).ToArray();
             if (found.Length != count)
                 Fail(
-                    $"{found.Length} mails on {day}, not {count}: {string.Join("; ", found.Select(Describe))}",
+                    $"{Plural.Of(found.Length, "email")} on {day}, not {count}: "
+                        + $"{string.Join("; ", found.Select(Describe))}",
                     $"Số thư nhắc ngày {ScenarioNames.Value(on)}: {found.Length}; kịch bản ghi {count}.",
                     new(["mailsOn", day], JsonSerializer.SerializeToElement(found.Length))
                 );
         }
         foreach (var (step, days) in expected.WorkingDaysAt ?? ImmutableSortedDictionary<string, int>.Empty)
             compare.Same(
-                new(["workingDaysAt", step], $"working days at {step}", $"Số ngày làm việc ở {Names.Step(step)}"),
+                new(
+                    ["workingDaysAt", step],
+                    $"the number of working days at {step}",
+                    $"Số ngày làm việc ở {Names.Step(step)}"
+                ),
                 days,
                 Current.State.Visits.GetValueOrDefault(step) is { OpenedOn: { } from } visit
                     ? Province.Calendar.WorkingDaysBetween(from, visit.At.Day)
@@ -395,7 +407,7 @@ public sealed partial class ScenarioRun
         }
         foreach (var (code, state) in expected.Dossier ?? ImmutableSortedDictionary<string, string>.Empty)
             compare.Same(
-                new(["dossier", code], $"the line {code}", $"Tình trạng giấy tờ {Names.Paper(code)}")
+                new(["dossier", code], $"the dossier item {code}", $"Tình trạng giấy tờ {Names.Paper(code)}")
                 {
                     NameOf = id => DossierState.NameOf(id).Vi,
                 },
@@ -491,13 +503,21 @@ public sealed partial class ScenarioRun
         {
             var found = Province.Evaluate(Current, run => run.Bodies.CellBase(@base.On, null));
             compare.Same(
-                new(["base", "size"], $"the base on {@base.On:yyyy-MM-dd}", "Số người được tính khi biểu quyết"),
+                new(
+                    ["base", "size"],
+                    $"the number of eligible voters on {@base.On:yyyy-MM-dd}",
+                    "Số người được tính khi biểu quyết"
+                ),
                 @base.Size,
                 found.Size
             );
             if (@base.Counts is { } counts)
                 compare.Same(
-                    new(["base", "counts"], "the subject counts", "Người trong hồ sơ được tính khi biểu quyết"),
+                    new(
+                        ["base", "counts"],
+                        "the subject's eligibility to vote",
+                        "Người trong hồ sơ được tính khi biểu quyết"
+                    ),
                     counts,
                     found.Counted.Any(member => member.Member == Current.State.Subject.Person)
                 );
@@ -512,7 +532,7 @@ public sealed partial class ScenarioRun
             ? byGrade
             : Province.CompetentIn(scenario.Procedure, Home, competence.On);
         compare.Same(
-            new(["competence", "case"], "the case of the competence table", "Dòng của bảng thẩm quyền"),
+            new(["competence", "case"], "the applicable competence rule", "Dòng của bảng thẩm quyền"),
             competence.Case,
             table.Case
         );
@@ -539,7 +559,7 @@ public sealed partial class ScenarioRun
             );
         if (competence.Needed is { } needed)
             compare.Same(
-                new(["competence", "needed"], "votes needed", "Số phiếu cần có"),
+                new(["competence", "needed"], "the number of votes needed", "Số phiếu cần có"),
                 needed,
                 Province
                     .Rules.At(table.DeciderRule, competence.On)

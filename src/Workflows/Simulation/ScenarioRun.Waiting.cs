@@ -19,7 +19,7 @@ public sealed partial class ScenarioRun
                     .Opened
             );
         else if (until is not ("task" or "deadline" or "mail"))
-            throw new InvalidOperationException($"One waits for a task, a deadline or a mail, not for “{until}”.");
+            throw new InvalidOperationException($"Cannot wait for “{until}”. Use “task”, “deadline” or “mail”.");
         else if (Province.AdvanceUntil(until, Province.Today.AddYears(MaxYears)) is { } run)
             opened.AddRange(run.Opened);
         else
@@ -48,17 +48,17 @@ public sealed partial class ScenarioRun
             "task" => new(
                 "nothing-comes",
                 "Không có việc mới nào đến trong hai năm tới, nên đồng hồ không chạy tiếp.",
-                "No new task comes within two years, so the clock has not gone on."
+                "There are no new tasks in the next two years, so the clock was not moved."
             ),
             "mail" => new(
                 "nothing-comes",
                 "Không có thư nào gửi đi trong hai năm tới, nên đồng hồ không chạy tiếp.",
-                "No mail goes out within two years, so the clock has not gone on."
+                "There are no emails in the next two years, so the clock was not moved."
             ),
             _ => new(
                 "nothing-comes",
                 "Không có thời hạn nào đến trong hai năm tới, nên đồng hồ không chạy tiếp.",
-                "No deadline comes within two years, so the clock has not gone on."
+                "There are no deadlines in the next two years, so the clock was not moved."
             ),
         };
 }

@@ -55,7 +55,7 @@ public sealed partial class ScenarioRun
         var isOnlyForProvince = definitionUnderTest?.Start.For is [OrganisationTypes.Province];
         var named = subject.Organisation ?? (isOnlyForProvince ? Places.Province : null);
         subjectOrganisation = named is { } place
-            ? Place(place) ?? throw new FormatException($"“{place}” is no place of the scene")
+            ? Place(place) ?? throw new FormatException($"“{place}” is not a place in the scene")
             : ground.Cell;
         Province.Recurring = (scenario.Procedure, subjectOrganisation);
         foreach (var record in variant.Given.Records ?? [])
@@ -87,7 +87,7 @@ public sealed partial class ScenarioRun
         IEnumerable<Definition> definitions
     ) =>
         variant.Given.Unit is { } unit
-            ? throw new FormatException($"a story of the real cell {unit} is told by a host")
+            ? throw new FormatException($"a scenario for the real cell {unit} can only run on a server")
             : Of(
                 scenario,
                 variant,
@@ -164,7 +164,7 @@ public sealed partial class ScenarioRun
                     ?? throw new InvalidOperationException($"There is no case of {procedure}.");
             if (step is { Do: not "open", Period: { } period })
                 current = Province.Cases.LastOrDefault(@case => @case.State.Occasion?.Period?.Id == period)
-                    ?? throw new InvalidOperationException($"There is no case of {period}.");
+                    ?? throw new InvalidOperationException($"There is no case for {period}.");
             Do(step);
             if (step.Expect is { } expected)
                 Check(expected, step.Step);
@@ -304,7 +304,7 @@ public sealed partial class ScenarioRun
                 if (step.Until is "task" && TryPassWait())
                     continue;
                 throw new InvalidOperationException(
-                    $"waits at {string.Join(", ", Current.State.Tokens.Values.Select(token => token.Node + (token.Fault is { } fault ? $" ({fault})" : "")))} ({Current.State.Status} {Current.State.Outcome})"
+                    $"is waiting at {string.Join(", ", Current.State.Tokens.Values.Select(token => token.Node + (token.Fault is { } fault ? $" ({fault})" : "")))} ({Current.State.Status} {Current.State.Outcome})"
                 );
             }
             var work = Work(
@@ -318,7 +318,7 @@ public sealed partial class ScenarioRun
                 continue;
             throw new InvalidOperationException($"{next.Step} was refused: {Describe(refused.Refusal)}");
         }
-        throw new InvalidOperationException("comes to no end");
+        throw new InvalidOperationException("never ends");
     }
 
     private static JsonElement? Of(ImmutableSortedDictionary<string, JsonElement>? given, string step) =>
@@ -415,7 +415,7 @@ public sealed partial class ScenarioRun
         var parts = post.Split('@');
         var place = parts is [_, var of] ? Place(of) : null;
         if (place is null)
-            throw new InvalidOperationException($"“{post}” is no post of the scene.");
+            throw new InvalidOperationException($"“{post}” is not a post in the scene.");
         var holder = Province.Organisations.Holders(parts[0], place.Value, Province.Today).FirstOrDefault()
             ?? throw new InvalidOperationException($"Nobody holds {post}.");
         return new Actor(
@@ -473,14 +473,14 @@ public sealed partial class ScenarioRun
     private int IdOf(string name)
     {
         if (name == "helper")
-            return (ground.Helper ?? throw new InvalidOperationException("The scene has no helper.")).Value;
+            return (ground.Helper ?? throw new InvalidOperationException("The scene has no mentor.")).Value;
         if (Numbered("person-") is { } person)
             return person;
         if (Numbered("official-") is { } official)
             return official >= 1 && official <= ground.Officials.Length
                 ? ground.Officials[official - 1].Value
-                : throw new InvalidOperationException($"The cell has no official member number {official}.");
-        return (Place(name) ?? throw new InvalidOperationException($"“@{name}” is no place of the scene.")).Value;
+                : throw new InvalidOperationException($"The cell has no full member number {official}.");
+        return (Place(name) ?? throw new InvalidOperationException($"“@{name}” is not a place in the scene.")).Value;
 
         int? Numbered(string prefix) =>
             name.StartsWith(prefix, StringComparison.Ordinal)

@@ -48,7 +48,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
             Extract(step, name => !BesideCommand.Contains(name));
             Extract(step[Expect], name => AboutResponse.Contains(name));
         }
-        return new($"Không làm bước “{removed.Label.Vi}” nữa.", $"The step “{removed.Label.En}” is no longer done.");
+        return new($"Không làm bước “{removed.Label.Vi}” nữa.", $"Removed the step “{removed.Label.En}”.");
     }
 
     /// <summary>Completes the new step as soon as it opens. The expectations about the case at that point move to after the new step.</summary>
@@ -71,7 +71,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
             }
         );
         var label = after[id].Label;
-        return new($"Làm thêm bước “{label.Vi}”.", $"The step “{label.En}” is done too.");
+        return new($"Làm thêm bước “{label.Vi}”.", $"Added the step “{label.En}”.");
     }
 
     private bool IsNewWork(string id) =>
@@ -85,7 +85,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
         if (change.Found is { } found)
         {
             expected.ReplaceWith(JsonSerializer.SerializeToNode(found));
-            return new($"Ghi theo kết quả mới. {why.Vi}", $"The new result is expected: {why.En}.");
+            return new($"Ghi theo kết quả mới. {why.Vi}", $"Updated the expected result: {why.En}.");
         }
         if (expected.Parent is JsonArray list)
             list.Remove(expected);

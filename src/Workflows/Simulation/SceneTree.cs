@@ -76,7 +76,7 @@ public sealed class SceneTree
     public static SimulatedScene Build(ScenarioScene scene, SimulationTables tables, ScenarioSubject? subject = null)
     {
         if (scene.Kind is not ("cell" or "grassroots-cell"))
-            throw new FormatException($"a scene has no kind “{scene.Kind}”");
+            throw new FormatException($"unknown scene kind “{scene.Kind}”");
         var tree = new SceneTree(scene, tables.Known ?? PostBook.Shipped);
         if (subject?.JoinDate is { } joined)
             tree.AddProbationer(subject, joined);
@@ -350,9 +350,7 @@ public sealed class SceneTree
             [_, "commune"] => Commune,
             [_, "cell"] => Cell,
             [_, "province"] => Province,
-            _ => throw new FormatException(
-                $"somebody of the story holds a post @cell, @commune or @province, not “{post}”"
-            ),
+            _ => throw new FormatException($"a post in a scenario must be @cell, @commune or @province, not “{post}”"),
         };
         if (postBook.Bodies.IsKnown(post.Split('@')[0]))
             Seat(at, post.Split('@')[0], [person]);

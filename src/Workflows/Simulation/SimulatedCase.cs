@@ -49,9 +49,9 @@ public sealed class SimulatedCase
         var written = CaseJson.Write(State);
         var read = entries.Select(entry => entry with { Events = CaseJson.ReadEvents(CaseJson.Write(entry.Events)) });
         if (Difference(CaseJson.Write(CaseEntry.Fold(read)), written) is { } folded)
-            return $"The fold of {State.Number} differs from its state {folded}";
+            return $"The replayed events of {State.Number} differ from its state {folded}";
         return Difference(CaseJson.Write(CaseJson.ReadState(written)), written) is { } reread
-            ? $"The state of {State.Number} is not read as it was written {reread}"
+            ? $"The state of {State.Number} changed when saved and reloaded {reread}"
             : null;
     }
 

@@ -127,7 +127,7 @@ public sealed partial class SimulatedProvince
                 )
                 .LastOrDefault(launch => launch?.Step == launched.Step),
             RelatedFact => ImmutableArray<Campaigns.RelatedCase>.Empty,
-            _ => throw new InvalidOperationException($"Nobody answers {key.GetType().Name}."),
+            _ => throw new InvalidOperationException($"There is no handler for {key.GetType().Name}."),
         };
 
     private bool IsVisibleWithin(CaseState state, string within) =>

@@ -18,9 +18,9 @@ public sealed partial class SimulatedProvince
     public SimulatedRun AdvanceTo(Instant to)
     {
         if (to < Now)
-            throw new ArgumentException($"The clock is at {Now} and does not go back to {to}.", nameof(to));
+            throw new ArgumentException($"The clock is at {Now} and cannot go back to {to}.", nameof(to));
         if (to.Day > start.Day.AddYears(MaxYears))
-            throw new InvalidOperationException($"A story does not go on for more than {MaxYears} years.");
+            throw new InvalidOperationException($"A scenario cannot span more than {MaxYears} years.");
         var mailsBefore = mails.Count;
         var casesBefore = cases.Count;
         var deadlinesFired = 0;

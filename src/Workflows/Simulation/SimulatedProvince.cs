@@ -169,7 +169,7 @@ public sealed partial class SimulatedProvince
             ? new Refusal(
                 "already-open",
                 $"Kỳ {periodName.Vi} của {state.Subject.Name} đã có hồ sơ {before.State.Number}.",
-                $"{state.Subject.Name} has the case {before.State.Number} for {periodName.En} already."
+                $"{state.Subject.Name} already has case {before.State.Number} for {periodName.En}."
             )
             : AlreadyOpen(before);
     }
@@ -418,6 +418,6 @@ public sealed partial class SimulatedProvince
         new(
             "already-open",
             $"{other.State.Subject.Name} đang có hồ sơ {other.State.Number} chưa kết thúc.",
-            $"{other.State.Subject.Name} has the case {other.State.Number} open."
+            $"{other.State.Subject.Name} already has an open case, {other.State.Number}."
         );
 }

@@ -149,7 +149,7 @@ public sealed record KnownPeople(ImmutableHashSet<OrganisationId> Cells, Immutab
 public sealed class MissingPeopleException : Exception
 {
     public MissingPeopleException()
-        : base("a person of the story is not loaded yet") { }
+        : base("a person in the scenario is not loaded yet") { }
 
     public MissingPeopleException(string message)
         : base(message) { }

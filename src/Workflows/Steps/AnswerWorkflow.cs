@@ -65,10 +65,10 @@ internal static class AnswerWorkflow
         """;
 
     private const string Roll = """
-        { "id": "roll", "type": "repeat", "vi": "Đồng chí chưa được nghe", "en": "Who has not heard it",
-          "help": { "vi": "Ghi cùng buổi họp thì danh sách vắng được lấy sang.", "en": "With a meeting the absent are taken over." },
+        { "id": "roll", "type": "repeat", "vi": "Đồng chí chưa được nghe", "en": "Members not yet briefed",
+          "help": { "vi": "Ghi cùng buổi họp thì danh sách vắng được lấy sang.", "en": "If recorded with a meeting, absentees are copied from its attendance list." },
           "fields": [ { "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" },
-            { "id": "state", "type": "choice", "vi": "Vì sao", "en": "Why", "options": [ { "id": "present", "vi": "Có mặt", "en": "Present" }, { "id": "excused", "vi": "Vắng có lý do", "en": "Excused" }, { "id": "absent", "vi": "Vắng không lý do", "en": "Absent" },
+            { "id": "state", "type": "choice", "vi": "Vì sao", "en": "Reason", "options": [ { "id": "present", "vi": "Có mặt", "en": "Present" }, { "id": "excused", "vi": "Vắng có lý do", "en": "Excused" }, { "id": "absent", "vi": "Vắng không lý do", "en": "Absent" },
               { "id": "exempt", "vi": "Được miễn sinh hoạt", "en": "Exempt" }, { "id": "elsewhere", "vi": "Ở nơi khác", "en": "Elsewhere" }, { "id": "suspended", "vi": "Đình chỉ sinh hoạt", "en": "Suspended" } ], "example": { "value": "excused" } } ] }
         """;
 
@@ -120,7 +120,7 @@ internal static class AnswerWorkflow
                     ["vi"] = "Sửa ý kiến",
                     ["en"] = "Correct the answer",
                     ["consequence"] = Parse(
-                        """{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The first answer stays in the history." }"""
+                        """{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The previous answer is kept in the history." }"""
                     ),
                     ["who"] = Who(settings),
                     ["after"] = Answer,
@@ -142,7 +142,7 @@ internal static class AnswerWorkflow
                 (JsonNode)Node(
                     AnyLeft,
                     "Elsa.FlowDecision",
-                    new("Còn người chưa được nghe?", "Is anybody left?"),
+                    new("Còn người chưa được nghe?", "Anyone still to brief?"),
                     2,
                     (
                         "condition",
@@ -157,7 +157,7 @@ internal static class AnswerWorkflow
                 (JsonNode)Node(
                     Reached,
                     "Elsa.Finish",
-                    new("Đã đến từng đảng viên", "Everybody is reached"),
+                    new("Đã đến từng đảng viên", "Everyone briefed"),
                     4,
                     ("result", Reached)
                 )
@@ -168,7 +168,7 @@ internal static class AnswerWorkflow
             (JsonNode)Node(
                 WaitNode,
                 "Procedures.Wait",
-                new("Chờ tổng hợp", "Until it is summed up"),
+                new("Chờ tổng hợp", "Wait for the summary"),
                 2,
                 ("until", Parse($$"""{ "addDays": ["campaign.{{Answered}}", { "value": 1 }] }"""))
             )
@@ -202,7 +202,7 @@ internal static class AnswerWorkflow
                     ("result", Id(answer))
                 )
             );
-        activities.Add((JsonNode)Node(Silent, "Elsa.Finish", new("Im lặng", "Silent"), 4, ("result", Silent)));
+        activities.Add((JsonNode)Node(Silent, "Elsa.Finish", new("Im lặng", "No response"), 4, ("result", Silent)));
         return activities;
     }
 
@@ -213,7 +213,7 @@ internal static class AnswerWorkflow
         {
             fields.Add(
                 Parse(
-                    """{ "id": "toldOn", "type": "date", "vi": "Ngày phổ biến", "en": "Told on", "required": true, "prefill": "today" }"""
+                    """{ "id": "toldOn", "type": "date", "vi": "Ngày phổ biến", "en": "Briefed on", "required": true, "prefill": "today" }"""
                 )
             );
             fields.Add(Parse(Roll));
@@ -229,7 +229,7 @@ internal static class AnswerWorkflow
                 "outcomes",
                 settings.Receipts is null
                     ? settings.Answers.DeepClone()
-                    : Parse($$"""[{ "id": "{{Informed}}", "vi": "Đã phổ biến", "en": "Told" }]""")
+                    : Parse($$"""[{ "id": "{{Informed}}", "vi": "Đã phổ biến", "en": "Briefed" }]""")
             ),
             (
                 "deadline",
@@ -264,7 +264,7 @@ internal static class AnswerWorkflow
                 is { } remark
         )
             step["checks"] = Parse(
-                $$"""[{ "id": "which-changes", "outcomes": ["{{Consultation.Changes}}"], "path": "{{Id(remark)}}", "that": { "field": "{{Id(remark)}}", "op": "is-not-empty" }, "vi": "Đồng chí ghi rõ điều cần sửa.", "en": "Say what should be changed." }]"""
+                $$"""[{ "id": "which-changes", "outcomes": ["{{Consultation.Changes}}"], "path": "{{Id(remark)}}", "that": { "field": "{{Id(remark)}}", "op": "is-not-empty" }, "vi": "Đồng chí ghi rõ điều cần sửa.", "en": "Describe the changes you propose." }]"""
             );
         return step;
     }
@@ -274,7 +274,7 @@ internal static class AnswerWorkflow
         Node(
             Absentees,
             "Procedures.Task",
-            new("Phổ biến cho đồng chí vắng", "Tell who was absent"),
+            new("Phổ biến cho đồng chí vắng", "Brief absent members"),
             3,
             ("who", Who(settings)),
             (
@@ -285,7 +285,7 @@ internal static class AnswerWorkflow
                         ["id"] = "members",
                         ["type"] = "repeat",
                         ["vi"] = "Đồng chí chưa được nghe",
-                        ["en"] = "Who has not heard it",
+                        ["en"] = "Members not yet briefed",
                         ["required"] = true,
                         ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{IsAbsent}} }"""),
                         ["fields"] = new JsonArray(
@@ -307,13 +307,13 @@ internal static class AnswerWorkflow
             (
                 "checks",
                 Parse(
-                    """[{ "id": "all-reached", "outcomes": ["done"], "path": "members[].how", "that": { "each": "members", "that": { "field": "how", "op": "is-not-empty" } }, "vi": "Đồng chí này chưa được nghe; chọn cách đã phổ biến, hoặc bấm “Còn người chưa đến”.", "en": "This member has not heard it; say how he was reached, or choose “Somebody is left”." }]"""
+                    """[{ "id": "all-reached", "outcomes": ["done"], "path": "members[].how", "that": { "each": "members", "that": { "field": "how", "op": "is-not-empty" } }, "vi": "Đồng chí này chưa được nghe; chọn cách đã phổ biến, hoặc bấm “Còn người chưa đến”.", "en": "Record how this member was briefed, or choose “Some not yet briefed”." }]"""
                 )
             ),
             (
                 "outcomes",
                 Parse(
-                    $$"""[{ "id": "done", "vi": "Đã đến từng đồng chí", "en": "Everybody is reached" }, { "id": "left", "vi": "Còn người chưa đến", "en": "Somebody is left", "returnsTo": ["{{Absentees}}"], "consequence": { "vi": "Ghi lại những đồng chí đã đến; việc ở lại đây.", "en": "Who was reached is noted; the work stays here." } }]"""
+                    $$"""[{ "id": "done", "vi": "Đã đến từng đồng chí", "en": "Everyone briefed" }, { "id": "left", "vi": "Còn người chưa đến", "en": "Some not yet briefed", "returnsTo": ["{{Absentees}}"], "consequence": { "vi": "Ghi lại những đồng chí đã đến; việc ở lại đây.", "en": "Your progress is saved and the task stays open." } }]"""
                 )
             ),
             (

@@ -36,7 +36,7 @@ internal static class ApprovalKind
         new("Phê duyệt", "Approval"),
         new(
             "Người có thẩm quyền quyết định; có thể trả lại một bước trước, nêu rõ lý do.",
-            "A post decides; it may return the case to an earlier step with reasons."
+            "An approver decides, or returns the case to an earlier step with a reason."
         ),
         (activity, id, label) =>
             StepReader.Human(activity, new Approval(id, label) { Quota = Quota.Read(activity["quota"].Input) }, Kind!)
@@ -49,7 +49,7 @@ internal static class ApprovalKind
         [
             new("approve", new("Đồng ý", "Approve")),
             new("return", new("Trả lại", "Return")) { CommentRequired = true, GoesBack = true },
-            new("refuse", new("Không đồng ý", "Disapprove")) { CommentRequired = true },
+            new("refuse", new("Không đồng ý", "Reject")) { CommentRequired = true },
         ],
         Ports = StepKind.Overdue,
         Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes, Quota.Input],

@@ -33,8 +33,8 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override IEnumerable<RecordPath> MergeFields =>
         [
-            new("paper.number", RecordPath.Text, new($"Số {Document.Name.Vi}", $"Number of {Document.Name.En}")),
-            new("paper.date", RecordPath.Date, new($"Ngày {Document.Name.Vi}", $"Date of {Document.Name.En}")),
+            new("paper.number", RecordPath.Text, new($"Số {Document.Name.Vi}", $"{Document.Name.En}: number")),
+            new("paper.date", RecordPath.Date, new($"Ngày {Document.Name.Vi}", $"{Document.Name.En}: date")),
         ];
 
     internal override JsonElement Fill(StepContext context) =>
@@ -70,7 +70,7 @@ internal static class DocumentKind
     public static readonly StepKind Kind = new(
         "Procedures.Document",
         new("Ban hành văn bản", "Document"),
-        new("Lập văn bản theo mẫu, lấy số từ sổ, ký.", "Fills a template, takes a number of the register, is signed."),
+        new("Lập văn bản theo mẫu, lấy số từ sổ, ký.", "Creates a paper from a template and numbers it for signing."),
         Read
     )
     {
@@ -92,9 +92,9 @@ internal static class DocumentKind
             StepInput.YesNo(
                 "Competent",
                 "Đúng thẩm quyền",
-                "Competent",
+                "Check competence",
                 "Không nhận ngày mà bảng thẩm quyền chỉ tập thể khác",
-                "Refuses a date on which another body decides"
+                "Rejects a date on which another body has authority"
             ),
             StepInput.Text(
                 "Reroute",
@@ -113,7 +113,7 @@ internal static class DocumentKind
     {
         var source = activity["document"].Input;
         if (!source.IsObject)
-            source.Error("Thiếu văn bản sẽ ban hành.", "The document to be issued is missing.");
+            source.Error("Thiếu văn bản sẽ ban hành.", "Choose the paper to issue.");
         // a paper that the office has defined itself has no form number
         var formNumber = source["code"].Text is { Length: > 0 } given ? given : null;
         var document = new IssuedDocument(

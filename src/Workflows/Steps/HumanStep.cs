@@ -26,7 +26,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// </summary>
     public string? SecretUntil { get; init; }
     public Text? Neutral { get; init; }
-    public Text NeutralName => Neutral ?? new Text("Theo quy trình", "As the procedure goes");
+    public Text NeutralName => Neutral ?? new Text("Theo quy trình", "Standard process");
 
     /// <summary>The question for the person who decides here, shown as the page title. "{name}" is replaced by the subject of the case.</summary>
     public Text? Question { get; init; }
@@ -74,7 +74,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// </summary>
     public Outcome InPlaceOf(Outcome secret)
     {
-        var words = secret.Neutral ?? new Text("Chuyển bước tiếp theo", "Passed on");
+        var words = secret.Neutral ?? new Text("Chuyển bước tiếp theo", "Forwarded");
         return Outcomes.FirstOrDefault(other => !other.Class.IsNeedToKnow() && other.Label.Vi == words.Vi)
             ?? new Outcome(Steps.Outcome.Veiled, words);
     }

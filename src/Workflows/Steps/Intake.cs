@@ -15,7 +15,7 @@ internal static class IntakeKind
         new("Tiếp nhận hồ sơ", "Intake"),
         new(
             "Mở hồ sơ: biểu mẫu đầu tiên, người hoặc tổ chức được xét, danh mục giấy tờ.",
-            "Opens the case: first form, its subject, the dossier checklist."
+            "Opens the case with its first form, subject and dossier checklist."
         ),
         (activity, id, label) => StepReader.Human(activity, new Intake(id, label), Kind!)
     )
@@ -26,13 +26,13 @@ internal static class IntakeKind
         Outcomes =
         [
             new("accept", new("Tiếp nhận", "Accept")),
-            new("supplement", new("Yêu cầu bổ sung", "Ask for more papers"))
+            new("supplement", new("Yêu cầu bổ sung", "Request more papers"))
             {
                 Supplement = true,
                 CommentRequired = true,
                 ReturnsToItself = true,
             },
-            new("refuse", new("Từ chối", "Refuse")) { CommentRequired = true },
+            new("refuse", new("Từ chối", "Reject")) { CommentRequired = true },
         ],
         Ports = StepKind.Overdue,
         Inputs = [.. StepKind.Human, StepKind.DrawnOutcomes],

@@ -164,7 +164,7 @@ public sealed record IssuedDocument(
                 "date",
                 new(
                     $"Ngày của văn bản phải từ {context.Case.EventDate.Print()} đến hôm nay.",
-                    $"The paper's date must lie between {context.Case.EventDate.Print()} and today."
+                    $"The date of the paper must be between {context.Case.EventDate.Print()} and today."
                 )
             );
         var papers = PapersIn(context, data).ToArray();
@@ -180,7 +180,7 @@ public sealed record IssuedDocument(
                     path,
                     new(
                         $"Sổ {book.Series} của ngày đó đã khóa ngày {closed.Print()}.",
-                        $"The book {book.Series} of that day was closed on {closed.Print()}."
+                        $"The {book.Series} register for that date was closed on {closed.Print()}."
                     )
                 );
             else if (
@@ -200,7 +200,7 @@ public sealed record IssuedDocument(
                     path,
                     new(
                         $"Số {number} đã ghi cho một văn bản ở trên.",
-                        $"Number {number} is already given to a paper above."
+                        $"Number {number} is already used for a paper above."
                     )
                 );
             else if (

@@ -45,7 +45,10 @@ internal static class NoticeKind
     public static readonly StepKind Kind = new(
         "Procedures.Notice",
         new("Thông báo", "Notice"),
-        new("Gửi thư điện tử cho chức danh hoặc người của hồ sơ.", "Mails posts or persons of the case."),
+        new(
+            "Gửi thư điện tử cho chức danh hoặc người của hồ sơ.",
+            "Sends an email to post holders or people from the case."
+        ),
         (activity, id, label) =>
             new NoticeStep(
                 id,
@@ -63,12 +66,12 @@ internal static class NoticeKind
         Ports = StepKind.Done,
         Inputs =
         [
-            StepInput.Json("To", InputEditor.Who, "Gửi cho", "To", "Danh sách chức danh và nơi", "Posts and places"),
+            StepInput.Json("To", InputEditor.Who, "Gửi cho", "To", "Danh sách chức danh và nơi", "Posts and levels"),
             StepInput.Json(
                 "Mail",
                 InputEditor.Mail,
                 "Nội dung thư",
-                "Mail",
+                "Email",
                 "{\"subject\": {\"vi\": …}, \"text\": {\"vi\": …}}; {đường.dẫn} được thay bằng giá trị",
                 "Subject and text; {a.path} is replaced by its value"
             ),
@@ -76,9 +79,9 @@ internal static class NoticeKind
                 "Each",
                 InputEditor.Path,
                 "Mỗi dòng một thư",
-                "One for each row",
+                "One email per row",
                 "Đường dẫn đến các dòng; người nhận và nội dung theo từng dòng; để trống: một thư chung",
-                "A path to rows; each mail is to whom its row names and says what stands there (row.…); empty: one for all"
+                "The list that supplies each email’s recipient and content. Leave empty to send a single email"
             ),
         ],
     };

@@ -35,7 +35,7 @@ internal static class RegisterChangeKind
                 "Effects",
                 InputEditor.Effects,
                 "Thay đổi",
-                "Effects",
+                "Changes",
                 "[{\"kind\": …, …}]",
                 "What changes in the register"
             ),

@@ -80,9 +80,9 @@ public sealed record StepKind
             "Who",
             InputEditor.Who,
             "Ai xử lý",
-            "Who handles it",
+            "Assignee",
             "Danh sách chức danh và nơi: [{\"role\": \"cell-secretary\", \"of\": \"cell\"}]",
-            "Posts and places"
+            "Posts and levels"
         ),
         StepInput.Text(
             "Instructions",
@@ -106,12 +106,12 @@ public sealed record StepKind
         StepInput.Choice(
             "Class",
             "Mức bảo mật",
-            "Class",
+            "Confidentiality",
             "Để trống: như hồ sơ",
-            "Empty: as the case",
+            "Default: same as the case",
             ("A", new("A. Công khai", "A. Public")),
             ("B", new("B. Nội bộ", "B. Internal")),
-            ("C", new("C. Cần biết mới được xem", "C. Need to know"))
+            ("C", new("C. Cần biết mới được xem", "C. Restricted"))
         ) with
         {
             Editor = InputEditor.Class,
@@ -128,16 +128,16 @@ public sealed record StepKind
             "Question",
             InputEditor.Json,
             "Câu hỏi cho người quyết định",
-            "Question to who decides",
+            "Question for the decision maker",
             "Đầu đề trang của bước: {\"vi\": \"Chứng nhận lý lịch của {name}?\", \"en\": …}",
-            "The title of the step's page; {name} is whom the case is about"
+            "The heading of the step’s page; {name} is the subject of the case"
         ),
         StepInput.YesNo(
             "Key",
             "Điều chính",
             "Key fact",
             "Kết quả bước này hiện đầu tiên cho người quyết định sau đó",
-            "Its result is shown first to who decides later"
+            "Shows this result first to later decision makers"
         ),
         StepInput.Json(
             "Fields",
@@ -161,7 +161,7 @@ public sealed record StepKind
             "Điều kiện phải đạt",
             "Checks",
             "Kiểm tra trước khi chọn kết quả",
-            "What must hold before an outcome is taken"
+            "Conditions that must be met to complete the step"
         ),
         StepInput.Text(
             "EventDate",
@@ -169,7 +169,7 @@ public sealed record StepKind
             "Ngày thực hiện",
             "Event date",
             "Mã trường ngày; để trống: ngày nhập",
-            "Id of the date field; empty: the day of typing"
+            "The date field to use. Default: the date of entry"
         ),
         StepInput.Json(
             "Deadline",
@@ -185,45 +185,46 @@ public sealed record StepKind
             "Nhắc việc theo dòng",
             "Row reminders",
             "Nhắc từng dòng chưa có trả lời",
-            "A mail for each row without an answer"
+            "Sends a reminder for each unanswered row"
         ),
         StepInput.Json(
             "Effects",
             InputEditor.Effects,
             "Cập nhật danh sách",
-            "Register effects",
+            "Register changes",
             "Thay đổi danh sách đảng viên khi xong bước",
-            "Changes of the register when the step is done"
+            "Applied when the step is completed"
         ),
         StepInput.Text(
             "Foresees",
             InputEditor.Step,
             "Cho xem trước thay đổi của bước",
-            "Shows beforehand what this step will change",
+            "Preview the changes made by step",
             "Danh sách không cho phép thì bước này cũng chưa xong được",
-            "Where the register would refuse it, this step is not done either"
+            "If the register would reject the changes, this step cannot be completed"
         ),
         StepInput.Object(
             "Together",
             "Phiếu chung",
             "Shared sheet",
             "Nhiều hồ sơ ghi trên một phiếu: {\"sheet\": \"cell-sitting\", \"header\": [trường ghi một lần], \"columns\": [trường của từng dòng]}",
-            "Many cases on one sheet: {\"sheet\": …, \"header\": [fields typed once], \"columns\": [fields of a row]}",
+            "Handles several cases on one sheet: "
+                + "{\"sheet\": …, \"header\": [common fields], \"columns\": [row fields]}",
             StepInput.Text(
                 "Sheet",
                 InputEditor.Text,
                 "Mã phiếu",
-                "Name of the sheet",
+                "Sheet name",
                 "Các bước ghi cùng tên phiếu, kể cả của quy trình khác, chung một trang",
-                "Steps of the same name share a page, also those of other procedures"
+                "Steps with the same sheet name share a page, even across procedures"
             ),
             StepInput.Json(
                 "Name",
                 InputEditor.Words,
                 "Tên phần",
-                "Name of the part",
+                "Section name",
                 "Đứng đầu trang; để trống: tên bước",
-                "Heads the page; empty: the name of the step"
+                "Shown at the top of the page. Default: the step name"
             ),
             StepInput.Json(
                 "When",
@@ -231,30 +232,23 @@ public sealed record StepKind
                 "Chỉ khi",
                 "Only when",
                 "Để trống: luôn ghi trên phiếu này; không đúng thì việc có trang riêng",
-                "Empty: always; while it does not hold the work has a page of its own"
+                "If the condition is not met, the task has its own page. Default: always"
             ),
-            StepInput.Json("Header", InputEditor.Fields, "Ghi một lần cho cả phiếu", "Typed once for all rows", "", ""),
+            StepInput.Json("Header", InputEditor.Fields, "Ghi một lần cho cả phiếu", "Common fields", "", ""),
             StepInput.Json(
                 "Columns",
                 InputEditor.Fields,
                 "Ghi ngay ở từng dòng",
-                "Beside each row",
+                "Row fields",
                 "Các trường khác mở ra bên dưới dòng",
-                "All others open below the row"
+                "Other fields expand below the row"
             ),
-            StepInput.Json(
-                "Order",
-                InputEditor.Term,
-                "Xếp theo",
-                "In the order of",
-                "Để trống: theo tên",
-                "Empty: by name"
-            ),
+            StepInput.Json("Order", InputEditor.Term, "Xếp theo", "Sort by", "Để trống: theo tên", "Default: by name"),
             StepInput.Json(
                 "Group",
                 InputEditor.Term,
                 "Gộp thành một dòng khi giống nhau",
-                "One line where this is the same",
+                "Merge rows with the same",
                 "",
                 ""
             ),
@@ -263,31 +257,31 @@ public sealed record StepKind
                 "Một kết quả cho cả danh sách",
                 "One answer for the whole list",
                 "Từng dòng vẫn tách ra được",
-                "A row may be taken out"
+                "Individual rows can still be handled separately"
             ),
             StepInput.List(
                 "Same",
                 "Trả lời giống nhau bằng một lần bấm",
-                "Answered alike at one tap",
+                "Quick-fill buttons",
                 "Điền các ô còn trống của mọi dòng",
-                "Fills what is still empty in all rows",
+                "Fills in the empty fields in all rows",
                 StepInput.Text("Vi", InputEditor.Text, "Tên nút", "Button", "", ""),
                 StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", ""),
                 StepInput.Json(
                     "Set",
                     InputEditor.Given,
                     "Điền",
-                    "Fills in",
+                    "Values",
                     "Mỗi dòng lấy giá trị từ hồ sơ của mình",
-                    "Each row with a value of its own case"
+                    "Each row uses values from its own case"
                 )
             ),
             StepInput.NamedList(
                 "Marks",
                 "Dòng cần xem trước",
-                "Rows to look at first",
+                "Rows to review first",
                 "Mỗi dấu là một bộ lọc của danh sách",
-                "Each is a filter of the list",
+                "Each becomes a filter for the list",
                 StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", "")
             )
         ),
@@ -299,7 +293,7 @@ public sealed record StepKind
         "Kết quả",
         "Outcomes",
         "Mỗi kết quả là một cổng: [{\"id\": …, \"vi\": …, \"en\": …}]",
-        "Each outcome is a port"
+        "Each outcome has its own path"
     );
     internal static readonly ImmutableArray<Port> Overdue = [new(HumanStep.Overdue, new("Quá hạn", "Overdue"))];
     internal static readonly ImmutableArray<Port> Done = [new("Done", new("Xong", "Done"))];

@@ -14,7 +14,7 @@ internal static class TaskKind
         new("Thực hiện", "Task"),
         new(
             "Một người làm một việc và điền biểu mẫu; kết quả do người vẽ đặt.",
-            "Somebody does something and fills in a form; its outcomes are drawn."
+            "The assignee carries out a task and fills in a form. You define the outcomes."
         ),
         (activity, id, label) => StepReader.Human(activity, new TaskStep(id, label), Kind!)
     )

@@ -18,7 +18,7 @@ public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, 
     public Text Refusal(Text motion) =>
         MeetingCounting.Sentence(
             $"{motion.Vi}: cộng lại được {(long)For + Against + NoOpinion}, phải bằng {Voters} người có mặt được biểu quyết.",
-            $"{motion.En}: the counts add up to {(long)For + Against + NoOpinion}, not to the {Voters} present who may vote."
+            $"{motion.En}: the votes add up to {(long)For + Against + NoOpinion}, but must match the {Plural.Of(Voters, "eligible voter")} present."
         );
 }
 
@@ -40,11 +40,11 @@ public static class MeetingCounting
                 size == 0
                     ? new(
                         "Không có ai được tính để biểu quyết: không đủ điều kiện họp.",
-                        "Nobody is entitled to vote: no valid meeting."
+                        "No quorum: nobody is eligible to vote."
                     )
                     : Sentence(
                         $"Có {size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
-                        $"The base is {size}, at least {minimum} are needed: no valid meeting."
+                        $"No quorum: {Plural.Of(size, "eligible voter")}, at least {minimum} needed."
                     )
             );
         var needed = quorum?.VotesNeeded(size) ?? 1;
@@ -56,7 +56,7 @@ public static class MeetingCounting
                 IsValid: false,
                 Sentence(
                     $"Cần có mặt {needed}/{size}; có mặt {present}, thiếu {needed - present}: không đủ điều kiện họp.",
-                    $"{needed} of {size} must be present; {present} are, {needed - present} lacking: no valid meeting."
+                    $"No quorum: {present} of {size} present, {needed} needed ({needed - present} short)."
                 )
             )
             : new(
@@ -80,7 +80,7 @@ public static class MeetingCounting
                 IsValid = false,
                 Words = Sentence(
                     $"Cần có người dự của {needed}/{all} tổ chức trực thuộc; mới có {there}, thiếu {needed - there}: không đủ điều kiện họp.",
-                    $"{needed} of {all} organisations must be represented; {there} are, {needed - there} lacking: no valid meeting."
+                    $"No quorum: {there} of {all} organisations represented, {needed} needed ({needed - there} short)."
                 ),
             };
     }

@@ -15,8 +15,8 @@ public static class RollStates
     private static readonly FrozenDictionary<string, Text> Words = new Dictionary<string, Text>
     {
         [Present] = new("Có mặt", "Present"),
-        [Excused] = new("Vắng có lý do", "Absent with reason"),
-        [Absent] = new("Vắng không lý do", "Absent without reason"),
+        [Excused] = new("Vắng có lý do", "Excused absence"),
+        [Absent] = new("Vắng không lý do", "Unexcused absence"),
         [Exempt] = new("Được miễn", "Exempt"),
         [Elsewhere] = new("Ở nơi khác", "Elsewhere"),
         [Suspended] = new("Đình chỉ", "Suspended"),

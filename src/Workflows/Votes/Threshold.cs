@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Procedures.Votes;
 
 /// <summary>Thrown when a base is empty. No share of it can be reached, so it can decide nothing.</summary>
-public sealed class EmptyVoteBase() : InvalidOperationException("nobody is in the base of the vote");
+public sealed class EmptyVoteBase() : InvalidOperationException("there are no eligible voters");
 
 /// <summary>A share of a base, in whole numbers: at least two thirds, more than a half. Written <c>{comparator: "at-least" | "more-than", part, whole}</c>.</summary>
 [JsonConverter(typeof(ThresholdJson))]

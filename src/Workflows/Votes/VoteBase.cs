@@ -195,27 +195,24 @@ public static class ExclusionReasons
         (string, string)
     >
     {
-        [Probationary] = ("đảng viên dự bị, chưa có quyền biểu quyết", "probationary member, no right to vote yet"),
-        [NotAMember] = ("không còn là đảng viên chính thức", "not an official member"),
+        [Probationary] = ("đảng viên dự bị, chưa có quyền biểu quyết", "probationary member, not yet eligible to vote"),
+        [NotAMember] = ("không còn là đảng viên chính thức", "not a full member"),
         [PersonConcerned] = ("là người được xét", "is the person concerned"),
         [NotYetVoting] = (
             "ngày họp chưa có quyền biểu quyết (quyết định công nhận chưa ký)",
-            "no right to vote on the day of the meeting (recognition not signed yet)"
+            "not eligible to vote on the meeting date (recognition decision not yet signed)"
         ),
-        [Suspended] = ("không tính theo quy định", "not counted, as the rules say"),
-        [TemporaryElsewhere] = ("đang sinh hoạt đảng tạm thời nơi khác", "in temporary Party activity elsewhere"),
+        [Suspended] = ("không tính theo quy định", "excluded under the rules"),
+        [TemporaryElsewhere] = ("đang sinh hoạt đảng tạm thời nơi khác", "on temporary transfer elsewhere"),
         [ExemptAndAbsent] = (
             "được miễn công tác và sinh hoạt đảng, không dự họp",
-            "exempt from Party activity and not at the meeting"
+            "exempt from Party activities and absent"
         ),
         [TemporaryHere] = (
             "đang sinh hoạt đảng tạm thời tại đây, biểu quyết ở chi bộ của mình",
-            "in temporary Party activity here, votes in the home cell"
+            "temporary member, votes in their home cell"
         ),
-        [Excused] = (
-            "vắng mặt cả buổi có lý do được chấp nhận",
-            "absent from the whole meeting for an accepted reason"
-        ),
+        [Excused] = ("vắng mặt cả buổi có lý do được chấp nhận", "excused from the whole meeting"),
     }.ToFrozenDictionary();
 
     /// <summary>

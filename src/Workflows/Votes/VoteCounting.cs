@@ -18,7 +18,7 @@ public static class VoteCounting
                 new(
                     "base",
                     "Không có ai được tính để biểu quyết vào ngày họp này. Đồng chí kiểm tra lại danh sách đảng viên và ngày họp.",
-                    "Nobody is entitled to vote on the day of this meeting. Check the roll and the date of the meeting."
+                    "Nobody is eligible to vote on that date. Check the register and the meeting date."
                 ),
             ];
 
@@ -32,7 +32,7 @@ public static class VoteCounting
                 new(
                     "form",
                     "Chi bộ không lấy ý kiến bằng văn bản. Đồng chí chọn bỏ phiếu kín hoặc biểu quyết bằng thẻ đảng viên.",
-                    "A cell does not vote by written opinion. Choose secret ballot or member card."
+                    "A cell cannot hold a written vote. Choose a secret ballot or a show of membership cards."
                 )
             );
         if (sheet.Present > @base)
@@ -40,7 +40,7 @@ public static class VoteCounting
                 Problem(
                     "present",
                     $"Có mặt {sheet.Present} nhưng chỉ {@base} đồng chí được tính. Đồng chí chỉ ghi số có mặt trong những người được tính.",
-                    $"{sheet.Present} present, but only {@base} are in the base. Give only those present who are in the base."
+                    $"You entered {sheet.Present} present, but only {Plural.Of(@base, "member is", "members are")} eligible to vote. Count only eligible voters."
                 )
             );
 
@@ -72,12 +72,12 @@ public static class VoteCounting
                 0,
                 0,
                 "Không có ai được tính để biểu quyết: không đủ điều kiện họp",
-                "Nobody is entitled to vote: the meeting cannot be held"
+                "No quorum: nobody is eligible to vote"
             );
 
         var (whoVi, whoEn) = @base.Committee
             ? ("tổng số ủy viên", "all members of the body")
-            : ("đảng viên chính thức", "official members");
+            : ("đảng viên chính thức", "full members");
         var presentNeeded = quorum.VotesNeeded(size);
         var needed = threshold.VotesNeeded(size);
         if (sheet.Present < presentNeeded)
@@ -93,7 +93,7 @@ public static class VoteCounting
                     $"Cần có mặt {presentNeeded}/{size} ({quorum.Vi} {whoVi}); có mặt {sheet.Present}, thiếu {presentNeeded - sheet.Present}: không đủ điều kiện họp"
                 ),
                 Text(
-                    $"Needs {presentNeeded} of {size} present ({quorum.En} of {whoEn}); {sheet.Present} present, {presentNeeded - sheet.Present} lacking: the meeting cannot be held"
+                    $"No quorum: {sheet.Present} of {size} present, {presentNeeded - sheet.Present} short of the {presentNeeded} needed ({quorum.En} of {whoEn})"
                 )
             );
 
@@ -101,10 +101,10 @@ public static class VoteCounting
         var source = basis is null ? "" : $" – {basis}";
         var (vi, en) =
             missing == 0
-                ? (Text($"được {sheet.For}: đạt"), Text($"{sheet.For} for: reached"))
+                ? (Text($"được {sheet.For}: đạt"), Text($"{sheet.For} in favour: passed"))
                 : (
                     Text($"được {sheet.For}, thiếu {missing}: không đạt"),
-                    Text($"{sheet.For} for, {missing} short: not reached")
+                    Text($"{sheet.For} in favour, {missing} short: not passed")
                 );
         return new(
             missing == 0 ? VoteVerdict.Reached : VoteVerdict.NotReached,
@@ -115,7 +115,7 @@ public static class VoteCounting
             needed,
             missing,
             Text($"Cần {needed}/{size} phiếu ({threshold.Vi} {whoVi}{source}); {vi}"),
-            Text($"Needs {needed} of {size} votes ({threshold.En} of {whoEn}{source}); {en}")
+            Text($"{needed} of {size} votes needed ({threshold.En} of {whoEn}{source}); {en}")
         );
     }
 
@@ -139,7 +139,7 @@ public static class VoteCounting
                     new(
                         path,
                         "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.",
-                        "A count cannot be less than 0. Please enter it again."
+                        "A count cannot be negative. Enter it again."
                     )
                 );
         }
@@ -150,7 +150,7 @@ public static class VoteCounting
         if (sheet.NoOpinion is not { } noOpinion)
         {
             problems.Add(
-                Missing("noOpinion", "số không có ý kiến (0 nếu không có)", "how many had no opinion (0 if nobody)")
+                Missing("noOpinion", "số không có ý kiến (0 nếu không có)", "the number of abstentions (0 if none)")
             );
             return;
         }
@@ -160,7 +160,7 @@ public static class VoteCounting
                 Problem(
                     "noOpinion",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {noOpinion} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
-                    $"For {sheet.For} + against {sheet.Against} + no opinion {noOpinion} = {sum}, which must equal the {sheet.Present} present. Count the cards again."
+                    $"{sheet.For} for, {sheet.Against} against and {Plural.Of(noOpinion, "abstention")} add up to {sum}, but must match the {sheet.Present} present. Count the votes again."
                 )
             );
     }
@@ -168,17 +168,17 @@ public static class VoteCounting
     private static void CheckBallots(VoteSheet sheet, ImmutableArray<VoteProblem>.Builder problems)
     {
         if (sheet.Issued is null)
-            problems.Add(Missing("issued", "số phiếu phát ra", "how many ballots were issued"));
+            problems.Add(Missing("issued", "số phiếu phát ra", "the number of ballots issued"));
         if (sheet.Collected is null)
-            problems.Add(Missing("collected", "số phiếu thu về", "how many ballots were collected"));
+            problems.Add(Missing("collected", "số phiếu thu về", "the number of ballots collected"));
         if (sheet.Valid is null)
-            problems.Add(Missing("valid", "số phiếu hợp lệ", "how many ballots are valid"));
+            problems.Add(Missing("valid", "số phiếu hợp lệ", "the number of valid ballots"));
         if (sheet.NoOpinion > 0)
             problems.Add(
                 new(
                     "noOpinion",
                     "Bỏ phiếu thì không có mục không có ý kiến. Đồng chí để trống ô này.",
-                    "A ballot has no \"no opinion\". Leave this field empty."
+                    "Abstentions do not apply to a ballot. Leave this field empty."
                 )
             );
 
@@ -187,7 +187,7 @@ public static class VoteCounting
                 Problem(
                     "issued",
                     $"Phát ra {sheet.Issued} phiếu nhưng chỉ {sheet.Present} đồng chí có mặt. Đồng chí kiểm tra lại số phiếu phát ra hoặc số có mặt.",
-                    $"{sheet.Issued} ballots issued, but only {sheet.Present} present. Check the ballots issued or the number present."
+                    $"{Plural.Of(sheet.Issued.Value, "ballot")} issued, but only {Plural.Of(sheet.Present, "voter")} present. Check both numbers."
                 )
             );
         if (sheet.Collected > sheet.Issued)
@@ -195,7 +195,7 @@ public static class VoteCounting
                 Problem(
                     "collected",
                     $"Thu về {sheet.Collected} phiếu, nhiều hơn {sheet.Issued} phiếu phát ra. Đồng chí đếm lại phiếu thu về.",
-                    $"{sheet.Collected} ballots collected, more than the {sheet.Issued} issued. Count the ballots collected again."
+                    $"{Plural.Of(sheet.Collected.Value, "ballot")} collected, but only {sheet.Issued} issued. Count the collected ballots again."
                 )
             );
         if (sheet.Valid > sheet.Collected)
@@ -203,7 +203,7 @@ public static class VoteCounting
                 Problem(
                     "valid",
                     $"Hợp lệ {sheet.Valid} phiếu, nhiều hơn {sheet.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
-                    $"{sheet.Valid} valid ballots, more than the {sheet.Collected} collected. Count the valid ballots again."
+                    $"{Plural.Of(sheet.Valid.Value, "valid ballot")}, but only {sheet.Collected} collected. Count the valid ballots again."
                 )
             );
         else if (sheet.Valid is { } valid && (long)sheet.For + sheet.Against != valid)
@@ -211,13 +211,13 @@ public static class VoteCounting
                 Problem(
                     "valid",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} = {(long)sheet.For + sheet.Against}, phải bằng số phiếu hợp lệ {valid}. Đồng chí kiểm lại phiếu.",
-                    $"For {sheet.For} + against {sheet.Against} = {(long)sheet.For + sheet.Against}, which must equal the {valid} valid ballots. Count the ballots again."
+                    $"{sheet.For} for and {sheet.Against} against add up to {(long)sheet.For + sheet.Against}, but must match the {Plural.Of(valid, "valid ballot")}. Count the ballots again."
                 )
             );
     }
 
     private static VoteProblem Missing(string path, string vi, string en) =>
-        new(path, $"Đồng chí nhập {vi}.", $"Please enter {en}.");
+        new(path, $"Đồng chí nhập {vi}.", $"Enter {en}.");
 
     private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
         new(path, Text(vi), Text(en));

@@ -61,7 +61,7 @@ public sealed record WhoCounts
     /// <exception cref="UnfitRule">The rule is not a list, or has an unknown word. Ignoring that word could give a wrong result.</exception>
     public static WhoCounts By(RuleValue rule) =>
         rule.Items.FirstOrDefault(word => !Words.Contains(word)) is { } unknown
-            ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "base of a vote")
+            ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "voter eligibility list")
             : By(rule.Items);
 
     private static WhoCounts By(ImmutableArray<string> words) =>

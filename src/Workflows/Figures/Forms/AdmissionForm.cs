@@ -25,8 +25,8 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
         ("intermediate", new("Trung cấp", "Intermediate vocational")),
         ("college", new("Cao đẳng", "College")),
         ("university", new("Đại học", "University")),
-        ("master", new("Thạc sĩ", "Master")),
-        ("doctor", new("Tiến sĩ", "Doctor")),
+        ("master", new("Thạc sĩ", "Master’s degree")),
+        ("doctor", new("Tiến sĩ", "Doctorate")),
     ];
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
@@ -34,17 +34,17 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             new(Prefix, new("Đảng viên mới kết nạp", "Members admitted")) { Mark = "I" },
             new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
             new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
-            new(Religion, new("Có tôn giáo", "Of a religion"), 1),
-            new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Members of the Youth Union"), 1),
-            new(Readmitted, new("Kết nạp lại", "Admitted again"), 1),
+            new(Religion, new("Có tôn giáo", "Religious affiliation"), 1),
+            new(Union, new("Đoàn viên Đoàn Thanh niên Cộng sản Hồ Chí Minh", "Youth Union members"), 1),
+            new(Readmitted, new("Kết nạp lại", "Readmitted"), 1),
             .. MemberLines.OfAges(Prefix, look),
             new(null, new("Trình độ học vấn", "Education")),
             .. Schooling.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
             new(null, new("Nghề nghiệp", "Occupation")),
             .. MembershipForm.Occupations(Prefix),
             new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
-            new(Admitting, new("Có kết nạp đảng viên", "That admitted members"), 1),
-            new(NotAdmitting, new("Chưa kết nạp được đảng viên", "That admitted nobody"), 1),
+            new(Admitting, new("Có kết nạp đảng viên", "With new members"), 1),
+            new(NotAdmitting, new("Chưa kết nạp được đảng viên", "Without new members"), 1),
         ];
 
     internal override void Count(UnitFacts unit, FormTally tally)

@@ -8,7 +8,7 @@ public sealed record EthnicityForm()
 {
     internal static readonly FormRow OfReligion = new(
         Figure.Members + ".religion",
-        new("Có tôn giáo", "Of a religion"),
+        new("Có tôn giáo", "Religious affiliation"),
         1
     );
 
@@ -19,7 +19,7 @@ public sealed record EthnicityForm()
     public override IEnumerable<FormRow> Rows(FormLook look)
     {
         yield return new(Figure.Members, new("Tổng số đảng viên", "All members")) { Mark = "I" };
-        yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of these: women"), 1);
+        yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of whom: women"), 1);
         // the country's largest group first, then the others by name, and members without an entry last
         foreach (
             var id in look.EndsOf(Prefix)
@@ -37,13 +37,13 @@ public sealed record EthnicityForm()
         {
             yield return new(
                 Prefix + id,
-                id == NotEntered ? new("Chưa ghi dân tộc", "Not noted") : Ethnicities.LabelOf(id),
+                id == NotEntered ? new("Chưa ghi dân tộc", "Not recorded") : Ethnicities.LabelOf(id),
                 1
             )
             {
                 IsRare = true,
             };
-            yield return new(Women + id, new("Trong đó: phụ nữ", "Of these: women"), 2) { IsRare = true };
+            yield return new(Women + id, new("Trong đó: phụ nữ", "Of whom: women"), 2) { IsRare = true };
         }
         yield return new(null, new("Tôn giáo", "Religion")) { Mark = "II" };
         yield return OfReligion;

@@ -6,7 +6,7 @@ namespace Procedures.Figures.Forms;
 public sealed record KindForm()
     : ReportForm(
         5,
-        new("Tổ chức cơ sở đảng và đảng viên theo loại hình", "Grassroots organisations and members by kind of place")
+        new("Tổ chức cơ sở đảng và đảng viên theo loại hình", "Grassroots organisations and members by sector")
     )
 {
     private const string Members = "kind-members";
@@ -19,7 +19,7 @@ public sealed record KindForm()
         ("kind-cells", new("Chi bộ cơ sở", "Grassroots cells"), type => type == OrganisationTypes.GrassrootsCell),
         (
             "kind-below",
-            new("Đảng bộ bộ phận, chi bộ trực thuộc", "Sectional organisations and cells below them"),
+            new("Đảng bộ bộ phận, chi bộ trực thuộc", "Sectional organisations and subordinate cells"),
             type => type == OrganisationTypes.Cell || OrganisationTypes.IsSectional(type)
         ),
         (Members, new("Đảng viên", "Members"), _ => false),
@@ -35,7 +35,7 @@ public sealed record KindForm()
             if (look.Shown.Contains($"{part.Id}.{OrganisationKinds.Unsaid}"))
                 yield return new(
                     $"{part.Id}.{OrganisationKinds.Unsaid}",
-                    new("Chưa ghi loại hình", "Kind not noted"),
+                    new("Chưa ghi loại hình", "Sector not recorded"),
                     1
                 )
                 {

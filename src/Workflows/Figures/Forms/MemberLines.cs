@@ -16,7 +16,7 @@ internal static class MemberLines
             .. look.Shown.Contains($"{figure}.age-unknown")
                 ?
                 [
-                    new FormRow($"{figure}.age-unknown", new("Chưa ghi ngày sinh", "Date of birth not noted"), 1)
+                    new FormRow($"{figure}.age-unknown", new("Chưa ghi ngày sinh", "Date of birth not recorded"), 1)
                     {
                         IsRare = true,
                     },

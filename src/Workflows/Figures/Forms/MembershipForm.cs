@@ -5,7 +5,7 @@ namespace Procedures.Figures.Forms;
 /// <summary>
 /// Form 3: the composition of the members. Occupation, schooling and theory are not stored, so these lines must be entered by hand.
 /// </summary>
-public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng viên", "The members"))
+public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng viên", "Membership"))
 {
     private const string Prefix = Figure.Members,
         Probationary = Prefix + ".probationary",
@@ -16,17 +16,17 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
         [
             new(Prefix, new("Tổng số đảng viên", "All members")) { Mark = "I" },
             new(Prefix + MemberLines.Women, new("Phụ nữ", "Women"), 1),
-            new(Probationary, new("Đảng viên dự bị", "Probationers"), 1),
+            new(Probationary, new("Đảng viên dự bị", "Probationary members"), 1),
             new(Prefix + MemberLines.Minority, new("Dân tộc thiểu số", "Ethnic minorities"), 1),
             EthnicityForm.OfReligion,
-            new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Excused from work and Party life"), 1),
+            new(Exempt, new("Được miễn công tác và sinh hoạt đảng", "Exempt from work and Party activities"), 1),
             .. MemberLines.OfAges(Prefix, look),
-            new(null, new("Thời gian vào Đảng", "When they joined")),
+            new(null, new("Thời gian vào Đảng", "Date joined")),
             .. look.Bands.JoinedGroups.Select(group => new FormRow($"{Prefix}.{group.Id}", group.Name, 1)),
             .. look.Shown.Contains(JoinDateUnknown)
                 ?
                 [
-                    new FormRow(JoinDateUnknown, new("Chưa ghi ngày vào Đảng", "Day of joining not noted"), 1)
+                    new FormRow(JoinDateUnknown, new("Chưa ghi ngày vào Đảng", "Date joined not recorded"), 1)
                     {
                         IsRare = true,
                     },
@@ -34,7 +34,7 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
                 : Array.Empty<FormRow>(),
             new(null, new("Nghề nghiệp", "Occupation")),
             .. Occupations(Prefix),
-            new(null, new("Trình độ", "Schooling")),
+            new(null, new("Trình độ", "Education")),
             .. Schooling,
         ];
 
@@ -42,13 +42,13 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
     [
         new(
             Prefix + ".schooling-lower",
-            new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or less"),
+            new("Học vấn: trung học cơ sở trở xuống", "School: lower secondary or below"),
             1
         ),
         new(Prefix + ".schooling-upper", new("Học vấn: trung học phổ thông", "School: upper secondary"), 1),
         new(
             Prefix + ".schooling-degree",
-            new("Chuyên môn: cao đẳng, đại học trở lên", "Profession: college, university or more"),
+            new("Chuyên môn: cao đẳng, đại học trở lên", "Qualification: college, university or higher"),
             1
         ),
         new(Prefix + ".theory-basic", new("Lý luận chính trị: sơ cấp", "Political theory: basic"), 1),

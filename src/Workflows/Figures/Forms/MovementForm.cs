@@ -1,7 +1,7 @@
 namespace Procedures.Figures.Forms;
 
 /// <summary>Form 1: how many members there were, who came, who went, and how many there are. It has to add up.</summary>
-public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng viên", "Members who came and went"))
+public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng viên", "Membership changes"))
 {
     public const string Opening = "members.opening",
         Increase = "members.increase",
@@ -17,13 +17,17 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
 
         [
             (Figure.Admitted, MemberMoves.Admitted, new("Kết nạp", "Admitted")),
-            ("members.arrived", MemberMoves.Arrived, new("Chuyển đến từ tỉnh khác", "Came from other provinces")),
+            (
+                "members.arrived",
+                MemberMoves.Arrived,
+                new("Chuyển đến từ tỉnh khác", "Transferred from other provinces")
+            ),
             (
                 "members.arrived-within",
                 UnitMoves.ArrivedWithin,
-                new("Chuyển đến từ đảng bộ khác trong tỉnh", "Came from other organisations of the province")
+                new("Chuyển đến từ đảng bộ khác trong tỉnh", "Transferred in within the province")
             ),
-            ("members.restored", MemberMoves.Restored, new("Khôi phục đảng tịch", "Restored")),
+            ("members.restored", MemberMoves.Restored, new("Khôi phục đảng tịch", "Reinstated")),
         ],
         Out =
 
@@ -31,14 +35,14 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
             ("members.deceased", MemberMoves.Deceased, new("Từ trần", "Deceased")),
             (Expelled, MemberMoves.Expelled, new("Khai trừ", "Expelled")),
             (Figure.StruckOff, MemberMoves.StruckOff, new("Xóa tên", "Struck off")),
-            ("members.left", MemberMoves.Left, new("Xin ra khỏi Đảng", "Left")),
-            ("members.departed", MemberMoves.Departed, new("Chuyển đi tỉnh khác", "Went to other provinces")),
+            ("members.left", MemberMoves.Left, new("Xin ra khỏi Đảng", "Resigned")),
+            ("members.departed", MemberMoves.Departed, new("Chuyển đi tỉnh khác", "Transferred to other provinces")),
             (
                 "members.departed-within",
                 UnitMoves.DepartedWithin,
-                new("Chuyển đi đảng bộ khác trong tỉnh", "Went to other organisations of the province")
+                new("Chuyển đi đảng bộ khác trong tỉnh", "Transferred out within the province")
             ),
-            (Others, MemberMoves.OffList, new("Lý do khác", "For other reasons")),
+            (Others, MemberMoves.OffList, new("Lý do khác", "Other reasons")),
         ];
 
     public const string Expelled = "members.expelled";
@@ -62,30 +66,30 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
         [
-            new(Opening, new("Đảng viên đầu kỳ", "Members when the period began")) { Mark = "A" },
-            new(Increase, new("Tăng trong kỳ", "Came in the period")) { Mark = "B", Sum = Increases },
+            new(Opening, new("Đảng viên đầu kỳ", "Members at start of period")) { Mark = "A" },
+            new(Increase, new("Tăng trong kỳ", "Increase in the period")) { Mark = "B", Sum = Increases },
             .. In.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
-            new(Decrease, new("Giảm trong kỳ", "Went in the period")) { Mark = "C", Sum = Decreases },
+            new(Decrease, new("Giảm trong kỳ", "Decrease in the period")) { Mark = "C", Sum = Decreases },
             .. Out.Where(figure => figure.Figure != Others || look.Shown.Contains(Others))
                 .SelectMany((figure, at) => DecreaseRows(figure.Figure, figure.Name, at)),
             .. look.Shown.Contains(Adjusted)
                 ?
                 [
-                    new FormRow(Adjusted, new("Điều chỉnh: ghi sau khi đã chốt", "Adjusted: entered after a lock"))
+                    new FormRow(Adjusted, new("Điều chỉnh: ghi sau khi đã chốt", "Adjustments entered after locking"))
                     {
                         Mark = "±",
                         IsRare = true,
                     },
                 ]
                 : Array.Empty<FormRow>(),
-            new(Figure.Members, new("Đảng viên cuối kỳ", "Members at its end")) { Mark = "D" },
+            new(Figure.Members, new("Đảng viên cuối kỳ", "Members at end of period")) { Mark = "D" },
         ];
 
     private static IEnumerable<FormRow> DecreaseRows(string figure, Text name, int at)
     {
         yield return new(figure, name, 1) { Mark = $"{at + 1}", IsRare = figure == Others };
         if (figure == Figure.StruckOff)
-            yield return new(OfProbationers, new("Trong đó: đảng viên dự bị", "Of these: probationers"), 2);
+            yield return new(OfProbationers, new("Trong đó: đảng viên dự bị", "Of whom: probationary members"), 2);
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)

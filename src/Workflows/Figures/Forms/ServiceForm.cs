@@ -8,12 +8,12 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
         Cards = "cards";
 
     private static readonly ImmutableArray<(string Id, Text Name)> Forms =
-        [("certificate", new("Giấy khen", "Certificates")), ("diploma", new("Bằng khen", "Diplomas"))],
+        [("certificate", new("Giấy khen", "Certificates")), ("diploma", new("Bằng khen", "Certificates of merit"))],
         Objects =
 
         [
-            ("organisation", new("Khen thưởng tổ chức đảng", "Awards of organisations")),
-            ("member", new("Khen thưởng đảng viên", "Awards of members")),
+            ("organisation", new("Khen thưởng tổ chức đảng", "Awards to organisations")),
+            ("member", new("Khen thưởng đảng viên", "Awards to members")),
         ];
 
     public static string AwardOf(bool organisation, string form) =>
@@ -45,13 +45,13 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
             {
                 IsRare = true,
             };
-        yield return new(Cards, new("Phát thẻ đảng viên", "Member cards"))
+        yield return new(Cards, new("Phát thẻ đảng viên", "Membership cards"))
         {
             Mark = "4",
             Sum = [CardsOf(false), CardsOf(true)],
         };
-        yield return new(CardsOf(false), new("Phát lần đầu", "First ones"), 1);
-        yield return new(CardsOf(true), new("Cấp lại, đổi thẻ", "Replaced"), 1);
+        yield return new(CardsOf(false), new("Phát lần đầu", "First issue"), 1);
+        yield return new(CardsOf(true), new("Cấp lại, đổi thẻ", "Replacements"), 1);
     }
 
     internal override void Count(UnitFacts unit, FormTally tally)

@@ -32,11 +32,11 @@ public static class FigureLocking
                 new(
                     "does-not-report",
                     $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
-                    $"{tree.LabelOf(unit).En} has no forms of its own for this period."
+                    $"{tree.LabelOf(unit).En} does not submit its own forms for this period."
                 )
             );
         if (book.IsLocked(unit))
-            return Refuse(new("locked", "Số liệu kỳ này đã chốt.", "The figures of this period are locked already."));
+            return Refuse(new("locked", "Số liệu kỳ này đã chốt.", "The figures for this period are already locked."));
         OrganisationId[] open = [.. OpenBelow(book, unit)];
         if (open.Length > 0 && !forThoseBelow)
         {
@@ -49,7 +49,8 @@ public static class FigureLocking
                     "open-below",
                     new(
                         $"Còn {unlockedCount}/{total} đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.",
-                        $"{unlockedCount} of {total} organisations below have not locked. Wait for them, or lock for them."
+                        $"Figures are still unlocked in {Numbers.Of(unlockedCount).En} of "
+                            + $"{Plural.Of(total, "subordinate unit")}. Wait, or lock them on their behalf."
                     )
                 )
             );
@@ -77,7 +78,7 @@ public static class FigureLocking
     {
         var figures = book.Of(unit);
         if (!figures.GetValueOrDefault(Figure.Members).IsKnown)
-            return new("chưa có danh sách đảng viên của kỳ này.", "there is no list of members for this period.");
+            return new("chưa có danh sách đảng viên của kỳ này.", "there is no member list for this period.");
         var balance = MovementBalance.Of(figures);
         return balance.Off == 0 ? null : balance.Words;
     }

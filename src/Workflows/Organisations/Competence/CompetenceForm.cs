@@ -50,22 +50,18 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         {
             Required = true,
             MinItems = 1,
-            Help = new("Dòng đầu tiên đúng với hồ sơ là dòng được dùng.", "The first row that fits a case answers."),
+            Help = new("Dòng đầu tiên đúng với hồ sơ là dòng được dùng.", "The first row that matches a case applies."),
             Fields =
             [
-                new(Was, FieldType.Text, new("Dòng cũ", "Former row")),
-                new(Place, FieldType.Number, new("Thứ tự", "Place")) { Whole = true, Min = 1 },
-                new(Closed, FieldType.YesNo, new("Không lập hồ sơ trên hệ thống", "No case is opened here")),
-                new(
-                    Refused,
-                    FieldType.Text,
-                    new("Câu báo cho người định lập hồ sơ", "Sentence for whoever wants to open it")
-                )
+                new(Was, FieldType.Text, new("Dòng cũ", "Replaces")),
+                new(Place, FieldType.Number, new("Thứ tự", "Order")) { Whole = true, Min = 1 },
+                new(Closed, FieldType.YesNo, new("Không lập hồ sơ trên hệ thống", "Do not allow cases in the system")),
+                new(Refused, FieldType.Text, new("Câu báo cho người định lập hồ sơ", "Message shown to the user"))
                 {
                     ShownWhen = IsClosed,
                     RequiredWhen = IsClosed,
                 },
-                new(RefusedEn, FieldType.Text, new("Câu đó bằng tiếng Anh", "The same in English"))
+                new(RefusedEn, FieldType.Text, new("Câu đó bằng tiếng Anh", "Message in English"))
                 {
                     ShownWhen = IsClosed,
                 },
@@ -84,7 +80,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     ? (IEnumerable<Field>)[]
                     :
                     [
-                        new(Terms, FieldType.MultiChoice, new("Chỉ khi hồ sơ ghi", "Only if the case says"))
+                        new(Terms, FieldType.MultiChoice, new("Chỉ khi hồ sơ ghi", "Only if the case has"))
                         {
                             Options = [.. terms.Select(term => new FieldOption(term.Id, term.Name))],
                         },
@@ -102,7 +98,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     Required = true,
                     Help = new("Số, ngày văn bản, điểm nào", "Number, date and article of the document"),
                 },
-                new(State, FieldType.Choice, new("Mức xác nhận", "How sure it is"))
+                new(State, FieldType.Choice, new("Mức xác nhận", "Verification status"))
                 {
                     Required = true,
                     Options = States,
@@ -112,7 +108,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         return current is null
             ?
             [
-                new("vi", FieldType.Text, new("Tên việc", "Name of the matter")) { Required = true },
+                new("vi", FieldType.Text, new("Tên việc", "Matter name")) { Required = true },
                 new("en", FieldType.Text, new("Tên tiếng Anh", "English name")),
                 row,
             ]
@@ -137,7 +133,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
         return new(
             Parties,
             FieldType.Repeat,
-            new("Ai đề nghị, ai quyết định, từ dưới lên", "Who proposes and who decides, from below")
+            new("Ai đề nghị, ai quyết định, từ dưới lên", "Proposing and deciding bodies, lowest first")
         )
         {
             ShownWhen = new Not(IsClosed),
@@ -149,11 +145,11 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     Required = true,
                     Options = [.. bodies.Select(body => new FieldOption(body.Id, body.Name))],
                 },
-                new(Of, FieldType.Choice, new("Ở", "At")) { Required = true, Options = Levels },
+                new(Of, FieldType.Choice, new("Ở", "Level")) { Required = true, Options = Levels },
                 new(
                     OrElse,
                     FieldType.Choice,
-                    new("Nơi không có ban thường vụ thì", "Where there is no standing committee")
+                    new("Nơi không có ban thường vụ thì", "If there is no standing committee")
                 )
                 {
                     Options =
@@ -161,7 +157,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                         .. bodies.Where(body => body.Committee).Select(body => new FieldOption(body.Id, body.Name)),
                     ],
                 },
-                new(May, FieldType.Choice, new("Được", "May"))
+                new(May, FieldType.Choice, new("Được", "Authority"))
                 {
                     Required = true,
                     Options =
@@ -170,7 +166,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                         new("decide", new("quyết định", "decide")),
                         .. grades.IsEmpty
                             ? (IEnumerable<FieldOption>)[]
-                            : [new(ByGrade, new("tùy mức", "it depends on the grade"))],
+                            : [new(ByGrade, new("tùy mức", "depends on the grade"))],
                     ],
                 },
                 .. grades.IsEmpty
@@ -188,7 +184,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                             ShownWhen = Is(May, ByGrade),
                         },
                     ],
-                new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Share of the votes"))
+                new(Rule, FieldType.Choice, new("Tỷ lệ biểu quyết", "Voting threshold"))
                 {
                     Required = true,
                     Options =
@@ -316,8 +312,8 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
                     ? "Chưa có tập thể nào được quyết định."
                     : $"Chưa có tập thể nào được quyết định {GradeName(undecidedGrade).Vi.ToLowerInvariant()}.",
                 undecidedGrade.Length == 0
-                    ? "No body may decide."
-                    : $"No body may decide on {GradeName(undecidedGrade).En.ToLowerInvariant()}."
+                    ? "No body is authorised to decide."
+                    : $"No body is authorised to decide on {GradeName(undecidedGrade).En.ToLowerInvariant()}."
             );
         // the short form, where nothing depends on a grade
         var isPlain =
@@ -454,8 +450,8 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
 
     private static ImmutableArray<FieldOption> States { get; } =
     [
-        new("confirmed", new("Đã đọc văn bản", "The document was read")),
-        new("reported", new("Đọc gián tiếp", "Read about")),
-        new("assumed", new("Giả định, chờ văn bản", "Assumed until the document is out")),
+        new("confirmed", new("Đã đọc văn bản", "Confirmed")),
+        new("reported", new("Đọc gián tiếp", "From a secondary source")),
+        new("assumed", new("Giả định, chờ văn bản", "Assumed, awaiting the regulation")),
     ];
 }

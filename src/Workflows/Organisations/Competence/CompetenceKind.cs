@@ -38,7 +38,7 @@ internal sealed class CompetenceKind : OwnKind
     public override Text? Short(string key, JsonElement content)
     {
         var rows = CompetenceOverride.Read(content).Rows.Length;
-        return new($"{rows} dòng", rows == 1 ? "1 row" : $"{rows} rows");
+        return new($"{rows} dòng", Plural.Of(rows, "row"));
     }
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
@@ -74,7 +74,7 @@ internal sealed class CompetenceKind : OwnKind
         {
             return new(
                 "Nội dung này không phải là thẩm quyền của một việc.",
-                $"This is not the competence of a matter: {exception.Message}"
+                $"This is not a valid competence entry: {exception.Message}"
             );
         }
         foreach (var (index, row) in competence.Rows.Index())
@@ -88,12 +88,12 @@ internal sealed class CompetenceKind : OwnKind
                 if (undecidedGrade.Length == 0)
                     return new(
                         $"Dòng {index + 1}: chưa có tập thể nào được quyết định.",
-                        $"Row {index + 1}: no body may decide."
+                        $"Row {index + 1}: no body is authorised to decide."
                     );
                 var grade = WordsOf(key, look).GradeName(undecidedGrade);
                 return new(
                     $"Dòng {index + 1}: chưa có tập thể nào được quyết định {grade.Vi.ToLowerInvariant()}.",
-                    $"Row {index + 1}: no body may decide on {grade.En.ToLowerInvariant()}."
+                    $"Row {index + 1}: no body is authorised to decide on {grade.En.ToLowerInvariant()}."
                 );
             }
             if (row.Fault([new Matter(key, key, key)], look.Known.Bodies) is { } fault)
@@ -109,7 +109,7 @@ internal sealed class CompetenceKind : OwnKind
             )
                 return new(
                     $"Dòng {index + 1}: không có tỷ lệ biểu quyết “{without.Rule}”.",
-                    $"Row {index + 1}: there is no share of votes “{without.Rule}”."
+                    $"Row {index + 1}: there is no voting threshold “{without.Rule}”."
                 );
         }
         return null;

@@ -21,7 +21,7 @@ internal sealed record CompetenceOverride(ImmutableArray<CompetenceRow> Rows, st
         {
             return content.Deserialize<CompetenceOverride>(Json) is { Rows.IsDefaultOrEmpty: false } competence
                 ? competence
-                : throw new FormatException("a matter has rows");
+                : throw new FormatException("a matter must have at least one row");
         }
         catch (JsonException exception)
         {

@@ -75,11 +75,11 @@ internal sealed record CompetenceRow(
     public string? Fault(IReadOnlyCollection<Matter> matters, Bodies bodies)
     {
         if (string.IsNullOrWhiteSpace(Case) || string.IsNullOrWhiteSpace(Basis) || Matters.Length == 0)
-            return "case, matters and basis are needed";
+            return "case, matters and basis are required";
         if (Matters.FirstOrDefault(id => !matters.Any(matter => matter.Id == id)) is { } unknown)
-            return $"'{unknown}' is no matter of the table";
+            return $"'{unknown}' is not a matter in the table";
         if (!States.Contains(State))
-            return $"'{State}' is no state; use {string.Join(", ", States)}";
+            return $"'{State}' is not a valid state; use {string.Join(", ", States)}";
         if (To is { } to && to < From)
             return "it ends before it begins";
         if (
@@ -87,9 +87,9 @@ internal sealed record CompetenceRow(
             || Bodies is { Length: 0 }
             || Proposer is not null && Decider is null
         )
-            return "it needs a decider, or bodies, or the sentence with which a case is refused";
+            return "it needs a decider, bodies or a refusal message";
         if (Named.Any(party => (party.May is null) != (Bodies is null)))
-            return "of several bodies each says what it may do";
+            return "when there are several bodies, each must state its authority";
         return Named.Select(party => party.Fault(bodies)).FirstOrDefault(fault => fault is not null)
             ?? UndecidedFault
             ?? When.Select(condition => condition.Fault()).FirstOrDefault(fault => fault is not null);
@@ -125,9 +125,9 @@ internal sealed record CompetentParty(string Of, string Body, string Rule, strin
     public string? Fault(Bodies bodies)
     {
         if (!IsPlace(Of))
-            return $"'{Of}' is none of {string.Join(", ", Places)}";
+            return $"'{Of}' is not one of {string.Join(", ", Places)}";
         if (new[] { Body, OrElse }.OfType<string>().FirstOrDefault(body => !bodies.IsKnown(body)) is { } unknown)
-            return $"'{unknown}' is no body";
+            return $"'{unknown}' is not a known body";
         return string.IsNullOrWhiteSpace(Rule) ? "a vote needs a rule" : null;
     }
 
@@ -163,20 +163,21 @@ internal sealed record CompetenceCondition(
     public string? Fault()
     {
         if (!CompetentParty.IsPlace(Of) && Of != Subject)
-            return $"'{Of}' is none of cell, grassroots, above, province, case and subject";
+            return $"'{Of}' must be cell, grassroots, above, province, case or subject";
         if (
             (Of == Subject) != (Target is not null)
             || Target?.FirstOrDefault(target => !CompetenceTargets.All.Contains(target)) is not null
         )
-            return $"a condition on the subject, and no other, has a target: {string.Join(", ", CompetenceTargets.All)}";
+            return "a target is required for a condition on the subject, and is not allowed elsewhere: "
+                + $"{string.Join(", ", CompetenceTargets.All)}";
         if ((Term is null) != (Is is null) || Term is not null && Of != Case)
-            return "a condition on a term is one on the case, and says what the term is";
+            return "a condition on a term must apply to the case and specify a value";
         if (Type is { } type && !OrganisationTypes.IsKnown(type))
-            return $"'{type}' is no organisation type";
+            return $"'{type}' is not an organisation type";
         return
             new[] { Flag, WithoutFlag }.OfType<string>().FirstOrDefault(name => !OrganisationFlags.All.Contains(name))
                 is { } flag
-            ? $"'{flag}' is no flag"
+            ? $"'{flag}' is not a known flag"
             : null;
     }
 

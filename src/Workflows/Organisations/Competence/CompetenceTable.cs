@@ -281,7 +281,8 @@ public sealed class NobodyCompetent(string organisation, string english, DateOnl
     : RuleFaultException(
         new(
             $"Bảng thẩm quyền chưa nêu cấp nào quyết định cho {organisation} ngày {on.Print()}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung thẩm quyền.",
-            $"The competence table names no deciding body for {english} on {on.Print()}. Look at the date again, or ask an administrator to complete the table."
+            $"The competence table has no deciding body for {english} on {on.Print()}. Check the date, or ask "
+                + "an administrator to update the table."
         )
     );
 

@@ -30,11 +30,11 @@ public static class CompetenceTargets
         target switch
         {
             Probationary => new("Đảng viên dự bị", "Probationary member"),
-            Member => new("Đảng viên không giữ chức vụ cấp ủy", "Member without an office"),
-            CellCommittee => new("Chi ủy viên", "Member of a cell's committee"),
+            Member => new("Đảng viên không giữ chức vụ cấp ủy", "Member with no committee seat"),
+            CellCommittee => new("Chi ủy viên", "Cell committee member"),
             LowerCommittee => new("Đảng ủy viên bộ phận", "Member of a sectional committee"),
             Committee => new("Đảng ủy viên cơ sở", "Member of a grassroots committee"),
-            ManagedAbove => new("Cán bộ do cấp trên quản lý", "Managed by the committee above"),
+            ManagedAbove => new("Cán bộ do cấp trên quản lý", "Managed by a higher committee"),
             ProvincialCommittee => new("Tỉnh ủy viên", "Member of the provincial committee"),
             _ => new(target),
         };

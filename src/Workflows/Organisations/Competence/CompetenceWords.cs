@@ -19,11 +19,11 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             new("của tổ chức có hồ sơ", "of the case's own organisation"),
             new("Tổ chức có hồ sơ", "The case's own organisation")
         ),
-        (Places.Grassroots, new("cấp cơ sở", "at the grass roots"), new("Cấp cơ sở", "The grassroots organisation")),
+        (Places.Grassroots, new("cấp cơ sở", "at grassroots level"), new("Cấp cơ sở", "The grassroots organisation")),
         (
             Places.Above,
-            new("cấp trên trực tiếp", "at the next level above"),
-            new("Cấp trên trực tiếp", "The organisation above")
+            new("cấp trên trực tiếp", "at the next level up"),
+            new("Cấp trên trực tiếp", "The parent organisation")
         ),
         (Places.Province, new("cấp tỉnh", "of the province"), new("Cấp tỉnh", "The province")),
     ];
@@ -94,7 +94,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         var instead = party.OrElse is { } other
             ? language.Say(
                 $", nơi không có thì {bodies.NameOf(other).LowerFirst()}",
-                $", where there is none the {bodies.LabelOf(other).En.LowerFirst()}"
+                $" or, if there is none, the {bodies.LabelOf(other).En.LowerFirst()}"
             )
             : "";
         return $"{language.Say("", "the ")}{bodies.LabelOf(party.Body).In(language).LowerFirst()}{of}{instead}";

@@ -14,10 +14,10 @@ public sealed record RowChoice(string Id, Text Words)
         New = "new";
 
     /// <summary>Keeps the register's values.</summary>
-    public static readonly RowChoice Keeping = new(Keep, new("Giữ như trong sổ", "Keep the register"));
+    public static readonly RowChoice Keeping = new(Keep, new("Giữ như trong sổ", "Keep the register’s data"));
 
     /// <summary>Takes the list's values.</summary>
-    public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Follow the file"));
+    public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Use the file’s data"));
 
     public static RowChoice Of(PersonId person, Text choices) => new($"person/{person}", choices);
 
@@ -101,7 +101,7 @@ public static class Comparison
                 [],
                 new(
                     $"Có {choices.Length} chi bộ tên như vậy; đồng chí này chuyển đến chi bộ nào?",
-                    $"{choices.Length} cells bear this name. To which did he move?"
+                    $"{choices.Length} cells have this name. Which one did the member move to?"
                 ),
                 [.. choices, RowChoice.Keeping]
             );
@@ -173,7 +173,7 @@ public static class Comparison
     )
     {
         if (openCase is not null && changes.Any(change => DecidedByCases.Contains(change.Field)))
-            return new($"Hồ sơ {openCase} đang mở về việc này.", $"Case {openCase} about this is open.");
+            return new($"Hồ sơ {openCase} đang mở về việc này.", $"There is an open case about this: {openCase}.");
         if (
             record.State != updated.State
             && (
@@ -183,12 +183,13 @@ public static class Comparison
         )
             return new(
                 $"Trong sổ là “{MemberStates.OpenLabelOf(record.State).Vi}”, tệp ghi “{MemberStates.NameOf(updated.State)}”.",
-                $"The register says “{MemberStates.OpenLabelOf(record.State).En}”, the file “{MemberStates.LabelOf(updated.State).En}”."
+                $"The register says “{MemberStates.OpenLabelOf(record.State).En}”, but the file says "
+                    + $"“{MemberStates.LabelOf(updated.State).En}”."
             );
         if (record.Name != updated.Name)
-            return new("Cùng số nhưng tên khác.", "The same number, another name.");
+            return new("Cùng số nhưng tên khác.", "Same number, but a different name.");
         if (record.Born is { } was && updated.Born is { } now && !was.Agrees(now))
-            return new("Cùng số nhưng ngày sinh khác.", "The same number, another date of birth.");
+            return new("Cùng số nhưng ngày sinh khác.", "Same number, but a different date of birth.");
         return null;
     }
 

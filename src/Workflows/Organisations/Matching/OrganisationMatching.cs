@@ -110,7 +110,11 @@ public sealed class OrganisationMatching
             return;
         var line = lines[at];
         if (depth > 10)
-            matches[at] = (null, false, new($"{line.Name} nằm trong chính nó.", $"{line.Name} lies within itself."));
+            matches[at] = (
+                null,
+                false,
+                new($"{line.Name} nằm trong chính nó.", $"{line.Name} cannot be subordinate to itself.")
+            );
         else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found))
             matches[at] = (found, true, null);
         else if (line.Type == OrganisationTypes.Province)
@@ -121,7 +125,7 @@ public sealed class OrganisationMatching
                 false,
                 new(
                     $"Không có tổ chức cấp trên mã {parent}.",
-                    $"There is no organisation above with the code {parent}."
+                    $"There is no parent organisation with the code {parent}."
                 )
             );
         else
@@ -136,7 +140,7 @@ public sealed class OrganisationMatching
                         false,
                         new(
                             $"Dòng của tổ chức cấp trên ({lines[above].Name}) chưa dùng được.",
-                            $"The line of the organisation above ({lines[above].Name}) cannot be used."
+                            $"The row for the parent organisation ({lines[above].Name}) cannot be used."
                         )
                     );
                     return;
@@ -155,7 +159,8 @@ public sealed class OrganisationMatching
                         false,
                         new(
                             $"Trong sổ có {named.Length} tổ chức tên “{line.Name}” cùng trực thuộc; cần có mã.",
-                            $"{named.Length} organisations of the register bear the name “{line.Name}” there; give the code."
+                            $"{named.Length} organisations under the same parent are named “{line.Name}”. Add "
+                                + "the code."
                         )
                     )
                 : (new OrganisationId(++lastId), false, null);
@@ -173,7 +178,7 @@ public sealed class OrganisationMatching
                 false,
                 new(
                     $"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.",
-                    $"This is the system of {root.NameEn}; each has one province."
+                    $"This system belongs to {root.NameEn} and can hold only one province."
                 )
             );
     }
@@ -251,7 +256,7 @@ public sealed class OrganisationMatching
                         RowState.Error,
                         null,
                         [],
-                        new($"{moved.Name} nằm trong chính nó.", $"{moved.Name} lies within itself.")
+                        new($"{moved.Name} nằm trong chính nó.", $"{moved.Name} cannot be subordinate to itself.")
                     );
                     parents[moved.Id] = directory.ParentAt(moved.Id, from);
                     break;

@@ -60,8 +60,8 @@ public static class RowStates
         {
             RowState.New => new("Mới", "New"),
             RowState.Changed => new("Thay đổi", "Changed"),
-            RowState.Same => new("Giống", "Same"),
-            RowState.Conflict => new("Cần chọn", "To choose"),
+            RowState.Same => new("Giống", "Unchanged"),
+            RowState.Conflict => new("Cần chọn", "To review"),
             RowState.Error => new("Lỗi", "Errors"),
             RowState.Skipped => new("Bỏ qua", "Skipped"),
             RowState.Missing => new("Vắng trong tệp", "Not in the file"),

@@ -14,7 +14,7 @@ public sealed record MemberMark(
     [
         new(
             "suspended",
-            new("Đình chỉ sinh hoạt đảng", "Party life suspended"),
+            new("Đình chỉ sinh hoạt đảng", "Suspended from Party activities"),
             record => record.Suspended,
             (record, on) => record with { Suspended = on }
         ),
@@ -26,25 +26,25 @@ public sealed record MemberMark(
         ),
         new(
             "exempt",
-            new("Miễn công tác và sinh hoạt đảng", "Excused from Party life"),
+            new("Miễn công tác và sinh hoạt đảng", "Exempt from Party activities"),
             record => record.Exempt,
             (record, on) => record with { Exempt = on }
         ),
         new(
             "temporary-elsewhere",
-            new("Sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"),
+            new("Sinh hoạt tạm thời nơi khác", "Temporarily transferred out"),
             record => record.TemporaryElsewhere,
             (record, on) => record with { TemporaryElsewhere = on }
         ),
         new(
             "temporary-here",
-            new("Sinh hoạt tạm thời tại đây", "Active here for a time"),
+            new("Sinh hoạt tạm thời tại đây", "Temporarily transferred in"),
             record => record.TemporaryHere,
             (record, on) => record with { TemporaryHere = on }
         ),
         new(
             "transfer-pending",
-            new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"),
+            new("Đang làm thủ tục chuyển sinh hoạt", "Transfer in progress"),
             record => record.TransferPending,
             (record, on) => record with { TransferPending = on }
         ),
@@ -53,7 +53,7 @@ public sealed record MemberMark(
     public static MemberMark? Find(string id) => All.FirstOrDefault(mark => mark.Id == id);
 }
 
-/// <summary>Sets a mark on a member from a day on. If a last day is given, the mark ends automatically.</summary>
+/// <summary>Sets a mark on a member from a given date. If a last day is given, the mark ends automatically.</summary>
 public sealed record Marked(
     [property: JsonRequired] string Mark,
     [property: JsonRequired] DateOnly From,
@@ -114,7 +114,7 @@ public sealed record MovedOut([property: JsonRequired] DateOnly From, string? Pl
 /// a newcomer, the dates must be given.
 /// </summary>
 /// <param name="ProbationEnd">for a probationary member</param>
-/// <param name="OfficialDate">for an official member, who votes from <paramref name="VotingFrom"/>, or else from this day</param>
+/// <param name="OfficialDate">for a full member, who votes from <paramref name="VotingFrom"/>, or else from this day</param>
 public sealed record MovedIn(
     [property: JsonRequired] OrganisationId Cell,
     [property: JsonRequired] DateOnly From,
@@ -162,7 +162,7 @@ public sealed record MovedIn(
     }
 }
 
-/// <summary>The end of the membership was annulled: it goes on from that day with its dates, as if it had never ended.</summary>
+/// <summary>The end of the membership was annulled: it continues from that day with its dates, as if it had never ended.</summary>
 /// <param name="VotingFrom">the day from which the member votes again, if a decision sets one; null: unchanged</param>
 public sealed record MembershipRestored([property: JsonRequired] DateOnly From, DateOnly? VotingFrom = null)
     : MemberEffect

@@ -82,8 +82,8 @@ public static class MemberActs
         var en =
             $"{directory.Bodies.LabelOf(seat.Body).En.ToLowerInvariant()}, {directory.LabelOf(seat.Organisation).En}";
         return seat.To is null
-            ? new($"Tiếp tục tham gia {vi}.", $"The seat is held again: {en}.")
-            : new($"Thôi tham gia {vi}.", $"The seat ends with it: {en}.");
+            ? new($"Tiếp tục tham gia {vi}.", $"This seat is restored: {en}.")
+            : new($"Thôi tham gia {vi}.", $"This seat also ends: {en}.");
     }
 
     /// <summary>Returns why a membership cannot have ended on a day, or null if it can. No move or recognition may follow the end.</summary>
@@ -92,7 +92,7 @@ public static class MemberActs
         if (timeline.On(day.AddDays(-1)) is not { IsMember: true } && timeline.On(day) is not { IsMember: true })
             return new(
                 $"Sổ không ghi người này là đảng viên ngày {day.Print()}.",
-                $"The register does not have this person as a member on {day.Print()}."
+                $"The register does not list this person as a member on {day.Print()}."
             );
         var later = timeline
             .Changes(record => (record.State, record.Cell))
@@ -112,7 +112,8 @@ public static class MemberActs
     private static Text ChangedLater(DateOnly day) =>
         new(
             $"Sổ đã ghi một thay đổi của người này từ {day.Print()}. Đề nghị xem lại ngày, hoặc sửa thay đổi đó trước.",
-            $"The register notes a change of this person from {day.Print()} on. Check the day, or correct that change first."
+            $"A change for this person is already recorded from {day.Print()}. Check the date, or correct "
+                + "that change first."
         );
 
     private static MemberDecision DecideByKind(MemberAct act, MemberFacts facts)
@@ -135,14 +136,14 @@ public static class MemberActs
                 new(
                     "open-case",
                     $"Đang có hồ sơ {number}; ghi việc này trong hồ sơ.",
-                    $"There is an open case, {number}; note it there."
+                    $"Case {number} is open. Record this in that case."
                 )
             ),
             RemoveMember remove => MemberAmendments.Remove(remove, record, facts),
             MoveMember move => Move(move, record, facts),
             RecogniseMember recognise => Recognise(recognise, record, facts),
             EndMember end => End(end, record, facts),
-            _ => throw new InvalidOperationException($"Nobody decides {act.Name}."),
+            _ => throw new InvalidOperationException($"There is no handler for {act.Name}."),
         };
     }
 
@@ -165,11 +166,11 @@ public static class MemberActs
                 "birthDate",
                 new(
                     "Đề nghị nhập ngày sinh; chỉ biết năm thì nhập năm.",
-                    "Give the date of birth; the year alone if no more is known."
+                    "Enter the date of birth, or just the year if the date is unknown."
                 )
             );
         if (record.JoinDate is null)
-            errors.TryAdd("joinDate", new("Đề nghị nhập ngày vào Đảng.", "Give the day of admission to the Party."));
+            errors.TryAdd("joinDate", new("Đề nghị nhập ngày vào Đảng.", "Enter the date of admission to the Party."));
         if (!record.IsMember)
             errors.TryAdd("state", new("Đề nghị chọn chính thức hoặc dự bị.", "Choose full or probationary."));
         if (record.State == MemberStates.Probationary)
@@ -179,18 +180,18 @@ public static class MemberActs
                     "joinDate",
                     new(
                         "Đảng viên dự bị cần đủ ngày, tháng, năm vào Đảng.",
-                        "Of a probationary member the whole day of admission is needed."
+                        "Enter the full admission date for a probationary member."
                     )
                 );
             if (string.IsNullOrWhiteSpace(record.AdmissionDecisionNo))
                 errors.TryAdd(
                     "admissionDecisionNo",
-                    new("Đề nghị nhập số quyết định kết nạp.", "Give the number of the decision on admission.")
+                    new("Đề nghị nhập số quyết định kết nạp.", "Enter the admission decision number.")
                 );
             if (record.DecisionDate is null)
                 errors.TryAdd(
                     "decisionDate",
-                    new("Đề nghị nhập ngày quyết định kết nạp.", "Give the day of the decision on admission.")
+                    new("Đề nghị nhập ngày quyết định kết nạp.", "Enter the admission decision date.")
                 );
         }
         if (add.From > facts.Today)
@@ -225,7 +226,8 @@ public static class MemberActs
         new(
             "person-exists",
             $"Đã có {there.Name}, sinh {there.Born}, ở {facts.Directory.NameOf(there.Cell)}. Mở người này?",
-            $"{there.Name}, born {there.Born}, is in {facts.Directory.LabelOf(there.Cell).En} already. Open this person?"
+            $"{there.Name}, born {there.Born}, is already listed in {facts.Directory.LabelOf(there.Cell).En}. "
+                + "Open their record?"
         );
 
     private static MemberDecision Edit(EditMember edit, MemberRecord record, MemberFacts facts)
@@ -243,7 +245,7 @@ public static class MemberActs
                     field.Id,
                     new(
                         $"{field.Name.Vi} không thay đổi theo thời gian. Nếu ghi sai, đề nghị chọn “Sửa cho đúng”.",
-                        $"{field.Name.En} does not change with time. If it was wrong, choose “Correct”."
+                        $"{field.Name.En} cannot change over time. To fix a mistake, choose “Correct”."
                     )
                 );
         if (fields.Any(field => field.Id == "state"))
@@ -258,7 +260,9 @@ public static class MemberActs
                 new(
                     "changed-meanwhile",
                     $"{staleField.Name.Vi} đã được người khác sửa thành “{staleField.Print(recordOnDate, facts.Directory.NameOf).Vi}”. Đề nghị xem lại.",
-                    $"{staleField.Name.En} was changed to “{staleField.Print(recordOnDate, facts.Directory.NameOf).En}” by somebody else. Look at it again."
+                    $"{staleField.Name.En} was changed to "
+                        + $"“{staleField.Print(recordOnDate, facts.Directory.NameOf).En}” by another user. Review "
+                        + "the change and try again."
                 )
             );
         var added = MemberHistory.Edit(facts.History, edit.Seen, wanted, edit.From, facts.Now, facts.Cause);
@@ -273,7 +277,7 @@ public static class MemberActs
                 [
                     new(
                         $"Hồ sơ {number} đang mở giữ nội dung đã ghi trong hồ sơ.",
-                        $"The open case {number} keeps what was written in it."
+                        $"Details already entered in open case {number} are not affected."
                     ),
                 ]
                 : []
@@ -285,28 +289,28 @@ public static class MemberActs
         if (!seen.IsMember || !wanted.IsMember)
             errors.TryAdd(
                 "state",
-                new("Ở đây chỉ sửa được giữa dự bị và chính thức.", "Only probationary and full can be exchanged here.")
+                new(
+                    "Ở đây chỉ sửa được giữa dự bị và chính thức.",
+                    "You can only switch between probationary and full membership here."
+                )
             );
         else if (wanted.State == MemberStates.Official)
         {
             if (string.IsNullOrWhiteSpace(wanted.RecognitionDecisionNo))
                 errors.TryAdd(
                     "recognitionDecisionNo",
-                    new("Đề nghị nhập số quyết định công nhận.", "Give the number of the decision on recognition.")
+                    new("Đề nghị nhập số quyết định công nhận.", "Enter the recognition decision number.")
                 );
             if (wanted.VotingFrom is null)
                 errors.TryAdd(
                     "votingFrom",
                     new(
                         "Đề nghị nhập ngày ký quyết định công nhận.",
-                        "Give the day on which the recognition was signed."
+                        "Enter the date the recognition decision was signed."
                     )
                 );
             if (wanted.OfficialDate is null)
-                errors.TryAdd(
-                    "officialDate",
-                    new("Đề nghị nhập ngày chính thức.", "Give the day since when the membership is full.")
-                );
+                errors.TryAdd("officialDate", new("Đề nghị nhập ngày chính thức.", "Enter the full membership date."));
         }
     }
 
@@ -318,7 +322,7 @@ public static class MemberActs
         else if (move.To == record.Cell)
             errors.Add(
                 "to",
-                new($"{record.Name} đang sinh hoạt ở chính chi bộ này.", $"{record.Name} belongs to this very cell.")
+                new($"{record.Name} đang sinh hoạt ở chính chi bộ này.", $"{record.Name} is already in this cell.")
             );
         RequirePaper(move.Paper, errors, facts.Today);
         if (errors.Count > 0)
@@ -366,7 +370,7 @@ public static class MemberActs
                 "from",
                 new(
                     $"Ngày chính thức phải sau ngày vào Đảng ({record.Joined}).",
-                    $"It must be later than the admission ({record.Joined})."
+                    $"The date must be after the admission date ({record.Joined})."
                 )
             );
         if (errors.Count > 0)
@@ -442,7 +446,7 @@ public static class MemberActs
         [
             .. ended.Select(post => new Text(
                 $"Chức danh {roles.NameOf(post.Role).ToLowerInvariant()} kết thúc theo.",
-                $"The post of {roles.LabelOf(post.Role).En.ToLowerInvariant()} ends with it."
+                $"The post of {roles.LabelOf(post.Role).En.ToLowerInvariant()} also ends."
             )),
         ];
 
@@ -458,21 +462,30 @@ public static class MemberActs
             errors.Add(
                 "name",
                 record.Name.Length == 0
-                    ? new("Đề nghị nhập họ và tên.", "Give the full name.")
+                    ? new("Đề nghị nhập họ và tên.", "Enter the full name.")
                     : new("Họ và tên quá dài.", "The name is too long.")
             );
         if (record.Born is { } born && (born.First < Earliest || born.First > facts.Today))
-            errors.Add(
-                "birthDate",
-                new($"Ngày sinh {born} không thể đúng.", $"The date of birth {born} cannot be right.")
-            );
+            errors.Add("birthDate", new($"Ngày sinh {born} không thể đúng.", $"{born} is not a valid date of birth."));
         if (FaultOfCell(record.Cell, facts.Today, facts.Directory) is { } fault)
             errors.Add("cell", fault);
         CheckOrder("joinDate", record.Joined, "ngày sinh", "the date of birth", record.Born);
         CheckOrder("decisionDate", ToKnownDay(record.DecisionDate), "ngày sinh", "the date of birth", record.Born);
-        CheckOrder("officialDate", ToKnownDay(record.OfficialDate), "ngày vào Đảng", "the admission", record.Joined);
-        CheckOrder("probationEnd", ToKnownDay(record.ProbationEnd), "ngày vào Đảng", "the admission", record.Joined);
-        CheckOrder("votingFrom", ToKnownDay(record.VotingFrom), "ngày vào Đảng", "the admission", record.Joined);
+        CheckOrder(
+            "officialDate",
+            ToKnownDay(record.OfficialDate),
+            "ngày vào Đảng",
+            "the admission date",
+            record.Joined
+        );
+        CheckOrder(
+            "probationEnd",
+            ToKnownDay(record.ProbationEnd),
+            "ngày vào Đảng",
+            "the admission date",
+            record.Joined
+        );
+        CheckOrder("votingFrom", ToKnownDay(record.VotingFrom), "ngày vào Đảng", "the admission date", record.Joined);
         if (record.MemberNumber?.Length > 30)
             errors.TryAdd("memberNumber", new("Số lý lịch quá dài.", "The member number is too long."));
         // an existing error in another field is no reason to refuse this correction
@@ -524,16 +537,19 @@ public static class MemberActs
     ) =>
         directory.Find(cell) is not { } found ? new("Đề nghị chọn chi bộ.", "Choose the cell.")
         : !OrganisationTypes.IsCell(directory.TypeAt(cell, on))
-            ? new($"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.", $"{found.NameEn} is no cell. Choose one.")
+            ? new(
+                $"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.",
+                $"{found.NameEn} is not a cell. Choose a cell."
+            )
         : found.Dissolved < (today > on ? today : on) ? TreeCheck.EndedOn(found)
         : null;
 
     private static void RequirePaper(PaperMark? paper, Dictionary<string, Text> errors, DateOnly today)
     {
         if (string.IsNullOrWhiteSpace(paper?.Number))
-            errors.Add("paperNumber", new("Đề nghị nhập số quyết định.", "Give the number of the decision."));
+            errors.Add("paperNumber", new("Đề nghị nhập số quyết định.", "Enter the decision number."));
         if (paper?.Date is not { } day)
-            errors.Add("paperDate", new("Đề nghị nhập ngày quyết định.", "Give the day of the decision."));
+            errors.Add("paperDate", new("Đề nghị nhập ngày quyết định.", "Enter the decision date."));
         else if (day > today)
             errors.Add("paperDate", FutureDate("paperDate", day).Sentence);
     }
@@ -543,7 +559,7 @@ public static class MemberActs
     private static Text TooEarly(MemberFacts facts) =>
         new(
             $"Danh sách chỉ biết người này từ {facts.History.Min(row => row.ValidFrom).Print()}.",
-            $"The register knows this person since {facts.History.Min(row => row.ValidFrom).Print()} only."
+            $"The register has no record of this person before {facts.History.Min(row => row.ValidFrom).Print()}."
         );
 
     internal static Refusal Invalid(Dictionary<string, Text> errors) =>
@@ -561,7 +577,7 @@ public static class MemberActs
             "invalid",
             new(
                 $"Ngày {day.Print()} chưa đến; đề nghị ghi khi đến ngày.",
-                $"{day.Print()} has not come yet; note it then."
+                $"{day.Print()} is in the future. Record the change on or after that date."
             )
         );
 
@@ -569,13 +585,14 @@ public static class MemberActs
         new(
             "wrong-state",
             $"{record.Name} đang là “{MemberStates.OpenLabelOf(record.State).Vi}” nên không ghi được việc này.",
-            $"{record.Name} is “{MemberStates.OpenLabelOf(record.State).En}”; this cannot be noted."
+            $"This cannot be recorded, because {record.Name} has the status "
+                + $"“{MemberStates.OpenLabelOf(record.State).En}”."
         );
 
     private static readonly Refusal Unknown = new(
         "not-found",
         "Không tìm thấy người này trong danh sách.",
-        "There is no such person in the register."
+        "This person is not in the register."
     );
     internal static readonly Refusal Unchanged = new("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed.");
 }

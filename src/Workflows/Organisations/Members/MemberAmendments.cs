@@ -8,13 +8,13 @@ public static class MemberAmendments
     private static readonly Refusal NothingToAmend = new(
         "nothing-to-undo",
         "Sổ không ghi việc này về đồng chí đó.",
-        "The register notes no such event of this person."
+        "No such event is recorded for this person."
     );
 
     private static readonly Refusal DecidedInCase = new(
         "decided-in-case",
         "Việc này ghi theo một hồ sơ. Đề nghị cấp trên mở lại hồ sơ đó để sửa.",
-        "A case has noted this. Ask the level above to reopen that case."
+        "This was recorded by a case. Ask the level above to reopen that case."
     );
 
     /// <summary>The day of a person's last event of a kind; null: there is none.</summary>
@@ -61,7 +61,7 @@ public static class MemberAmendments
                 "sameAs",
                 new(
                     "Đề nghị chọn mục được giữ lại của cùng người này.",
-                    "Choose the entry of the same person that stays."
+                    "Choose which of this person’s entries to keep."
                 )
             );
 
@@ -77,17 +77,18 @@ public static class MemberAmendments
                 null,
                 rows,
                 [],
-                new("Mục ghi nhầm; không tính vào ngày nào.", "Entered by mistake; it counts on no day."),
+                new("Mục ghi nhầm; không tính vào ngày nào.", "Entered by mistake and excluded from all figures."),
                 []
             );
         var cell = facts.Directory.NameOf(kept.Cell);
         Text detail = new(
             $"Cùng một người với {kept.Name}, sinh {kept.Born}, {cell}.",
-            $"The same person as {kept.Name}, born {kept.Born}, {cell}."
+            $"Duplicate of {kept.Name}, born {kept.Born}, {cell}."
         );
         Text warning = new(
             "Hồ sơ và các ghi nhận chuyển sang mục được giữ và không tách lại được. Mục này không còn được tính.",
-            "Cases and records go to the entry that stays, and cannot be parted again. This entry counts no more."
+            "Cases and records move to the entry you keep, and cannot be separated again. This entry is no "
+                + "longer counted."
         );
         return new(null, rows, [], detail, [warning]);
     }
@@ -164,7 +165,7 @@ public static class MemberAmendments
                 "from",
                 new(
                     $"Ngày chuyển phải sau {cameOn.Print()}, ngày vào chi bộ trước.",
-                    $"The move must be after {cameOn.Print()}, when he came to the cell before."
+                    $"The move must be after {cameOn.Print()}, when the member joined the previous cell."
                 )
             );
         if (LastEnd(after) is { Day: var end } && date >= end)
@@ -172,7 +173,7 @@ public static class MemberAmendments
                 "from",
                 new(
                     $"Ngày chuyển phải trước {end.Print()}, ngày ra khỏi danh sách.",
-                    $"The move must be before {end.Print()}, when he left the lists."
+                    $"The move must be before {end.Print()}, when the member left the register."
                 )
             );
         after = after.Change(date, _ => true, record => record with { Cell = arrived.Cell });
@@ -195,7 +196,7 @@ public static class MemberAmendments
             before,
             after,
             [],
-            new("Mục này được tính lại như trước khi bỏ.", "The entry counts again as before its removal."),
+            new("Mục này được tính lại như trước khi bỏ.", "The entry is restored and counted again."),
             facts
         );
     }
@@ -218,7 +219,7 @@ public static class MemberAmendments
             .Where(post => post.To is null)
             .Select(post => new Text(
                 $"Giữ lại chức danh {facts.Directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
-                $"The post of {facts.Directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} is held again."
+                $"The post of {facts.Directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} is restored."
             ));
         return new(null, rows, posts, detail, [.. heldAgain]);
     }
@@ -275,7 +276,7 @@ public static class MemberAmendments
     private static Text Undone(Text name, DateOnly day) =>
         new(
             $"Bỏ việc ghi nhầm “{name.Vi}” ngày {day.Print()}.",
-            $"“{name.En}” of {day.Print()} was noted by mistake and is undone."
+            $"Undone: “{name.En}” on {day.Print()}, recorded by mistake."
         );
 
     private static Text Redated(Text name, DateOnly day, DateOnly date) =>

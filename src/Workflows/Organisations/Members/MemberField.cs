@@ -40,19 +40,19 @@ public sealed record MemberField(
         },
         new(
             "state",
-            new("Diện", "State"),
+            new("Diện", "Status"),
             member => member.State,
             (member, from) => member with { State = from.State }
         ),
         new(
             "decisionDate",
-            new("Ngày quyết định kết nạp", "Decision on admission"),
+            new("Ngày quyết định kết nạp", "Admission decision date"),
             member => member.DecisionDate,
             (member, from) => member with { DecisionDate = from.DecisionDate }
         ),
         new(
             "admissionDecisionNo",
-            new("Số quyết định kết nạp", "Number of the decision on admission"),
+            new("Số quyết định kết nạp", "Admission decision number"),
             member => member.AdmissionDecisionNo,
             (member, from) => member with { AdmissionDecisionNo = from.AdmissionDecisionNo }
         ),
@@ -76,13 +76,13 @@ public sealed record MemberField(
         ),
         new(
             "recognitionDecisionNo",
-            new("Số quyết định công nhận", "Number of the decision on recognition"),
+            new("Số quyết định công nhận", "Recognition decision number"),
             member => member.RecognitionDecisionNo,
             (member, from) => member with { RecognitionDecisionNo = from.RecognitionDecisionNo }
         ),
         new(
             "votingFrom",
-            new("Được biểu quyết từ", "Votes since"),
+            new("Được biểu quyết từ", "Eligible to vote from"),
             member => member.VotingFrom,
             (member, from) => member with { VotingFrom = from.VotingFrom }
         ),
@@ -97,7 +97,7 @@ public sealed record MemberField(
         },
         new(
             "exempt",
-            new("Được miễn công tác và sinh hoạt đảng", "Excused from Party life"),
+            new("Được miễn công tác và sinh hoạt đảng", "Exempt from Party activities"),
             member => member.Exempt,
             (member, from) => member with { Exempt = from.Exempt }
         )
@@ -106,7 +106,7 @@ public sealed record MemberField(
         },
         new(
             "suspended",
-            new("Đang bị đình chỉ sinh hoạt đảng", "Party life suspended"),
+            new("Đang bị đình chỉ sinh hoạt đảng", "Suspended from Party activities"),
             member => member.Suspended,
             (member, from) => member with { Suspended = from.Suspended }
         )
@@ -115,7 +115,7 @@ public sealed record MemberField(
         },
         new(
             "temporaryElsewhere",
-            new("Đang sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"),
+            new("Đang sinh hoạt tạm thời nơi khác", "Temporarily transferred out"),
             member => member.TemporaryElsewhere,
             (member, from) => member with { TemporaryElsewhere = from.TemporaryElsewhere }
         )
@@ -124,7 +124,7 @@ public sealed record MemberField(
         },
         new(
             "temporaryHere",
-            new("Sinh hoạt tạm thời tại đây", "Active here for a time"),
+            new("Sinh hoạt tạm thời tại đây", "Temporarily transferred in"),
             member => member.TemporaryHere,
             (member, from) => member with { TemporaryHere = from.TemporaryHere }
         )
@@ -133,7 +133,7 @@ public sealed record MemberField(
         },
         new(
             "transferPending",
-            new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"),
+            new("Đang làm thủ tục chuyển sinh hoạt", "Transfer in progress"),
             member => member.TransferPending,
             (member, from) => member with { TransferPending = from.TransferPending }
         )

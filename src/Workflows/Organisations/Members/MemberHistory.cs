@@ -97,7 +97,7 @@ public static class MemberHistory
         return added.Count > 0
             ? added.ToImmutable()
             : throw new InvalidOperationException(
-                $"The register knows nothing of the person that {effect.GetType().Name} changes."
+                $"The person changed by {effect.GetType().Name} is not in the register."
             );
     }
 

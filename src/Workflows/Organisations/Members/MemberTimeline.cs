@@ -111,7 +111,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     internal static Text AdmittedOn(MemberRecord record) =>
         new(
             $"{record.Name} vào Đảng ngày {record.Joined}; trước ngày đó chưa tính là đảng viên.",
-            $"{record.Name} was admitted on {record.Joined}, and counts as no member before that day."
+            $"{record.Name} was admitted on {record.Joined} and is not counted as a member before that date."
         );
 
     private static Text? FaultOfCell(MemberStretch stretch, OrganisationDirectory directory)
@@ -128,7 +128,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
         return wasNoCell
             ? new(
                 $"{cell.Name} có lúc không phải là chi bộ trong thời gian này.",
-                $"{cell.NameEn} was no cell during a part of this time."
+                $"{cell.NameEn} was not a cell for part of this period."
             )
             : null;
     }

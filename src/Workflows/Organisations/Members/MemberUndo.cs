@@ -84,6 +84,6 @@ public static class MemberUndo
     private static Text BlockedByLaterChange(string name) =>
         new(
             $"Sau việc này, sổ đảng viên đã ghi thay đổi khác về {name}. Đề nghị hủy thay đổi đó trước.",
-            $"The register has noted a later change of {name} that stands on this one. Undo that first."
+            $"A later change to the record of {name} depends on this one. Undo that change first."
         );
 }

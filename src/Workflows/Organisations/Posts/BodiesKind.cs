@@ -40,24 +40,24 @@ internal sealed class BodiesKind : OwnKind
             new[]
             {
                 $"{body.Name.In(language)}.",
-                body.Retired ? language.Say("Thôi dùng.", "Not used any more.") : null,
+                body.Retired ? language.Say("Thôi dùng.", "Retired.") : null,
                 $"{language.Say("Có ở", "At")}: {string.Join(", ", body.At.Select(type => OrganisationTypes.LabelOf(type).In(language).ToLowerInvariant()))}.",
                 body.Committee
                     ? language.Say("Thành viên là cấp ủy viên.", "Its members belong to the committee.")
                     : null,
-                body.Drawn ? language.Say("Quy trình chọn được để biểu quyết.", "Procedures may let it vote.") : null,
+                body.Drawn ? language.Say("Quy trình chọn được để biểu quyết.", "Can vote in procedures.") : null,
             }.OfType<string>()
         );
 
     public override ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look) =>
         [
-            new(Vi, FieldType.Text, new("Tên tập thể", "Name of the body"))
+            new(Vi, FieldType.Text, new("Tên tập thể", "Body name"))
             {
                 Required = true,
                 Help = new("Ví dụ: Hội đồng thi đua", "E.g. Emulation council"),
             },
             new(En, FieldType.Text, new("Tên tiếng Anh", "English name")),
-            new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisations that have it"))
+            new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisation types"))
             {
                 Required = true,
                 Options = PostsKind.Types,
@@ -78,7 +78,7 @@ internal sealed class BodiesKind : OwnKind
                 [
                     new(Retired, FieldType.YesNo, new("Thôi dùng", "Retired"))
                     {
-                        Help = new("Người đang tham gia vẫn còn trong danh sách.", "Who sits there stays on its list."),
+                        Help = new("Người đang tham gia vẫn còn trong danh sách.", "Current members stay on its list."),
                     },
                 ],
         ];
@@ -119,7 +119,7 @@ internal sealed class BodiesKind : OwnKind
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
             )
         )
-            return OwnContent.Wrong(Vi, "Đã có tập thể tên này.", "There is a body of this name.");
+            return OwnContent.Wrong(Vi, "Đã có tập thể tên này.", "A body with this name already exists.");
         return PostBook.FaultOf(body) is { } fault
             ? OwnContent.Wrong(At, fault.Vi, fault.En)
             : new(PostBook.ToJson(body), []);
@@ -133,12 +133,12 @@ internal sealed class BodiesKind : OwnKind
         try
         {
             return PostBook.Read<BodyKind>(content) is var body && body.Id != key
-                ? new("Nội dung này của một tập thể khác.", "This is of another body.")
+                ? new("Nội dung này của một tập thể khác.", "This content belongs to another body.")
                 : PostBook.FaultOf(body);
         }
         catch (FormatException exception)
         {
-            return new("Nội dung này không phải là một tập thể.", $"This is no body: {exception.Message}");
+            return new("Nội dung này không phải là một tập thể.", $"This is not a valid body: {exception.Message}");
         }
     }
 

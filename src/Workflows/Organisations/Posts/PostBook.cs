@@ -94,7 +94,7 @@ public sealed class PostBook
     {
         try
         {
-            return content.Deserialize<T>(Json) ?? throw new FormatException("it says nothing");
+            return content.Deserialize<T>(Json) ?? throw new FormatException("it is empty");
         }
         catch (JsonException exception)
         {
@@ -110,9 +110,9 @@ public sealed class PostBook
         if (string.IsNullOrWhiteSpace(post.Vi))
             return new("Chức danh cần có tên.", "A post needs a name.");
         if (post.At.FirstOrDefault(type => !OrganisationTypes.IsKnown(type)) is { } type)
-            return new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.");
+            return new($"Không có loại tổ chức “{type}”.", $"Unknown organisation type “{type}”.");
         if (post.StandIns.Contains(post.Id))
-            return new("Không ai tự làm thay mình.", "Nobody steps in for himself.");
+            return new("Không ai tự làm thay mình.", "A post cannot be its own stand-in.");
         if (
             post
                 .StandIns.Concat(post.SameAs)
@@ -123,7 +123,7 @@ public sealed class PostBook
         )
             return new($"Không có chức danh “{unknown}”.", $"There is no post “{unknown}”.");
         return post.Deputies.Any(role => !post.StandIns.Contains(role))
-            ? new("Cấp phó phải là một trong những người làm thay.", "A deputy is one of those who step in.")
+            ? new("Cấp phó phải là một trong những người làm thay.", "A deputy must be one of the stand-ins.")
             : null;
     }
 
@@ -133,7 +133,7 @@ public sealed class PostBook
         : body.At.IsEmpty
             ? new("Đề nghị chọn loại tổ chức có tập thể này.", "Choose the organisations that have this body.")
         : body.At.FirstOrDefault(type => !OrganisationTypes.IsKnown(type)) is { } type
-            ? new($"Không có loại tổ chức “{type}”.", $"There is no type of organisation “{type}”.")
+            ? new($"Không có loại tổ chức “{type}”.", $"Unknown organisation type “{type}”.")
         : null;
 
     private static ImmutableArray<T> WithOverrides<T>(

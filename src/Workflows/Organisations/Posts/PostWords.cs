@@ -6,7 +6,7 @@ public static class PostWords
     /// <summary>What every holder may read.</summary>
     private static readonly Text Reads = new(
         "Xem được hồ sơ của tổ chức mình và cấp dưới, trừ hồ sơ hạn chế",
-        "Reads the cases of the organisation and below, except restricted ones"
+        "Can view cases in the organisation and its units, except restricted cases"
     );
 
     /// <summary>The rights that an office may give to its own posts. The other rights belong only to shipped posts.</summary>
@@ -22,23 +22,25 @@ public static class PostWords
         {
             PostRight.Lead => new(
                 "Mỗi sáng được báo việc chậm của tổ chức mình và cấp dưới trực tiếp, nhắc được người đang giữ việc",
-                "Is told each morning what is late in the organisation and directly below, and reminds who holds it"
+                "Is notified each morning of overdue tasks in the organisation and its direct units, and can "
+                    + "follow up with assignees"
             ),
             PostRight.KeepMembers => new(
                 "Sửa được danh sách đảng viên và chi bộ của tổ chức mình và cấp dưới",
-                "Keeps the members and cells of the organisation and below"
+                "Can edit members and cells in the organisation and its units"
             ),
             PostRight.KeepRegister => new(
                 "Sửa được danh sách tổ chức và đảng viên của toàn tỉnh",
-                "Keeps the organisations and members of the whole province"
+                "Can edit organisations and members across the province"
             ),
             PostRight.Inspect => new(
                 "Thuộc ủy ban kiểm tra: được giao hồ sơ kỷ luật, xem được kỷ luật ở cấp dưới",
-                "Belongs to the inspection commission: gets discipline cases, reads the sanctions below"
+                "Belongs to the inspection commission: handles disciplinary cases and can view sanctions at "
+                    + "lower levels"
             ),
             PostRight.Administer => new(
                 "Cấp tài khoản, sửa quy trình và quy định",
-                "Gives out accounts, edits procedures and rules"
+                "Can create accounts and edit procedures and rules"
             ),
         };
 
@@ -51,9 +53,9 @@ public static class PostWords
         string?[] sentences =
         [
             post.Name.In(language),
-            post.Retired ? language.Say("Thôi dùng, không giao mới", "Not given any more") : null,
+            post.Retired ? language.Say("Thôi dùng, không giao mới", "Retired, no longer assigned") : null,
             post.At.IsEmpty
-                ? language.Say("Do hồ sơ nêu tên", "Named by a case")
+                ? language.Say("Do hồ sơ nêu tên", "Assigned within a case")
                 : $"{language.Say("Có ở", "At")}: {string.Join(", ", post.At.Select(type => OrganisationTypes.LabelOf(type).In(language).LowerFirst()))}",
             post.Does is { } does ? does.In(language) : null,
             post.StandIns.IsEmpty

@@ -46,7 +46,7 @@ internal sealed class PostsKind : OwnKind
         );
         return
         [
-            new(Vi, FieldType.Text, new("Tên chức danh", "Name of the post"))
+            new(Vi, FieldType.Text, new("Tên chức danh", "Post name"))
             {
                 Required = true,
                 Help = new("Ví dụ: Phó trưởng ban tuyên giáo", "E.g. Deputy head of propaganda"),
@@ -57,18 +57,18 @@ internal sealed class PostsKind : OwnKind
                 ? (IEnumerable<Field>)[]
                 :
                 [
-                    new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisations that have it"))
+                    new(At, FieldType.MultiChoice, new("Có ở loại tổ chức nào", "Organisation types"))
                     {
                         Required = true,
                         Options = Types,
                     },
                 ],
-            new(Does, FieldType.LongText, new("Làm việc gì", "What its holder does")),
-            new(StandIns, FieldType.Repeat, new("Ai làm thay khi vắng, theo thứ tự", "Who steps in, in this order"))
+            new(Does, FieldType.LongText, new("Làm việc gì", "Responsibilities")),
+            new(StandIns, FieldType.Repeat, new("Ai làm thay khi vắng, theo thứ tự", "Stand-ins, in order"))
             {
                 Help = new(
                     "Không có ai thì việc chuyển cán bộ tổ chức nhập thay.",
-                    "Without anybody the organisation officer enters the work on behalf."
+                    "If nobody is available, the organisation officer completes the task on their behalf."
                 ),
                 Fields =
                 [
@@ -77,14 +77,14 @@ internal sealed class PostsKind : OwnKind
                         Required = true,
                         Options = [.. others.Select(other => new FieldOption(other.Id, other.Name))],
                     },
-                    new(Deputy, FieldType.YesNo, new("Là cấp phó, tự làm thay", "A deputy, who acts himself")),
+                    new(Deputy, FieldType.YesNo, new("Là cấp phó, tự làm thay", "Deputy, acts in their own name")),
                 ],
             },
             .. Roles.Shipped.IsKnown(key)
                 ? (IEnumerable<Field>)[]
                 :
                 [
-                    new(May, FieldType.MultiChoice, new("Ngoài việc được giao", "Beside the work he gets"))
+                    new(May, FieldType.MultiChoice, new("Ngoài việc được giao", "Additional permissions"))
                     {
                         Options =
                         [
@@ -100,7 +100,7 @@ internal sealed class PostsKind : OwnKind
                     {
                         Help = new(
                             "Người đang giữ vẫn giữ; không giao mới.",
-                            "Who holds it keeps it; nobody else gets it."
+                            "Current holders keep the post, but it can no longer be assigned."
                         ),
                     },
                 ],
@@ -155,7 +155,7 @@ internal sealed class PostsKind : OwnKind
             )
             is not null
         )
-            return OwnContent.Wrong(Vi, "Đã có chức danh tên này.", "There is a post of this name.");
+            return OwnContent.Wrong(Vi, "Đã có chức danh tên này.", "A post with this name already exists.");
         return look.Known.FaultOf(post) is { } fault
             ? OwnContent.Wrong(StandIns, fault.Vi, fault.En)
             : new(PostBook.ToJson(post), []);
@@ -170,7 +170,7 @@ internal sealed class PostsKind : OwnKind
         {
             var post = PostBook.Read<PostKind>(content);
             if (post.Id != key)
-                return new("Nội dung này của một chức danh khác.", "This is of another post.");
+                return new("Nội dung này của một chức danh khác.", "This content belongs to another post.");
             // the rights of a shipped post cannot be changed, and an office's post gets only rights that the form offers
             var rights = Roles.Shipped.Find(key)?.May ?? PostWords.ToGive;
             var hasExtraRights = post.May.Except(rights).Any();
@@ -179,7 +179,7 @@ internal sealed class PostsKind : OwnKind
         }
         catch (FormatException exception)
         {
-            return new("Nội dung này không phải là một chức danh.", $"This is no post: {exception.Message}");
+            return new("Nội dung này không phải là một chức danh.", $"This is not a valid post: {exception.Message}");
         }
     }
 
@@ -203,7 +203,7 @@ internal sealed class PostsKind : OwnKind
 
     private static readonly Text RightsNotAllowed = new(
         "Chức danh này có quyền mà không giao ở đây được.",
-        "This post has rights that are not given here."
+        "This post has permissions that cannot be granted here."
     );
 
     internal static ImmutableArray<FieldOption> Types { get; } =

@@ -39,7 +39,7 @@ internal sealed class PowersJson : JsonConverter<Powers>
         if (reader.TokenType == JsonTokenType.String)
             return Powers.With(Word(ref reader));
         if (reader.TokenType != JsonTokenType.StartObject)
-            throw new JsonException("may is propose, decide, or one of them for each grade.");
+            throw new JsonException("'may' must be propose or decide, either overall or for each grade.");
         var byGrade = ImmutableSortedDictionary.CreateBuilder<string, Power>(StringComparer.Ordinal);
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {

@@ -23,7 +23,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         ("poor", "kém"),
     ];
 
-    public override Text Name => new("Tiêu chí chấm điểm", "Criteria for points");
+    public override Text Name => new("Tiêu chí chấm điểm", "Scoring criteria");
 
     protected override ImmutableArray<Field> Fields(CriteriaRule? current, RuleFormContext context) =>
         [
@@ -35,9 +35,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                 [
                     new("vi", FieldType.Text, new("Tiêu chí", "Criterion")) { Required = true },
                     new("group", FieldType.Text, new("Nhóm", "Group")),
-                    new("max", FieldType.Number, new("Điểm tối đa", "Most points")) { Required = true, Min = 0 },
+                    new("max", FieldType.Number, new("Điểm tối đa", "Maximum points")) { Required = true, Min = 0 },
                     new("step", FieldType.Number, new("Chấm theo bước", "In steps of")) { Min = 0 },
-                    new("by", FieldType.Choice, new("Cách chấm", "How points are given"))
+                    new("by", FieldType.Choice, new("Cách chấm", "Scoring method"))
                     {
                         Required = true,
                         Options = ScoringMethods(current),
@@ -46,7 +46,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                     RowIdentity.Field(
                         (current?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
                         "Là tiêu chí nào trước đây",
-                        "Which criterion it was"
+                        "Replaces"
                     ),
                 ],
             },
@@ -54,9 +54,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
 
     private static ImmutableArray<FieldOption> ScoringMethods(CriteriaRule? current)
     {
-        var typed = Options((Points, new("cho điểm", "points")), (Met, new("đạt hoặc không đạt", "all or none")));
+        var typed = Options((Points, new("cho điểm", "points")), (Met, new("đạt hoặc không đạt", "pass or fail")));
         return current is not null && current.Criteria.Any(criterion => criterion.By == CriterionKind.Computed)
-            ? [.. typed, new(Computed, new("hệ thống tự tính", "computed"))]
+            ? [.. typed, new(Computed, new("hệ thống tự tính", "calculated"))]
             : typed;
     }
 
@@ -65,11 +65,11 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             ? []
             :
             [
-                new("worth", FieldType.Text, new("Được bao nhiêu phần trăm điểm", "Per cent of the points"))
+                new("worth", FieldType.Text, new("Được bao nhiêu phần trăm điểm", "Percentage of points"))
                 {
                     Help = new(
                         "Của tiêu chí tự tính, ví dụ 0: 20; 0,5: 60; 1: 100",
-                        "Of a computed one, e.g. 0: 20; 0,5: 60; 1: 100"
+                        "For calculated criteria, e.g. 0: 20; 0,5: 60; 1: 100"
                     ),
                 },
             ];
@@ -127,7 +127,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     )
     {
         if (row.Number("max") <= 0)
-            throw row.ErrorAt("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
+            throw row.ErrorAt("max", "Điểm tối đa phải lớn hơn 0.", "Maximum points must be greater than 0.");
         var vi = row.TextOf("vi")!;
         var by = row.TextOf("by") switch
         {
@@ -139,7 +139,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
             throw row.ErrorAt(
                 "by",
                 "Chỉ tiêu chí đã được vẽ là tự tính mới tự tính được; đề nghị chọn cách chấm khác.",
-                "Only a criterion that was drawn so is computed; choose another way."
+                "This criterion has no calculation defined. Choose another scoring method."
             );
         var group = row.TextOf("group") is { } name ? groups.First(criteria => criteria.Vi == name).Id : null;
         return new(
@@ -219,7 +219,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                         throw row.ErrorAt(
                             "worth",
                             $"Không đọc được “{pair}”. Đề nghị viết như 0,5: 60.",
-                            $"“{pair}” cannot be read. Write it as 0,5: 60."
+                            $"“{pair}” is not valid. Use the format 0,5: 60."
                         );
                     return new Worth(
                         TryParseNumber(of, out var from) ? Value.Of(from)

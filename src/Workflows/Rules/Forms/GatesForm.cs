@@ -9,11 +9,11 @@ namespace Procedures.Rules.Forms;
 /// </summary>
 internal sealed class GatesForm : RuleForm<GatesRule>
 {
-    public override Text Name => new("Điều kiện chặn mức", "What bars grades");
+    public override Text Name => new("Điều kiện chặn mức", "Grade restrictions");
 
     protected override ImmutableArray<Field> Fields(GatesRule? current, RuleFormContext context) =>
         [
-            new("gates", FieldType.Repeat, new("Điều kiện", "Gates"))
+            new("gates", FieldType.Repeat, new("Điều kiện", "Restrictions"))
             {
                 Required = true,
                 MinItems = 1,
@@ -22,17 +22,17 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     new(
                         "vi",
                         FieldType.LongText,
-                        new("Vì sao không xếp được, như người đọc sẽ thấy", "Why a grade is barred, as readers see it")
+                        new("Vì sao không xếp được, như người đọc sẽ thấy", "Reason shown to users")
                     )
                     {
                         Required = true,
                     },
-                    new("blocks", FieldType.MultiChoice, new("Không được xếp", "Bars"))
+                    new("blocks", FieldType.MultiChoice, new("Không được xếp", "Excluded grades"))
                     {
                         Required = true,
                         Options = Grades(current, context),
                     },
-                    new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Which condition it looks at"))
+                    new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Condition"))
                     {
                         Required = true,
                         Options =
@@ -40,17 +40,17 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                             .. KnownGates(current, context).Select(gate => new FieldOption(gate.Id, gate.Words)),
                         ],
                     },
-                    new("limit", FieldType.Number, new("Mức cần đạt", "The number that it asks for"))
+                    new("limit", FieldType.Number, new("Mức cần đạt", "Required value"))
                     {
                         Help = new(
                             "Chỉ điền khi điều kiện có một con số, ví dụ 0,3 là 30 %.",
-                            "Only where the condition has a number, e.g. 0.3 for 30 %."
+                            "Only if the condition contains a number, e.g. 0.3 for 30%."
                         ),
                     },
                     RowIdentity.Field(
                         (current?.Gates ?? []).Select(gate => (gate.Id, gate.Words)),
                         "Là điều kiện nào trước đây",
-                        "Which gate it was"
+                        "Replaces"
                     ),
                 ],
             },

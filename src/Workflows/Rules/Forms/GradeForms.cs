@@ -13,7 +13,7 @@ internal static class RowIdentity
         new(Was, FieldType.Choice, new(vi, en))
         {
             Options = [.. before.Select(entry => new FieldOption(entry.Id, entry.Name))],
-            Help = new("Để trống nếu là dòng mới.", "Empty for a new row."),
+            Help = new("Để trống nếu là dòng mới.", "Leave empty for a new row."),
         };
 
     /// <summary>Returns the ids of the rows. A new row gets an id made from its name.</summary>
@@ -30,7 +30,7 @@ internal static class RowIdentity
                 throw row.ErrorAt(
                     Was,
                     "Đã có một dòng khác nối tiếp mục này.",
-                    "Another row goes on from this already."
+                    "Another row already replaces this item."
                 );
             ids.Add(
                 row.TextOf(Was)
@@ -61,19 +61,19 @@ internal sealed class GradesForm : RuleForm<GradesRule>
         Accumulates.Never,
     ];
     private static readonly ImmutableArray<FieldOption> ModeOptions = Options(
-        ("always", new("cộng dồn được ở mọi cấp", "votes are added up everywhere")),
-        ("deciding", new("chỉ cộng dồn ở cấp quyết định", "only where it is decided")),
-        ("never", new("không; phiếu cộng vào mức kế tiếp", "never; its votes count for the next"))
+        ("always", new("cộng dồn được ở mọi cấp", "at every level")),
+        ("deciding", new("chỉ cộng dồn ở cấp quyết định", "only at the deciding level")),
+        ("never", new("không; phiếu cộng vào mức kế tiếp", "never; its votes count towards the next grade"))
     );
 
-    public override Text Name => new("Các mức để bỏ phiếu", "Grades of a ballot");
+    public override Text Name => new("Các mức để bỏ phiếu", "Ballot grades");
 
     protected override ImmutableArray<Field> Fields(GradesRule? current, RuleFormContext context) =>
         [
             new(
                 "grades",
                 FieldType.Repeat,
-                new("Các mức, mức cao nhất (nặng nhất) trước", "Grades, the best or gravest first")
+                new("Các mức, mức cao nhất (nặng nhất) trước", "Grades, highest or most severe first")
             )
             {
                 Required = true,
@@ -84,10 +84,10 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                     RowIdentity.Field(
                         (current?.Grades ?? []).Select(grade => (grade.Id, grade.Name)),
                         "Là mức nào trước đây",
-                        "Which grade it was"
+                        "Replaces"
                     ),
-                    new("short", FieldType.Text, new("Viết ngắn ở đầu cột", "Short, for a column")),
-                    new("accumulates", FieldType.Choice, new("Cộng dồn phiếu", "Adding up votes"))
+                    new("short", FieldType.Text, new("Viết ngắn ở đầu cột", "Column heading")),
+                    new("accumulates", FieldType.Choice, new("Cộng dồn phiếu", "Cumulative counting"))
                     {
                         Required = true,
                         Options = ModeOptions,
@@ -95,7 +95,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                     new(
                         "toPropose",
                         FieldType.Choice,
-                        new("Tỷ lệ riêng khi chỉ đề nghị", "Share of its own to propose it")
+                        new("Tỷ lệ riêng khi chỉ đề nghị", "Separate threshold for proposals")
                     )
                     {
                         Options = context.RulesOf<ThresholdRule>(),
@@ -150,22 +150,22 @@ internal sealed class GradesForm : RuleForm<GradesRule>
 /// <summary>Grades by points.</summary>
 internal sealed class BandsForm : RuleForm<BandsRule>
 {
-    public override Text Name => new("Các mức theo điểm", "Grades by points");
+    public override Text Name => new("Các mức theo điểm", "Grade bands");
 
     protected override ImmutableArray<Field> Fields(BandsRule? current, RuleFormContext context) =>
         [
-            new("bands", FieldType.Repeat, new("Các mức theo điểm", "Grades by points"))
+            new("bands", FieldType.Repeat, new("Các mức theo điểm", "Grade bands"))
             {
                 Required = true,
                 MinItems = 1,
                 Fields =
                 [
                     new("vi", FieldType.Text, new("Tên mức", "Name")) { Required = true },
-                    new("from", FieldType.Number, new("Từ điểm", "From points")) { Required = true, Min = 0 },
+                    new("from", FieldType.Number, new("Từ điểm", "Minimum score")) { Required = true, Min = 0 },
                     RowIdentity.Field(
                         (current?.Bands ?? []).Select(band => (band.Id, band.Name)),
                         "Là mức nào trước đây",
-                        "Which grade it was"
+                        "Replaces"
                     ),
                 ],
             },
@@ -193,7 +193,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
                     .ErrorAt(
                         "from",
                         "Hai mức không thể bắt đầu từ cùng một điểm.",
-                        "Two grades cannot begin at the same points."
+                        "Two grades cannot have the same minimum score."
                     );
         var ids = RowIdentity.Ids(rows);
         return new([

@@ -12,7 +12,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
         After = "after",
         Month = "month";
 
-    public override Text Name => new("Các mốc nhắc thời hạn", "Reminders around a deadline");
+    public override Text Name => new("Các mốc nhắc thời hạn", "Reminder schedule");
 
     protected override ImmutableArray<Field> Fields(LadderRule? current, RuleFormContext context) =>
         [
@@ -26,12 +26,12 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                     {
                         Required = true,
                         Options = Options(
-                            (Before, new("trước hạn", "before it is due")),
-                            (On, new("đúng ngày đến hạn", "on the due day")),
-                            (After, new("sau khi quá hạn", "once it is late")),
+                            (Before, new("trước hạn", "before the due date")),
+                            (On, new("đúng ngày đến hạn", "on the due date")),
+                            (After, new("sau khi quá hạn", "after the due date")),
                             (
                                 Month,
-                                new("một ngày cố định trong tháng, sau hạn", "a day of the month, after it was due")
+                                new("một ngày cố định trong tháng, sau hạn", "on a set day of the month, when overdue")
                             )
                         ),
                     },
@@ -41,9 +41,9 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                         Min = 1,
                         Max = 366,
                         RequiredWhen = With("when", Before, After, Month),
-                        Help = new("Để trống khi nhắc đúng ngày đến hạn.", "Empty for the due day itself."),
+                        Help = new("Để trống khi nhắc đúng ngày đến hạn.", "Leave empty to send it on the due date."),
                     },
-                    new("unit", FieldType.Choice, new("Tính bằng", "Counted in"))
+                    new("unit", FieldType.Choice, new("Tính bằng", "Unit"))
                     {
                         Required = true,
                         Options = DurationForm.Units,
@@ -56,14 +56,14 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                     new(
                         "every",
                         FieldType.Number,
-                        new("Sau đó nhắc lại mỗi chừng này ngày làm việc", "Then again every so many working days")
+                        new("Sau đó nhắc lại mỗi chừng này ngày làm việc", "Repeat interval (working days)")
                     )
                     {
                         Whole = true,
                         Min = 1,
                         Max = 250,
                     },
-                    new("channel", FieldType.Choice, new("Nhắc lại bằng", "Again as"))
+                    new("channel", FieldType.Choice, new("Nhắc lại bằng", "Repeat as"))
                     {
                         RequiredWhen = new Definitions.Compare(
                             new Definitions.PathTerm("every"),
@@ -71,8 +71,8 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                             null
                         ),
                         Options = Options(
-                            ("digest", new("một dòng trong thư sáng", "a line of the morning's mail")),
-                            ("mail", new("thư riêng", "a mail of its own"))
+                            ("digest", new("một dòng trong thư sáng", "an item in the morning email")),
+                            ("mail", new("thư riêng", "a separate email"))
                         ),
                     },
                 ],
@@ -125,7 +125,11 @@ internal sealed class LadderForm : RuleForm<LadderRule>
         var when = row.TextOf("when");
         var amount = row.Whole("amount");
         if (when == Month && amount > 31)
-            throw row.ErrorAt("amount", "Ngày trong tháng là từ 1 đến 31.", "A day of the month is 1 to 31.");
+            throw row.ErrorAt(
+                "amount",
+                "Ngày trong tháng là từ 1 đến 31.",
+                "The day of the month must be between 1 and 31."
+            );
         var offset = when switch
         {
             Before => -amount,

@@ -5,14 +5,14 @@ namespace Procedures.Rules.Forms;
 /// <summary>The form for a list. Items that the program knows are chosen from options. Other items are typed, one per row.</summary>
 internal sealed class ListForm : RuleForm<ListRule>
 {
-    public override Text Name => new("Danh sách", "A list");
+    public override Text Name => new("Danh sách", "List");
 
     protected override ImmutableArray<Field> Fields(ListRule? current, RuleFormContext context) =>
         current is not null && RuleWords.FamilyOf(current.Items) is { IsEmpty: false } family
-            ? [new("chosen", FieldType.MultiChoice, new("Gồm", "It has")) { Required = true, Options = family }]
+            ? [new("chosen", FieldType.MultiChoice, new("Gồm", "Items")) { Required = true, Options = family }]
             :
             [
-                new("items", FieldType.Repeat, new("Gồm", "It has"))
+                new("items", FieldType.Repeat, new("Gồm", "Items"))
                 {
                     Required = true,
                     MinItems = 1,
@@ -37,7 +37,7 @@ internal sealed class ListForm : RuleForm<ListRule>
         var rows = typed.Rows("items");
         for (var i = 0; i < rows.Length; i++)
             if (rows[..i].Any(before => before.TextOf("item") == rows[i].TextOf("item")))
-                throw rows[i].ErrorAt("item", "Mục này đã có ở trên.", "This stands above already.");
+                throw rows[i].ErrorAt("item", "Mục này đã có ở trên.", "This item is already in the list.");
         return new([.. rows.Select(row => row.TextOf("item")!)]);
     }
 }

@@ -6,7 +6,7 @@ namespace Procedures.Rules.Forms;
 /// <summary>"30 ngày làm việc".</summary>
 internal sealed class DurationForm : RuleForm<DurationRule>
 {
-    public override Text Name => new("Thời hạn", "A time limit");
+    public override Text Name => new("Thời hạn", "Time limit");
 
     /// <summary>The units of time, for this and other forms.</summary>
     public static ImmutableArray<FieldOption> Units { get; } =
@@ -32,9 +32,9 @@ internal sealed class DurationForm : RuleForm<DurationRule>
 
     protected override ImmutableArray<Field> Fields(DurationRule? current, RuleFormContext context) =>
         [
-            Whole("amount", new("Số lượng", "How many"), 0),
-            new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = Units },
-            new("before", FieldType.YesNo, new("Tính lùi về trước ngày mốc", "Counted back from its date"))
+            Whole("amount", new("Số lượng", "Number"), 0),
+            new("unit", FieldType.Choice, new("Tính bằng", "Unit")) { Required = true, Options = Units },
+            new("before", FieldType.YesNo, new("Tính lùi về trước ngày mốc", "Count backwards from the date"))
             {
                 Required = true,
             },
@@ -59,7 +59,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
 /// <summary>"3 lần".</summary>
 internal sealed class CountForm : RuleForm<CountRule>
 {
-    public override Text Name => new("Một số", "A number");
+    public override Text Name => new("Một số", "Number");
 
     protected override ImmutableArray<Field> Fields(CountRule? current, RuleFormContext context) =>
         [
@@ -84,7 +84,7 @@ internal sealed class FlagForm : RuleForm<FlagRule>
     public override Text Name => new("Có hoặc không", "Yes or no");
 
     protected override ImmutableArray<Field> Fields(FlagRule? current, RuleFormContext context) =>
-        [new("on", FieldType.YesNo, new("Áp dụng", "It applies")) { Required = true }];
+        [new("on", FieldType.YesNo, new("Áp dụng", "Applies")) { Required = true }];
 
     protected override JsonObject Fill(FlagRule current) => new() { ["on"] = current.On };
 
@@ -94,7 +94,7 @@ internal sealed class FlagForm : RuleForm<FlagRule>
 /// <summary>From which date of a case something runs.</summary>
 internal sealed class DateForm : RuleForm<DateRule>
 {
-    public override Text Name => new("Tính từ ngày nào", "From which date");
+    public override Text Name => new("Tính từ ngày nào", "Start date");
 
     protected override ImmutableArray<Field> Fields(DateRule? current, RuleFormContext context)
     {
@@ -120,18 +120,14 @@ internal sealed class DateForm : RuleForm<DateRule>
 /// <summary>How a statutory deadline is extended.</summary>
 internal sealed class ExtensionForm : RuleForm<ExtensionRule>
 {
-    public override Text Name => new("Gia hạn", "An extension");
+    public override Text Name => new("Gia hạn", "Extension");
 
     protected override ImmutableArray<Field> Fields(ExtensionRule? current, RuleFormContext context) =>
         [
-            Whole("amount", new("Gia hạn nhiều nhất", "Extended by at most")),
-            new("unit", FieldType.Choice, new("Tính bằng", "Counted in"))
-            {
-                Required = true,
-                Options = DurationForm.Units,
-            },
-            Whole("times", new("Số lần trong một hồ sơ", "Times in one case")),
-            new("by", FieldType.Choice, new("Người gia hạn", "Who extends it"))
+            Whole("amount", new("Gia hạn nhiều nhất", "Maximum extension")),
+            new("unit", FieldType.Choice, new("Tính bằng", "Unit")) { Required = true, Options = DurationForm.Units },
+            Whole("times", new("Số lần trong một hồ sơ", "Extensions per case")),
+            new("by", FieldType.Choice, new("Người gia hạn", "Who can extend it"))
             {
                 Required = true,
                 Options = RuleWords.Posts(context, current?.By),

@@ -19,20 +19,20 @@ internal static class RecordFigureForm
                         .Select(measure => new FieldOption($"{measure}", NameOf(measure))),
                 ],
             },
-            new Field("field", FieldType.Text, new("Tính theo cột", "Of the field")) { Required = true }.OnlyFor(
+            new Field("field", FieldType.Text, new("Tính theo cột", "Field")) { Required = true }.OnlyFor(
                 RecordMeasure.Sum,
                 RecordMeasure.Vacant,
                 RecordMeasure.Due
             ),
-            new Field("over", FieldType.Text, new("Chia cho tổng của cột", "Divided by the sum of the field")).OnlyFor(
+            new Field("over", FieldType.Text, new("Chia cho tổng của cột", "Divide by the total of")).OnlyFor(
                 RecordMeasure.Sum
             ),
-            new Field("by", FieldType.Text, new("Tách theo cột", "Split by the field")).OnlyFor(
+            new Field("by", FieldType.Text, new("Tách theo cột", "Group by")).OnlyFor(
                 RecordMeasure.Begun,
                 RecordMeasure.Sum,
                 RecordMeasure.Holders
             ),
-            new Field("post", FieldType.Choice, new("Chức danh được giao định mức", "The post that owes records"))
+            new Field("post", FieldType.Choice, new("Chức danh được giao định mức", "Post that has the quota"))
             {
                 Required = true,
                 Options = posts,
@@ -40,7 +40,7 @@ internal static class RecordFigureForm
             new Field(
                 "rule",
                 FieldType.Choice,
-                new("Số tuổi, số tháng hoặc định mức năm", "The age, the months or the yearly number")
+                new("Số tuổi, số tháng hoặc định mức năm", "Age, months or annual quota")
             )
             {
                 Required = true,
@@ -49,19 +49,22 @@ internal static class RecordFigureForm
             new Field(
                 "provinceRule",
                 FieldType.Choice,
-                new("Định mức năm của tỉnh ủy viên", "The yearly number of a provincial member")
+                new("Định mức năm của tỉnh ủy viên", "Annual quota for provincial committee members")
             )
             {
                 Options = context.RulesOf<CountRule>(),
             }.OnlyFor(RecordMeasure.Due),
-            new Field("aim", FieldType.Choice, new("Mức phấn đấu", "Aim"))
+            new Field("aim", FieldType.Choice, new("Mức phấn đấu", "Target"))
             {
                 Options = [.. context.RulesOf<CountRule>(), .. context.RulesOf<ThresholdRule>()],
             }.OnlyFor(RecordMeasure.Women, RecordMeasure.Young, RecordMeasure.Coverage),
-            new("where", FieldType.Text, new("Chỉ tính dòng có cột", "Only records whose field")),
-            new("is", FieldType.Text, new("Cột đó ghi", "has the value"))
+            new("where", FieldType.Text, new("Chỉ tính dòng có cột", "Filter field")),
+            new("is", FieldType.Text, new("Cột đó ghi", "Filter value"))
             {
-                Help = new("Để trống: chỉ tính dòng chưa ghi cột đó.", "Empty: only records without a value there."),
+                Help = new(
+                    "Để trống: chỉ tính dòng chưa ghi cột đó.",
+                    "Leave empty to count only records where the field is blank."
+                ),
                 ShownWhen = new Compare(new PathTerm("where"), Operator.IsNotEmpty, null),
             },
         ];
@@ -116,8 +119,12 @@ internal static class RecordFigureForm
             return found.Id;
         var names = string.Join(", ", candidates.Select(field => $"“{field.Vi}”"));
         throw names.Length == 0
-            ? row.ErrorAt(input, "Sổ chưa có cột nào có kiểu phù hợp.", "No field has a fitting type.")
-            : row.ErrorAt(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");
+            ? row.ErrorAt(input, "Sổ chưa có cột nào có kiểu phù hợp.", "There is no field of a suitable type.")
+            : row.ErrorAt(
+                input,
+                $"Đề nghị ghi tên một trong các cột: {names}.",
+                $"Enter one of these fields: {names}."
+            );
     }
 
     /// <summary>Limits a field to some measures. The page shows every column of a row, so the help text says when this one applies.</summary>
@@ -135,17 +142,17 @@ internal static class RecordFigureForm
         measure switch
         {
             RecordMeasure.Begun => new("Số dòng ghi trong kỳ", "Records that begin in the period"),
-            RecordMeasure.Sum => new("Tổng một cột trong kỳ", "The sum of a field in the period"),
-            RecordMeasure.Holders => new("Số người, tổ chức đang có trong sổ", "Holders of a record in force"),
-            RecordMeasure.Women => new("Tỷ lệ nữ", "The share of women"),
-            RecordMeasure.Young => new("Tỷ lệ dưới một độ tuổi", "The share below an age"),
+            RecordMeasure.Sum => new("Tổng một cột trong kỳ", "Field total for the period"),
+            RecordMeasure.Holders => new("Số người, tổ chức đang có trong sổ", "Subjects with a current record"),
+            RecordMeasure.Women => new("Tỷ lệ nữ", "Percentage of women"),
+            RecordMeasure.Young => new("Tỷ lệ dưới một độ tuổi", "Percentage under a given age"),
             RecordMeasure.Vacant => new("Mục trong danh mục chưa có ai", "Options without a record"),
-            RecordMeasure.Ending => new("Sắp hết hạn, chưa có dòng nối tiếp", "Ending soon, without a follower"),
-            RecordMeasure.Ended => new("Đã hết hạn, chưa có dòng nối tiếp", "Ended, without a follower"),
+            RecordMeasure.Ending => new("Sắp hết hạn, chưa có dòng nối tiếp", "Expiring soon, not renewed"),
+            RecordMeasure.Ended => new("Đã hết hạn, chưa có dòng nối tiếp", "Expired, not renewed"),
             RecordMeasure.Coverage => new(
                 "Tỷ lệ đảng bộ trực thuộc có trong sổ",
-                "The share of committees below with a record"
+                "Percentage of subordinate committees with a record"
             ),
-            RecordMeasure.Due => new("Thực hiện so với định mức", "Records out of those that are due"),
+            RecordMeasure.Due => new("Thực hiện so với định mức", "Progress against quota"),
         };
 }

@@ -10,7 +10,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
     private const string KindName = "recordName";
     private const string LastDayOnly = "last-day";
 
-    public override Text Name => new("Sổ theo dõi", "A kind of record");
+    public override Text Name => new("Sổ theo dõi", "Record type");
 
     /// <summary>The id of the new rule. Null if the form is of another content.</summary>
     public static string? KeyOf(RuleInput typed) =>
@@ -27,22 +27,23 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             {
                 Help = new(
                     "Sổ nào cũng có sẵn tên, ngày bắt đầu và ngày cuối.",
-                    "Every record has a subject, a first and a last day."
+                    "Every record has a subject, a start date and an end date."
                 ),
                 Fields = Columns(current, context),
             },
-            new("readers", FieldType.MultiChoice, new("Chỉ các chức danh này được xem", "Only these posts read it"))
+            new("readers", FieldType.MultiChoice, new("Chỉ các chức danh này được xem", "Visible only to these posts"))
             {
                 Help = new(
                     "Tại nơi giữ sổ. Để trống thì cán bộ của đơn vị và cấp trên đều xem được.",
-                    "At the keeping organisation. Empty: all officials of the unit and above."
+                    "Posts in the organisation that keeps the records. Leave empty for all officials in the "
+                        + "unit and above."
                 ),
                 Options = Posts(context),
             },
-            new("endedBy", FieldType.Choice, new("Dòng trong sổ tự hết hiệu lực khi", "A record ends by itself with"))
+            new("endedBy", FieldType.Choice, new("Dòng trong sổ tự hết hiệu lực khi", "Records expire after"))
             {
                 Options = Options(
-                    (LastDayOnly, new("chỉ khi hết ngày cuối", "its last day only")),
+                    (LastDayOnly, new("chỉ khi hết ngày cuối", "the end date only")),
                     (RecordKinds.Sanction, new("bị kỷ luật", "a sanction")),
                     (RecordKinds.Congress, new("tổ chức đã đại hội", "a congress"))
                 ),
@@ -54,7 +55,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
         ];
 
     private static Field About =>
-        new("about", FieldType.Choice, new("Sổ ghi về", "Its records are about"))
+        new("about", FieldType.Choice, new("Sổ ghi về", "Record subject"))
         {
             Required = true,
             Options = Options(
@@ -77,14 +78,14 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             new("options", FieldType.Choice, new("Danh mục", "List"))
             {
                 ShownWhen = With("type", RecordField.Choice),
-                Help = new("Chỉ ghi với kiểu “Chọn trong danh mục”.", "Only for the type “One of a list”."),
+                Help = new("Chỉ ghi với kiểu “Chọn trong danh mục”.", "Only for “Single choice” fields."),
                 Required = true,
                 Options = [.. context.RulesOf<GradesRule>(), .. context.RulesOf<ListRule>()],
             },
             new(
                 "key",
                 FieldType.YesNo,
-                new("Dòng mới chỉ nối tiếp dòng cũ khi trùng cột này", "A record follows only one with the same value")
+                new("Dòng mới chỉ nối tiếp dòng cũ khi trùng cột này", "Must match for a record to count as a renewal")
             ),
             .. current is null or { Fields.IsEmpty: true }
                 ? Array.Empty<Field>()
@@ -93,7 +94,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                     RowIdentity.Field(
                         current.Fields.Select(field => (field.Id, field.Name)),
                         "Là cột nào trước đây",
-                        "Which field it was"
+                        "Replaces"
                     ),
                 ],
         ];

@@ -9,10 +9,10 @@ internal static class RuleWords
     /// <summary>Dates of a case from which something may run.</summary>
     public static ImmutableArray<FieldOption> Dates { get; } =
     [
-        new("decisionDate", new("ngày ra quyết định", "the day of the decision")),
-        new("probationEnd", new("ngày hết thời gian dự bị", "the end of the probation")),
-        new("ceremonyDate", new("ngày tổ chức lễ", "the day of the ceremony")),
-        new("signedOn", new("ngày ký", "the day of signing")),
+        new("decisionDate", new("ngày ra quyết định", "the decision date")),
+        new("probationEnd", new("ngày hết thời gian dự bị", "the end of probation")),
+        new("ceremonyDate", new("ngày tổ chức lễ", "the ceremony date")),
+        new("signedOn", new("ngày ký", "the date signed")),
     ];
 
     /// <summary>Families of list items that belong together. A user who edits a list chooses from its family.</summary>
@@ -21,33 +21,33 @@ internal static class RuleWords
         [
             new(
                 "official-on-meeting-date",
-                new("đảng viên có quyền biểu quyết vào ngày họp", "members who may vote on the day of the meeting")
+                new("đảng viên có quyền biểu quyết vào ngày họp", "members eligible to vote on the meeting date")
             ),
-            new("minus-suspended", new("không tính người đang bị đình chỉ sinh hoạt", "without who is suspended")),
+            new("minus-suspended", new("không tính người đang bị đình chỉ sinh hoạt", "excluding suspended members")),
             new(
                 "minus-exempt-and-absent",
-                new("không tính người được miễn sinh hoạt mà vắng mặt", "without who is exempt and absent")
+                new("không tính người được miễn sinh hoạt mà vắng mặt", "excluding exempt members who are absent")
             ),
             new(
                 "minus-temporary-elsewhere",
-                new("không tính người đang sinh hoạt tạm thời nơi khác", "without who is active elsewhere for a time")
+                new("không tính người đang sinh hoạt tạm thời nơi khác", "excluding members on temporary transfer")
             ),
             new(
                 "minus-temporary-elsewhere-and-absent",
                 new(
                     "không tính người sinh hoạt tạm thời nơi khác mà vắng mặt",
-                    "without who is active elsewhere and absent"
+                    "excluding absent members on temporary transfer"
                 )
             ),
             new(
                 "minus-excused",
                 new(
                     "không tính người vắng cả buổi có lý do được chấp nhận",
-                    "without who was excused from the whole meeting"
+                    "excluding members excused from the whole meeting"
                 )
             ),
-            new("away-on-business-counts", new("tính cả người đi công tác", "with who is away on business")),
-            new("with-person-concerned", new("tính cả người được xem xét", "with the person concerned")),
+            new("away-on-business-counts", new("tính cả người đi công tác", "including members away on business")),
+            new("with-person-concerned", new("tính cả người được xem xét", "including the person concerned")),
         ],
         [
             new("primary", new("tiểu học", "primary school")),
@@ -60,15 +60,15 @@ internal static class RuleWords
             new("doctor", new("tiến sĩ", "doctorate")),
         ],
         [
-            new("year:certificate", new("hằng năm: giấy khen", "each year: certificate")),
-            new("year:diploma", new("hằng năm: bằng khen", "each year: diploma")),
+            new("year:certificate", new("hằng năm: giấy khen", "annual: certificate")),
+            new("year:diploma", new("hằng năm: bằng khen", "annual: certificate of merit")),
             new("five-years:certificate", new("5 năm: giấy khen", "five years: certificate")),
-            new("five-years:diploma", new("5 năm: bằng khen", "five years: diploma")),
+            new("five-years:diploma", new("5 năm: bằng khen", "five years: certificate of merit")),
         ],
         [
-            new("left-voluntarily", new("tự xin ra khỏi Đảng", "left of his own will")),
-            new("quit-party-life", new("tự bỏ sinh hoạt đảng", "stopped taking part")),
-            new("serious-disunity", new("gây mất đoàn kết nội bộ nghiêm trọng", "caused grave disunity")),
+            new("left-voluntarily", new("tự xin ra khỏi Đảng", "resigned from the Party")),
+            new("quit-party-life", new("tự bỏ sinh hoạt đảng", "abandoned Party activities")),
+            new("serious-disunity", new("gây mất đoàn kết nội bộ nghiêm trọng", "caused serious internal division")),
             new("corruption-conviction", new("bị kết án vì tham nhũng", "convicted of corruption")),
             new(
                 "serious-crime-conviction",
@@ -77,8 +77,11 @@ internal static class RuleWords
         ],
         [
             new("event-day-not-counted", new("không tính ngày xảy ra việc", "the day of the event is not counted")),
-            new("due-day-included", new("tính cả ngày đến hạn", "the due day is included")),
-            new("late-from-next-midnight", new("quá hạn từ 0 giờ ngày hôm sau", "late from the next midnight")),
+            new("due-day-included", new("tính cả ngày đến hạn", "the due date is included")),
+            new(
+                "late-from-next-midnight",
+                new("quá hạn từ 0 giờ ngày hôm sau", "overdue from the start of the next day")
+            ),
             new("starts-on-any-day", new("bắt đầu tính từ bất kỳ ngày nào", "it may begin on any day")),
         ],
         [
@@ -86,21 +89,24 @@ internal static class RuleWords
             new("discoveredOn", new("từ ngày phát hiện", "from its discovery")),
             new(
                 "minus-criminal-procedure",
-                new("trừ thời gian tố tụng hình sự", "without the time of criminal procedure")
+                new("trừ thời gian tố tụng hình sự", "excluding time in criminal proceedings")
             ),
-            new("minus-deferred", new("trừ thời gian chưa xem xét", "without the time of a deferral")),
+            new("minus-deferred", new("trừ thời gian chưa xem xét", "excluding periods of deferral")),
         ],
         [
             new("announcedOn", new("từ ngày công bố", "from the announcement")),
-            new("signedOn", new("từ ngày ký", "from the signing")),
+            new("signedOn", new("từ ngày ký", "from the date signed")),
         ],
         [
-            new("stage", new("tập thể trước, cùng ngày là được", "the collective first, the same day suffices")),
+            new(
+                "stage",
+                new("tập thể trước, cùng ngày là được", "the leadership team first, which can be on the same day")
+            ),
             new(
                 "final",
                 new(
                     "quyết định của tập thể ký trước khi chi bộ bỏ phiếu",
-                    "the collective's decision is signed before the cell votes"
+                    "the decision on the leadership team is signed before the cell votes"
                 )
             ),
         ],
@@ -149,8 +155,8 @@ internal static class RuleWords
     public static Text Who(string who, Roles roles) =>
         who.Split('@') switch
         {
-            ["handler"] => new("Người đang xử lý", "Who has the work"),
-            ["head"] => new("Người đứng đầu nơi xử lý", "The head of who handles it"),
+            ["handler"] => new("Người đang xử lý", "Assignee"),
+            ["head"] => new("Người đứng đầu nơi xử lý", "Head of the assignee’s unit"),
             [var role, var place] => new(
                 $"{roles.NameOf(role)} – {Place(place).Vi}",
                 $"{roles.LabelOf(role).En} – {Place(place).En}"

@@ -9,21 +9,24 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
     private const string AtLeast = "at-least",
         MoreThan = "more-than";
 
-    public override Text Name => new("Tỷ lệ cần đạt", "A share that must be reached");
+    public override Text Name => new("Tỷ lệ cần đạt", "Threshold");
 
     protected override ImmutableArray<Field> Fields(ThresholdRule? current, RuleFormContext context) =>
         [
-            new("comparator", FieldType.Choice, new("So với tỷ lệ", "Against the share"))
+            new("comparator", FieldType.Choice, new("So với tỷ lệ", "Comparison"))
             {
                 Required = true,
                 Options = Options((AtLeast, new("ít nhất", "at least")), (MoreThan, new("trên", "more than"))),
             },
-            Whole("part", new("Số phần", "Parts")),
-            Whole("whole", new("Trên tổng số phần", "Of so many parts")) with
+            Whole("part", new("Số phần", "Numerator")),
+            Whole("whole", new("Trên tổng số phần", "Denominator")) with
             {
-                Help = new("2/3 là: 2 phần trên tổng số 3 phần.", "2/3 is 2 parts of 3."),
+                Help = new(
+                    "2/3 là: 2 phần trên tổng số 3 phần.",
+                    "For 2/3, the numerator is 2 and the denominator is 3."
+                ),
             },
-            new("base", FieldType.Choice, new("Tính trên", "Taken of"))
+            new("base", FieldType.Choice, new("Tính trên", "Based on"))
             {
                 Required = true,
                 Options = Bases(current, context),
@@ -36,8 +39,8 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
         [
             .. Options(
                 (WhoCounts.MembersOfBody, new("tất cả thành viên của tập thể", "all members of the body")),
-                (WhoCounts.Present, new("người có mặt", "who is present")),
-                ("organisations-below", new("các tổ chức trực thuộc", "the organisations below"))
+                (WhoCounts.Present, new("người có mặt", "members present")),
+                ("organisations-below", new("các tổ chức trực thuộc", "subordinate organisations"))
             ),
             .. context
                 .RulesOf<ListRule>()
@@ -67,13 +70,13 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
             throw typed.ErrorAt(
                 "part",
                 $"{part}/{whole} lớn hơn cả tổng số; đề nghị xem lại.",
-                $"{part}/{whole} is more than all of them; look at it again."
+                $"{part}/{whole} is more than 100%. Check the numbers."
             );
         if (strict && part == whole)
             throw typed.ErrorAt(
                 "part",
                 "Không ai đạt được trên toàn bộ; đề nghị chọn “ít nhất”.",
-                "Nobody reaches more than all; choose “at least”."
+                "More than 100% is impossible. Choose “at least”."
             );
         return new(new(part, whole, strict), typed.TextOf("base")!);
     }
@@ -82,17 +85,21 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 /// <summary>"nhiều nhất 3/10 …".</summary>
 internal sealed class CapForm : RuleForm<CapRule>
 {
-    public override Text Name => new("Mức tối đa theo tỷ lệ", "A limit by share");
+    public override Text Name => new("Mức tối đa theo tỷ lệ", "Proportional limit");
 
     protected override ImmutableArray<Field> Fields(CapRule? current, RuleFormContext context) =>
         [
-            Whole("part", new("Nhiều nhất: số phần", "At most: parts")),
-            Whole("whole", new("Trên tổng số phần", "Of so many parts")),
-            new("atLeast", FieldType.Number, new("Luôn được ít nhất", "Always allowed")) { Whole = true, Min = 0 },
+            Whole("part", new("Nhiều nhất: số phần", "Maximum: numerator")),
+            Whole("whole", new("Trên tổng số phần", "Denominator")),
+            new("atLeast", FieldType.Number, new("Luôn được ít nhất", "Minimum always allowed"))
+            {
+                Whole = true,
+                Min = 0,
+            },
             new(
                 "others",
                 FieldType.YesNo,
-                new("Tính trên số còn lại, không tính chính họ", "Taken of the others, without themselves")
+                new("Tính trên số còn lại, không tính chính họ", "Based on the rest of the group only")
             )
             {
                 Required = true,
@@ -102,7 +109,7 @@ internal sealed class CapForm : RuleForm<CapRule>
                 FieldType.Number,
                 new(
                     "Nhóm ít hơn chừng này người thì gộp với nhóm kế tiếp",
-                    "Groups smaller than this are joined with the next"
+                    "Merge groups smaller than this with the next"
                 )
             )
             {

@@ -10,7 +10,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     private static readonly Refusal StepIsAutomatic = new(
         "runs-by-itself",
         "Bước này tự chạy và chỉ chờ các hồ sơ khác, nên không giao cho ai được.",
-        "This step runs by itself and only waits for other cases, so nobody can be given it."
+        "This step waits for other cases automatically and cannot be assigned."
     );
 
     /// <summary>Records the progress of a sub-case after every step.</summary>
@@ -146,11 +146,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             || Value.From(launch.Given[path]).Day is not { } from
         )
             return Decision.Refuse(
-                Refusal.At(
-                    "milestone",
-                    "invalid",
-                    new("Đề nghị chọn một mốc của đợt.", "Choose a milestone of the campaign.")
-                )
+                Refusal.At("milestone", "invalid", new("Đề nghị chọn một mốc của đợt.", "Choose a campaign milestone."))
             );
         if (from == move.To)
             return Accept(Nothing);

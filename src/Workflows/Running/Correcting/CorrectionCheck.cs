@@ -15,7 +15,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     private static readonly Refusal ChangesOutcome = new(
         CorrectStep.Decides,
         "Sửa như vậy làm thay đổi kết quả hoặc việc đã làm theo bước này. Đề nghị cán bộ cấp trên mở lại hồ sơ từ bước này.",
-        "This would change the outcome, or what has followed from the step. Ask the officer above to reopen the case from this step."
+        "This would change the outcome or affect later steps. Ask a higher-level officer to reopen the case "
+            + "from this step."
     );
 
     /// <summary>Properties of a step that only fill or arrange its form and its emails.</summary>

@@ -111,7 +111,7 @@ public sealed class CorrectionRights(
             return new(
                 Refusal.NotAllowed.Code,
                 "Chỉ người đã gửi, người giữ cùng chức danh hoặc cán bộ cấp trên mới đính chính được.",
-                "Only its author, a holder of the same post or an officer above may correct it."
+                "Only the person who submitted it, someone in the same post or a higher-level officer can correct it."
             );
         return null;
     }

@@ -15,7 +15,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
     private static readonly Refusal Outdated = new(
         "correction-outdated",
         "Bước này đã thay đổi sau khi có đề nghị. Đề nghị từ chối để người gửi xem lại.",
-        "The step has changed since the proposal. Decline it, so that its author looks again."
+        "The step has changed since this correction was proposed. Decline it so that the author can review it."
     );
 
     private CorrectionRights Rights =>
@@ -112,7 +112,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
                 new NoticeSent(
                     answer.Step,
                     proposer,
-                    new($"Đính chính “{label.Vi}” không được đồng ý", $"The correction of “{label.En}” was declined"),
+                    new($"Đính chính “{label.Vi}” không được đồng ý", $"The correction to “{label.En}” was declined"),
                     new(reason)
                 )
             );
@@ -129,8 +129,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
                 new NoticeSent(
                     answer.Step,
                     proposer,
-                    new($"Bước “{label.Vi}” đã được mở lại", $"“{label.En}” is reopened"),
-                    new("Đề nghị kiểm tra và gửi lại bước này.", "Check the step and send it again.")
+                    new($"Bước “{label.Vi}” đã được mở lại", $"“{label.En}” has been reopened"),
+                    new("Đề nghị kiểm tra và gửi lại bước này.", "Check the step and submit it again.")
                 )
             );
             return ReopenWith(requested);
@@ -143,8 +143,11 @@ internal sealed class Corrections(Run run) : RunPart(run)
             new NoticeSent(
                 answer.Step,
                 proposer,
-                new($"Đính chính “{label.Vi}” đã được đồng ý", $"The correction of “{label.En}” was agreed to"),
-                new("Nội dung đã được sửa. Lịch sử giữ bản cũ.", "It is corrected. The history keeps the old version.")
+                new($"Đính chính “{label.Vi}” đã được đồng ý", $"The correction to “{label.En}” was approved"),
+                new(
+                    "Nội dung đã được sửa. Lịch sử giữ bản cũ.",
+                    "The correction has been made. The previous version is kept in the history."
+                )
             )
         );
         return Write(correction with { ProposedBy = proposalEntry.PersonName }, effects);
@@ -156,9 +159,9 @@ internal sealed class Corrections(Run run) : RunPart(run)
         RefuseUnless(paper is not null && Rights.MayCorrect(paper), Refusal.NotAllowed);
         var errors = new Errors([]);
         if (TrimOrNull(correct.Wrong) is null)
-            errors.Add("wrong", new("Đề nghị chép lại chỗ đã ghi sai.", "Copy the words that are wrong."));
+            errors.Add("wrong", new("Đề nghị chép lại chỗ đã ghi sai.", "Enter the incorrect text."));
         if (TrimOrNull(correct.Right) is null || TrimOrNull(correct.Right) == TrimOrNull(correct.Wrong))
-            errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Give the right words."));
+            errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Enter the correct text."));
         if (TrimOrNull(correct.Reason) is null)
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
         if (SameCorrection(paper!, correct) is { Number: var earlier })
@@ -166,7 +169,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
                 "wrong",
                 new(
                     $"Chỗ này đã đính chính bằng văn bản số {earlier}.",
-                    $"Paper no. {earlier} has already made this correction."
+                    $"This was already corrected by paper no. {earlier}."
                 )
             );
 
@@ -238,7 +241,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
             new(
                 Refusal.NotAllowed.Code,
                 "Việc đính chính này do cán bộ cấp trên thực hiện. Đề nghị trao đổi trực tiếp.",
-                "An officer above has to make this correction. Speak with that officer."
+                "Only a higher-level officer can make this correction. Contact them directly."
             )
         );
         if (Rights.Waiting.Any(waiting => waiting.Entry.Person == By.Person && IsSame(waiting.Proposal, proposal)))
@@ -248,10 +251,10 @@ internal sealed class Corrections(Run run) : RunPart(run)
             new NoticeSent(
                 step.Id,
                 officers,
-                new($"Đề nghị đính chính “{step.Label.Vi}”", $"A correction of “{step.Label.En}” is proposed"),
+                new($"Đề nghị đính chính “{step.Label.Vi}”", $"Correction proposed for “{step.Label.En}”"),
                 new(
                     $"{By.Name} đề nghị đính chính. Đồng chí mở hồ sơ để xem và trả lời.",
-                    $"{By.Name} proposes a correction. Open the case to answer."
+                    $"{By.Name} has proposed a correction. Open the case to respond."
                 )
             )
         );

@@ -103,7 +103,10 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         {
             Run.Park(
                 token,
-                new($"Bước “{wait.Label.Vi}” chưa tính được ngày chờ.", "The day to wait for is not known."),
+                new(
+                    $"Bước “{wait.Label.Vi}” chưa tính được ngày chờ.",
+                    "The date to wait until could not be calculated."
+                ),
                 [wait.Until]
             );
             return;
@@ -128,7 +131,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                     Due = day,
                     OriginalDue = day,
                     Next = Instant.StartOf(day),
-                    Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}"),
+                    Explanation = new($"Chờ đến ngày {day.Print()}", $"Waiting until {day.Print()}"),
                 },
                 "started",
                 null

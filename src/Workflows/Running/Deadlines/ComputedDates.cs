@@ -110,7 +110,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     {
         var moved = DeadlineCounting.WithFixedDate(deadline, day);
         if (deadline.IsWait)
-            moved = moved with { Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}") };
+            moved = moved with { Explanation = new($"Chờ đến ngày {day.Print()}", $"Waiting until {day.Print()}") };
         return Run.Counting.RestartReminders(moved);
     }
 

@@ -29,7 +29,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Length = null,
             Explanation = new(
                 $"Hạn {deadline.Due.Print()} đã qua trước khi mở hồ sơ nên được tính lại: {counted.Vi}",
-                $"The day {deadline.Due.Print()} passed before the case was opened, so it is counted anew: {counted.En}"
+                $"The due date ({deadline.Due.Print()}) passed before the case was opened, so it was "
+                    + $"recalculated: {counted.En}"
             ),
         };
     }
@@ -54,7 +55,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Passed = false,
             Explanation = new(
                 $"Hạn {deadline.Due.Print()} đã qua trước khi việc đến nên được tính lại từ {Today.Print()}",
-                $"The day {deadline.Due.Print()} passed before the work came, so it is counted anew from {Today.Print()}"
+                $"The due date ({deadline.Due.Print()}) passed before the task was assigned, so it was "
+                    + $"recalculated from {Today.Print()}"
             ),
         };
     }
@@ -71,7 +73,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Due = due,
             OriginalDue = due,
             Passed = false,
-            Explanation = new($"Hạn cố định {due.Print()}", $"Fixed day {due.Print()}"),
+            Explanation = new($"Hạn cố định {due.Print()}", $"Fixed date: {due.Print()}"),
         };
 
     /// <summary>
@@ -97,12 +99,12 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         if (deadline.ExtendedBy != 0)
             (vi, en) = (
                 $"{vi}; gia hạn thêm {deadline.ExtendedBy} ngày làm việc",
-                $"{en}; extended by {deadline.ExtendedBy} working days"
+                $"{en}; extended by {Plural.Of(deadline.ExtendedBy, "working day")}"
             );
         if (deadline.RestedFor != 0)
             (vi, en) = (
                 $"{vi}; không tính {deadline.RestedFor} ngày làm việc tạm dừng",
-                $"{en}; without {deadline.RestedFor} working days of rest"
+                $"{en}; excluding {Plural.Of(deadline.RestedFor, "working day")} while suspended"
             );
         return Schedule(
             deadline with

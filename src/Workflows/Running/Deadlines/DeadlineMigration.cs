@@ -129,7 +129,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     OriginalDue = day,
                     ExtendedBy = 0,
                     RestedFor = 0,
-                    Explanation = new($"Hạn cố định {day.Print()}", $"Fixed day {day.Print()}"),
+                    Explanation = new($"Hạn cố định {day.Print()}", $"Fixed date: {day.Print()}"),
                 };
         }
         else if (ownLength is not null || rule is not null)
@@ -238,7 +238,9 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     ),
                     new(
                         $"Quy trình có phiên bản {Definition.Version}. Hạn của “{name.Vi}” nay là {deadline.Due.Print()} thay vì {previousDue.Print()} ({deadline.Explanation.Vi}).",
-                        $"The procedure has version {Definition.Version}. “{name.En}” is now due on {deadline.Due.Print()} instead of {previousDue.Print()} ({deadline.Explanation.En})."
+                        $"The procedure was updated to version {Definition.Version}. “{name.En}” is now due "
+                            + $"on {deadline.Due.Print()} instead of {previousDue.Print()} "
+                            + $"({deadline.Explanation.En})."
                     )
                 )
             );
@@ -253,7 +255,8 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     ),
                     new(
                         $"Phiên bản mới của quy trình đã được thu hồi. Hạn của “{name.Vi}” vẫn là {deadline.Due.Print()}, không phải {previousDue.Print()}.",
-                        $"The new version of the procedure was taken back. “{name.En}” is still due on {deadline.Due.Print()}, not on {previousDue.Print()}."
+                        $"The new version of the procedure was withdrawn. “{name.En}” is still due on "
+                            + $"{deadline.Due.Print()}, not {previousDue.Print()}."
                     )
                 )
             );

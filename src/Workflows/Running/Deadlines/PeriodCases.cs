@@ -31,7 +31,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                     Due = last,
                     OriginalDue = last,
                     Next = Instant.StartOf(last.AddDays(1)),
-                    Explanation = new($"Nhập được đến hết ngày {last.Print()}", $"May be entered until {last.Print()}"),
+                    Explanation = new($"Nhập được đến hết ngày {last.Print()}", $"Open for entry until {last.Print()}"),
                 },
                 "started",
                 null
@@ -80,7 +80,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 .Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id))
         )
             return null;
-        return State.Occasion?.DateError(step.Field(field)?.Label ?? new("Ngày", "The day"), on);
+        return State.Occasion?.DateError(step.Field(field)?.Label ?? new("Ngày", "The date"), on);
     }
 
     /// <summary>
@@ -107,11 +107,13 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 PeriodNews.Missed,
                 new(
                     $"{State.Subject.Name}: {threshold} kỳ liền chưa có “{Definition.Name.Vi}”",
-                    $"{State.Subject.Name}: {threshold} periods in a row without “{Definition.Name.En}”"
+                    $"{State.Subject.Name}: {Plural.Of(threshold, "period")} in a row without “{Definition.Name.En}”"
                 ),
                 new(
                     $"{State.Subject.Name} chưa có thông tin về “{Definition.Name.Vi}” {threshold} kỳ liền, gần nhất là {period.Name.Vi}. Đề nghị đồng chí trao đổi với đơn vị.",
-                    $"{State.Subject.Name} has no entry of “{Definition.Name.En}” for {threshold} periods in a row, the last being {period.Name.En}. Please speak with them."
+                    $"{State.Subject.Name} has not submitted “{Definition.Name.En}” for "
+                        + $"{Plural.Of(threshold, "period")} in a row, most recently {period.Name.En}. Please "
+                        + "follow up with them."
                 )
             );
     }
@@ -134,11 +136,12 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             PeriodNews.Entered,
             new(
                 $"{State.Subject.Name}: đã nhập “{Definition.Name.Vi}” {period.Name.Vi}",
-                $"{State.Subject.Name}: “{Definition.Name.En}” of {period.Name.En} is entered now"
+                $"{State.Subject.Name}: “{Definition.Name.En}” for {period.Name.En} has now been submitted"
             ),
             new(
                 $"{State.Subject.Name} đã nhập sau “{Definition.Name.Vi}” {period.Name.Vi}. Thông báo trước về các kỳ liền chưa có thông tin không còn hiệu lực.",
-                $"{State.Subject.Name} has entered “{Definition.Name.En}” of {period.Name.En} later. What you were told of periods in a row without an entry no longer holds."
+                $"{State.Subject.Name} has now submitted “{Definition.Name.En}” for {period.Name.En}. Please "
+                    + "disregard the earlier notice about missed periods."
             )
         );
     }
@@ -192,7 +195,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 : new Refusal(
                     "not-closed",
                     "Hồ sơ này đang mở, đồng chí nhập bình thường.",
-                    "This case is open; enter it as usual."
+                    "This case is still open. Complete it as usual."
                 )
         );
         var missed = State.Missed!.Value;

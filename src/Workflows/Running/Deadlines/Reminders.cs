@@ -61,7 +61,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         Emit(new DeadlineChanged(moved, "kept", null));
     }
 
-    private static Text ExplanationOf(DateOnly day) => new($"Nhắc ngày {day.Print()}", $"A mail on {day.Print()}");
+    private static Text ExplanationOf(DateOnly day) => new($"Nhắc ngày {day.Print()}", $"Reminder on {day.Print()}");
 
     internal void Schedule(DateOnly day, string purpose, WorkItem? item) =>
         Emit(
@@ -125,10 +125,10 @@ internal sealed class Reminders(Run run) : RunPart(run)
             new NoticeSent(
                 timer.Of,
                 [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
-                new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Look again at the suspended case {State.Number}"),
+                new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Review suspended case {State.Number}"),
                 new(
                     $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {timer.Due.Print()}.",
-                    $"The case {State.Number} is suspended and was to be looked at again on {timer.Due.Print()}."
+                    $"Case {State.Number} is suspended and was due for review on {timer.Due.Print()}."
                 )
             )
         );

@@ -136,12 +136,12 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     {
         RefuseUnless(
             State.Deadlines.TryGetValue(extend.Deadline, out var deadline),
-            new Refusal("no-such-deadline", "Thời hạn này không còn.", "There is no such deadline any more.")
+            new Refusal("no-such-deadline", "Thời hạn này không còn.", "This deadline no longer applies.")
         );
         var span = Definition.Spans.FirstOrDefault(candidate => candidate.Id == deadline!.Of);
         RefuseUnless(
             span?.Extension is not null,
-            new Refusal("not-extendable", "Thời hạn này không được gia hạn.", "This deadline may not be extended.")
+            new Refusal("not-extendable", "Thời hạn này không được gia hạn.", "This deadline cannot be extended.")
         );
         RefuseUnless(
             By.Person is { } person
@@ -157,7 +157,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             new Refusal(
                 "extended-already",
                 $"Thời hạn này chỉ được gia hạn {rule.Times} lần.",
-                $"This deadline may be extended {rule.Times} time(s) only."
+                $"This deadline allows only {Plural.Of(rule.Times, "extension")}."
             )
         );
         RefuseUnless(
@@ -167,7 +167,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                 "too-long",
                 new(
                     $"Chỉ được gia hạn từ 1 đến {rule.AtMost.Amount} ngày làm việc.",
-                    $"It may be extended by 1 to {rule.AtMost.Amount} working days."
+                    $"The extension must be between 1 and {Plural.Of(rule.AtMost.Amount, "working day")}."
                 )
             )
         );
@@ -176,7 +176,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             new Refusal(
                 "expired",
                 $"Đã quá hạn {deadline.Due.Print()}: chỉ gia hạn khi thời hạn còn.",
-                $"The deadline of {deadline.Due.Print()} has passed; extend before it does."
+                $"The deadline passed on {deadline.Due.Print()} and can no longer be extended."
             )
         );
         var extended = deadline with

@@ -13,14 +13,15 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
             if (Definition.DossierLine(code) is null)
                 errors.Add(
                     $"dossier.{code}",
-                    new($"Hồ sơ này không có mục “{code}”.", $"This case has no line “{code}”.")
+                    new($"Hồ sơ này không có mục “{code}”.", $"The dossier has no item “{code}”.")
                 );
             if (tick.PaperDate > Today)
                 errors.Add(
                     $"dossier.{code}",
                     new(
                         $"{code}: ngày của giấy {tick.PaperDate.Print()} ở sau hôm nay ({Today.Print()}).",
-                        $"{code}: the paper's date {tick.PaperDate.Print()} is after today ({Today.Print()})."
+                        $"{code}: the date of the paper, {tick.PaperDate.Print()}, is in the future (today is "
+                            + $"{Today.Print()})."
                     )
                 );
         }
@@ -33,7 +34,7 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
             Refusal.At(
                 $"dossier.{tick.Code}",
                 "unknown-line",
-                new($"Hồ sơ này không có mục “{tick.Code}”.", $"This case has no line “{tick.Code}”.")
+                new($"Hồ sơ này không có mục “{tick.Code}”.", $"The dossier has no item “{tick.Code}”.")
             )
         );
         RefuseUnless(
@@ -43,7 +44,8 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
                 "invalid",
                 new(
                     $"Ngày của giấy {tick.Tick.PaperDate.Print()} ở sau hôm nay ({Today.Print()}).",
-                    $"The paper's date {tick.Tick.PaperDate.Print()} is after today ({Today.Print()})."
+                    $"The date of the paper, {tick.Tick.PaperDate.Print()}, is in the future (today is "
+                        + $"{Today.Print()})."
                 )
             )
         );

@@ -8,7 +8,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
     private static readonly Refusal PaperIsOut = new(
         "paper-is-out",
         "Văn bản đã đi hoặc đã có việc làm theo nên không hủy được. Đề nghị ban hành văn bản mới để bãi bỏ.",
-        "The paper has gone out, or something was done by it. Issue a new one that revokes it."
+        "This paper has already been sent or acted on. Issue a new paper to revoke it."
     );
 
     private static readonly Refusal IssuedWithOthers = new(

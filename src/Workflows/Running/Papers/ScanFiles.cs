@@ -17,7 +17,7 @@ internal sealed class ScanFiles(Run run) : RunPart(run)
                 "invalid",
                 new(
                     $"Đề nghị chọn ảnh hoặc bản quét, nhiều nhất {MaxScans} tệp một lần.",
-                    $"Choose photos or scans, {MaxScans} files at a time at most."
+                    $"Choose up to {MaxScans} photos or scans at a time."
                 )
             )
         );
@@ -29,11 +29,15 @@ internal sealed class ScanFiles(Run run) : RunPart(run)
     {
         RefuseUnless(
             !string.IsNullOrWhiteSpace(scan.Reason),
-            Refusal.At("reason", "invalid", new("Đề nghị ghi rõ lý do bỏ ảnh này.", "Say why it is taken off."))
+            Refusal.At(
+                "reason",
+                "invalid",
+                new("Đề nghị ghi rõ lý do bỏ ảnh này.", "Enter a reason for removing this photo.")
+            )
         );
         RefuseUnless(
             Facts.FileExists(scan.File),
-            Refusal.At("file", "invalid", new("Không có ảnh này.", "There is no such photo."))
+            Refusal.At("file", "invalid", new("Không có ảnh này.", "Photo not found."))
         );
         Emit(new ScanTakenOff(scan.Line, scan.File, scan.Reason.Trim()));
         return Accept(Nothing);

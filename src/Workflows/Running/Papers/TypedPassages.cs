@@ -12,15 +12,15 @@ internal static class TypedPassages
 
     private static readonly Text TooMany = new(
         $"Một bước có nhiều nhất {MaxPassages} đoạn tự soạn.",
-        $"A step has at most {MaxPassages} passages in your own words."
+        $"You can edit up to {MaxPassages} passages in a step."
     );
     private static readonly Text TooManyBlanks = new(
         $"Một bước điền được nhiều nhất {MaxBlanks} chỗ trống.",
-        $"A step can fill at most {MaxBlanks} blanks."
+        $"You can fill in up to {MaxBlanks} blanks in a step."
     );
     private static readonly Text TooLong = new(
         "Đoạn tự soạn dài quá 10.000 ký tự. Mở “Xem trước văn bản” để rút gọn.",
-        "A passage is longer than 10,000 characters. Open “Preview the paper” to shorten it."
+        "A passage is longer than 10,000 characters. Preview the paper to shorten it."
     );
 
     /// <summary>Cleans each passage like a long text, and leaves out the empty ones. Returns null if none is left.</summary>

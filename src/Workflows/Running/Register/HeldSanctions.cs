@@ -54,11 +54,12 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
                 ],
                 new(
                     $"Kỷ luật trước của {State.Subject.Name} hết thời hạn",
-                    $"An earlier sanction of {State.Subject.Name} comes to its end"
+                    $"An earlier sanction against {State.Subject.Name} is due to expire"
                 ),
                 new(
                     $"Ngày {last.Print()} là ngày cuối của kỷ luật trước ({names}). Hồ sơ này còn mở nên kỷ luật đó vẫn còn hiệu lực đến khi hồ sơ kết thúc. Nếu không có vi phạm mới, đồng chí ghi “Kỷ luật trước hết hiệu lực”.",
-                    $"{last.Print()} is the last day of an earlier sanction ({english}). As this case is open it stays in force until the case ends. Where there is no new violation, record that it has lapsed."
+                    $"An earlier sanction ({english}) is due to expire on {last.Print()}, but remains in "
+                        + "force while this case is open. If there is no new violation, record that it has lapsed."
                 )
             )
         );

@@ -59,7 +59,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             MemberEffect member => ApplyTo(member, member.Of ?? Concerned!.Value, day),
             TreeEffect tree => ChangeTree(tree, day),
             RecordEffect record => ApplyRecord(record),
-            _ => throw new InvalidOperationException($"Nobody applies {effect.GetType().Name}."),
+            _ => throw new InvalidOperationException($"There is no handler for {effect.GetType().Name}."),
         };
 
     /// <summary>Whether an effect is a move that would be possible on a later day.</summary>
@@ -83,7 +83,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     {
         DateOnly? futureDate = day == CheckedOn.ItsFirstDay && effect.From > Today ? effect.From : null;
         if (RecordBefore(effect, person) is not { } record)
-            return new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.");
+            return new("Không tìm thấy đảng viên này trong danh sách.", "This member is not in the register.");
         if (effect.MayApply(record) is { } reason)
             return new(reason);
         // a change that is entered later must also have been possible on its own day
@@ -161,11 +161,11 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         var organisation = effect.Organisation;
         var person = organisation is null ? effect.Of : null;
         if (Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind)
-            return new($"Không có loại ghi nhận “{row.Kind}”.", $"There is no kind of record “{row.Kind}”.");
+            return new($"Không có loại ghi nhận “{row.Kind}”.", $"Unknown record type “{row.Kind}”.");
         if (effect is RecordChanged or Recorded { Which: not null } && effect.Replaced is null)
             return new(
                 $"Chưa có ghi nhận nào về “{kind.Name.Vi}” để sửa.",
-                $"Nothing is noted of “{kind.Name.En}” yet."
+                $"There is no “{kind.Name.En}” record to change."
             );
         // an office may note how one of its own records ended, also after its last day
         if (
@@ -177,14 +177,14 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         )
             return new(
                 $"Dòng này đã hết hiệu lực từ {ended.AddDays(1).Print()}.",
-                $"It has lapsed since {ended.AddDays(1).Print()}."
+                $"This record has not been in force since {ended.AddDays(1).Print()}."
             );
         if (
             kind.Unique is { } unique
             && Value.At(row.Data, unique).Print() is { Length: > 0 } number
             && Facts.IsRecordNumberTaken(new(row.Kind, unique, number, person))
         )
-            return new($"Số {number} đã cấp cho người khác.", $"Number {number} belongs to somebody else.");
+            return new($"Số {number} đã cấp cho người khác.", $"Number {number} is already assigned to someone else.");
         Add(new(person, organisation, effect.Replaced, row));
         return null;
     }

@@ -76,11 +76,12 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
                 [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
                 new(
                     $"Có thủ tục khác về {State.Subject.Name}",
-                    $"Something else is under way about {State.Subject.Name}"
+                    $"Another procedure was attempted for {State.Subject.Name}"
                 ),
                 new(
                     "Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
-                    "Somebody wants to transfer, appoint or honour this member; it was not done, and they were asked to speak with the grassroots committee."
+                    "A unit tried to transfer, appoint or give an award to this member. The action was "
+                        + "blocked, and the unit was asked to contact the grassroots committee."
                 )
             )
         );

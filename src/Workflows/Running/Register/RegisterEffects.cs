@@ -111,7 +111,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             is { } other
             ? new(
                 $"{Run.Names.NameOf(person)} có hai chi bộ nơi đến: {Facts.Organisations.NameOf(other.Cell)} và {Facts.Organisations.NameOf(move.Cell)}.",
-                $"{Run.Names.NameOf(person)} is sent to two cells: {Facts.Organisations.NameOf(other.Cell)} and {Facts.Organisations.NameOf(move.Cell)}."
+                $"{Run.Names.NameOf(person)} has two destination cells: "
+                    + $"{Facts.Organisations.NameOf(other.Cell)} and {Facts.Organisations.NameOf(move.Cell)}."
             )
             : null;
 
@@ -133,7 +134,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var successor = Facts.Organisations.NameOf(State.Organisation);
         return new(
             $"Hồ sơ này là của {name}, nay không còn hoạt động, nên không áp dụng cho {successor} được. Đề nghị thu hồi hồ sơ.",
-            $"This case is about {name}, which has ended. It cannot change {successor}. Withdraw the case."
+            $"This case is about {name}, which no longer exists, and cannot be applied to {successor}. "
+                + "Withdraw the case."
         );
     }
 
@@ -149,7 +151,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var name = named is { } person ? Run.Names.NameOf(new PersonId(person)) : State.Subject.Name;
         return new(
             $"Hồ sơ còn thiếu thông tin để ghi thay đổi của {name} vào danh sách. Đề nghị bổ sung ở bước đã nhập.",
-            $"The case lacks a value that the register needs for {name}. Add it in the step where it is entered."
+            $"Some information needed to update the register for {name} is missing. Add it in the relevant step."
         );
     }
 
@@ -180,7 +182,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// <summary>The refusal for a committee that rearranges its cells.</summary>
     private static readonly Text SpeakWithInspection = new(
         "Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.",
-        "Speak with the inspection commission before you go on."
+        "Contact the inspection commission before continuing."
     );
 
     /// <param name="Effect">null: a value that it needs is missing</param>

@@ -25,7 +25,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
             Refusal.At(
                 "reason",
                 Refusal.ReasonMissing.Code,
-                new("Đồng chí nêu lý do cần biết hồ sơ này.", "Say why you need to know.")
+                new("Đồng chí nêu lý do cần biết hồ sơ này.", "Explain why you need access.")
             )
         );
         if (Remarks.TooLong(ask.Reason) is { } tooLong)

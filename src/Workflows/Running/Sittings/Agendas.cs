@@ -8,7 +8,10 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     private static readonly Refusal AgendaFull = Refusal.At(
         SittingFields.Items,
         "agenda-full",
-        new($"Một hội nghị xét nhiều nhất {AgendaItem.Most} hồ sơ.", $"A sitting has {AgendaItem.Most} items at most.")
+        new(
+            $"Một hội nghị xét nhiều nhất {AgendaItem.Most} hồ sơ.",
+            $"A sitting can have up to {AgendaItem.Most} agenda items."
+        )
     );
 
     internal Decision ChangeAgenda(ChangeAgenda change)

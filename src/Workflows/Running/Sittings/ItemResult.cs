@@ -15,13 +15,13 @@ public sealed record ItemResult(string Fate, Text Words)
         Open = "open",
         Skipped = "skipped";
 
-    public static readonly ItemResult NotCalled = new(Open, new("Chưa xét", "Not called"));
+    public static readonly ItemResult NotCalled = new(Open, new("Chưa xét", "Not yet considered"));
 
     public static readonly ItemResult Gone = new(
         Skipped,
         new(
             "Không xét: hồ sơ đã được xử lý riêng, trả lại hoặc rút",
-            "Skipped: the case was decided alone, returned or withdrawn"
+            "Skipped: the case was decided separately, returned or withdrawn"
         )
     );
 
@@ -51,7 +51,7 @@ public sealed record ItemResult(string Fate, Text Words)
     internal static ItemResult Of(Settled settled)
     {
         if (!settled.TookPlace)
-            return new(NoQuorum, new("Không đủ số người dự họp để biểu quyết", "Too few were present to vote"));
+            return new(NoQuorum, new("Không đủ số người dự họp để biểu quyết", "No quorum for the vote"));
         if (settled.Vote is not { } vote)
             return OfGrades(settled.Outcome, settled.Record!.Value);
         var count = $"{vote.For}/{vote.Base}";

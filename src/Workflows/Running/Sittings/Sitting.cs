@@ -10,7 +10,7 @@ public sealed record Sitting(CaseState Case, Meeting Step)
     public static readonly Refusal AgendaClosed = new(
         "agenda-closed",
         "Lúc này không thêm được hồ sơ vào chương trình của hội nghị.",
-        "The agenda of this sitting takes no items now."
+        "Items cannot be added to this agenda at the moment."
     );
 
     /// <summary>Returns the case as a sitting; null if its procedure has no such meeting.</summary>

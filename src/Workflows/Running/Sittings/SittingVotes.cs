@@ -14,13 +14,13 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     internal static readonly Refusal OtherBody = new(
         "other-body",
         "Hồ sơ này không chờ tập thể đang họp biểu quyết.",
-        "This case does not wait for a vote of the body that sits."
+        "This case is not awaiting a vote by this body."
     );
 
     private static readonly Refusal NotInBlock = new(
         "not-in-block",
         "Việc này phải bỏ phiếu kín. Đề nghị xét riêng và ghi số phiếu.",
-        "This needs a secret ballot. Take it by itself and enter its counts."
+        "This item requires a secret ballot. Consider it separately and enter the votes."
     );
 
     internal WaitingVote AsWaitingVote(WorkItem item)
@@ -84,7 +84,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         RequireReason(reason);
 
         Emit(new VotePutOff(item.Id, item.Step, sitting, day, reason));
-        var words = new Text($"Hoãn đến ngày {day.Print()}: {reason}", $"Put off to {day.Print()}: {reason}");
+        var words = new Text($"Hoãn đến ngày {day.Print()}: {reason}", $"Postponed to {day.Print()}: {reason}");
         return Accept(Nothing with { AtSitting = new(ItemResult.PutOff, words) });
     }
 

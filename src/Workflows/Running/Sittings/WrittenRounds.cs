@@ -12,25 +12,25 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     internal static readonly Refusal BeingAsked = new(
         "asked-in-writing",
         "Việc này đang xin ý kiến bằng văn bản.",
-        "The members are being asked about this in writing."
+        "A written vote on this item is in progress."
     );
 
     private static readonly Refusal AnswersOver = new(
         "answers-closed",
         "Việc này không còn nhận ý kiến bằng văn bản.",
-        "This takes no more answers in writing."
+        "The written vote has closed."
     );
 
     private static readonly Refusal NotInWriting = new(
         "not-in-writing",
         "Việc này phải biểu quyết tại hội nghị, không xin ý kiến bằng văn bản được.",
-        "This needs a vote at a sitting. It cannot be asked in writing."
+        "This item must be voted on at a sitting, not in writing."
     );
 
     private static readonly Refusal CompetenceMoved = new(
         NotInWriting.Code,
         "Thẩm quyền đã chuyển sang cấp ủy khác từ khi việc này mở, nên chưa xin ý kiến bằng văn bản được.",
-        "Another committee has become competent since this work opened. It cannot be asked in writing now."
+        "Authority has passed to another committee since this task was assigned, so a written vote cannot be started."
     );
 
     internal Decision AskInWriting(AskInWriting ask)
@@ -69,7 +69,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             round,
             new(
                 $"Xin ý kiến {round.Members.Length} đồng chí bằng văn bản, hạn {until.Print()}.",
-                $"Asked {round.Members.Length} members in writing, until {until.Print()}."
+                $"Sent a written vote to {Plural.Of(round.Members.Length, "member")}, due by {until.Print()}."
             )
         );
         Run.Reminders.Schedule(until.AddDays(1), WrittenRound.Closing, item);
@@ -77,10 +77,10 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             new NoticeSent(
                 item.Step,
                 [.. round.Members.Select(member => new Recipient(member.Person, member.Name, AsMember))],
-                new($"Xin ý kiến về hồ sơ {State.Number}", $"Your opinion on case {State.Number}"),
+                new($"Xin ý kiến về hồ sơ {State.Number}", $"Your vote is requested on case {State.Number}"),
                 new(
                     $"Đề nghị đồng chí cho ý kiến chậm nhất ngày {until.Print()}. Không trả lời thì không tính là tán thành.",
-                    $"Please answer by {until.Print()}. Silence is not consent."
+                    $"Please respond by {until.Print()}. If you do not respond, you will not be counted as in favour."
                 )
             )
         );
@@ -113,7 +113,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 },
                 new(
                     $"Đồng chí {member.Name} đề nghị thảo luận. Việc này chờ hội nghị gần nhất.",
-                    $"{member.Name} asks for a discussion. This waits for the next sitting."
+                    $"{member.Name} requested a discussion. The item will go to the next sitting."
                 ),
                 TrimOrNull(answer.Remark)
             );
@@ -128,11 +128,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             item,
             round,
             onPaper
-                ? new(
-                    $"Ghi phiếu ý kiến của đồng chí {member.Name}.",
-                    $"Entered the answer of {member.Name} from paper."
-                )
-                : new($"Đồng chí {member.Name} đã cho ý kiến.", $"{member.Name} has answered.")
+                ? new($"Ghi phiếu ý kiến của đồng chí {member.Name}.", $"Recorded a paper response from {member.Name}.")
+                : new($"Đồng chí {member.Name} đã cho ý kiến.", $"{member.Name} responded.")
         );
         if (round.Members.All(voter => voter.Answer is not null))
             CountAnswers(State.WorkItems[item.Id], Today);
@@ -145,7 +142,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             return Decision.Refuse(AnswersOver);
         RefuseUnless(round.IsKeptBy(By.Person), Refusal.NotYours);
         RequireReason(stop.Reason);
-        EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Stopped asking in writing."), TrimOrNull(stop.Reason));
+        EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Cancelled the written vote."), TrimOrNull(stop.Reason));
         return Accept(Nothing);
     }
 
@@ -165,10 +162,10 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
         var names = string.Join(", ", leavers.Select(member => member.Name));
         Text words = leavers.IsEmpty
-            ? new("Người theo dõi việc xin ý kiến đã thay đổi.", "Somebody else keeps the asking now.")
+            ? new("Người theo dõi việc xin ý kiến đã thay đổi.", "The written vote has a new organiser.")
             : new(
                 $"Đồng chí {names} không còn trong tập thể được hỏi; ý kiến đã gửi, nếu có, không được tính.",
-                $"{names} no longer sits in the body that is asked. An answer that was given does not count."
+                $"No longer in the voting body: {names}. Any response from them will not be counted."
             );
         round = round with { Holders = holders, Members = round.Members.RemoveRange(leavers) };
         ChangeRound(item, round, words);
@@ -193,7 +190,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 continue;
             var words = new Text(
                 $"Hạn cho ý kiến lùi đến {until.Print()} vì hồ sơ đã tạm dừng.",
-                $"The case was suspended, so the members may answer until {until.Print()}."
+                $"The response deadline moved to {until.Print()} because the case was suspended."
             );
             MoveLastDay(item, round with { Until = until, Time = time }, words);
         }
@@ -214,7 +211,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 continue;
             var words = new Text(
                 $"Hạn cho ý kiến nay là {until.Print()} vì lịch làm việc thay đổi.",
-                $"The working calendar has changed, so the members may answer until {until.Print()}."
+                $"The response deadline moved to {until.Print()} because the working calendar changed."
             );
             MoveLastDay(item, round with { Until = until }, words, reason);
         }
@@ -235,7 +232,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 [.. silent.Select(member => new Recipient(member.Person, member.Name, AsMember))],
                 new(
                     $"Đổi hạn cho ý kiến về hồ sơ {State.Number}",
-                    $"New last day for your opinion on case {State.Number}"
+                    $"New deadline for your vote on case {State.Number}"
                 ),
                 words
             )
@@ -280,7 +277,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             },
             new(
                 $"Kết thúc xin ý kiến: {answers} đồng chí trả lời.",
-                $"The asking has ended: {answers} members answered."
+                $"The written vote closed: {answers} members responded."
             )
         );
         try
@@ -357,7 +354,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         EndClosingOf(item);
         var words = new Text(
             "Thôi xin ý kiến bằng văn bản: phiên bản mới của quy trình không còn việc biểu quyết này.",
-            "Stopped asking in writing: the new version of the procedure does not have this vote."
+            "The written vote was cancelled, because it is not in the new version of the procedure."
         );
         Emit(new WrittenRoundChanged(item with { InWriting = null }, words));
     }

@@ -9,6 +9,6 @@ public sealed record AnswerFromSystem(int WorkItem, JsonElement Data) : WorkItem
     public static readonly Refusal NotAwaited = new(
         "answer-not-awaited",
         "Hồ sơ không chờ trả lời này: bước đã xong hoặc đã hết hạn.",
-        "The case does not wait for this answer: the step is done, or its deadline has passed."
+        "The case is no longer waiting for this answer: the step is complete or its deadline has passed."
     );
 }

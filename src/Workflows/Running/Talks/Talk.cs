@@ -12,7 +12,7 @@ internal sealed class Talk(Run run) : RunPart(run)
             return Decision.Refuse(Refusal.NotAllowed);
         var mayBeAsked = ask.Colleague != asker && ask.Colleague != Concerned && Run.Circle.HasAccess(ask.Colleague);
         RefuseUnless(mayBeAsked, TalkRefusals.CannotBeAsked);
-        var text = Required(ask.Text, new("Đề nghị viết câu hỏi.", "Write the question."));
+        var text = Required(ask.Text, new("Đề nghị viết câu hỏi.", "Enter a question."));
 
         var question = new CaseQuestion(ask.Id, asker, By.Name, ask.Colleague, ask.ColleagueName, ask.Step);
         var asked = new QuestionAsked(question, text, State.IsClosed) { Request = ask.Request };
@@ -23,7 +23,7 @@ internal sealed class Talk(Run run) : RunPart(run)
     internal Decision Answer(AnswerQuestion answer)
     {
         var exchange = Find(answer.Question, question => question.Colleague == By.Person);
-        var text = Required(answer.Text, new("Đề nghị viết câu trả lời.", "Write the answer."));
+        var text = Required(answer.Text, new("Đề nghị viết câu trả lời.", "Enter an answer."));
         if (exchange.Answer == text)
             return Accept(Nothing);
         RefuseUnless(exchange.Answer is null, TalkRefusals.Answered);

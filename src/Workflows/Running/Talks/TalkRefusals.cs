@@ -7,30 +7,26 @@ public static class TalkRefusals
     public static readonly Refusal CannotBeAsked = Refusal.At(
         "to",
         "cannot-be-asked",
-        new("Đề nghị chọn một người trong danh sách để hỏi.", "Choose somebody from the list to ask.")
+        new("Đề nghị chọn một người trong danh sách để hỏi.", "Choose who to ask from the list.")
     );
 
-    public static readonly Refusal NoSuchQuestion = new(
-        "not-found",
-        "Không tìm thấy câu hỏi.",
-        "Not found: there is no such question."
-    );
+    public static readonly Refusal NoSuchQuestion = new("not-found", "Không tìm thấy câu hỏi.", "Question not found.");
 
     public static readonly Refusal Answered = new(
         "question-answered",
         "Câu hỏi này đã được trả lời.",
-        "This question has been answered already."
+        "This question has already been answered."
     );
 
     public static readonly Refusal Withdrawn = new(
         "question-withdrawn",
         "Người hỏi đã rút câu hỏi này.",
-        "The asker has withdrawn this question."
+        "This question has been withdrawn."
     );
 
     public static readonly Refusal AskerGone = new(
         "asker-gone",
         "Người hỏi không còn xem được hồ sơ này nên không cần trả lời.",
-        "The asker no longer sees this case, so no answer is needed."
+        "The person who asked no longer has access to this case, so no answer is needed."
     );
 }

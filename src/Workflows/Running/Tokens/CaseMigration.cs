@@ -15,7 +15,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         RefuseUnless(By.Administrator, Refusal.NotAllowed);
         RequireReason(migrate.Reason);
         if (Definition.VersionId != migrate.Version || Definition.Id != State.Procedure)
-            throw new InvalidOperationException("A case is carried over with the definition that it comes to.");
+            throw new InvalidOperationException("Migrating a case requires the target definition.");
         if (State.DefinitionVersion == migrate.Version)
             return Accept(Nothing);
         RefuseUnless(State.DefinitionVersion == migrate.From.VersionId, Refusal.StaleVersion);
@@ -98,11 +98,11 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             new Refusal(
                 "acted-since",
                 "Hồ sơ đã được xử lý tiếp theo phiên bản mới nên không trả về phiên bản trước được.",
-                "Somebody has acted in the case since it was carried over; it cannot go back to the version before."
+                "Someone has worked on this case in the new version, so it cannot return to the previous one."
             )
         );
         if (Definition.VersionId != State.Migration!.From)
-            throw new InvalidOperationException("A case goes back with the definition that it came from.");
+            throw new InvalidOperationException("Undoing a migration requires the original definition.");
         var entry = State.Migration.Entry;
         var deadlinesBefore = State.Deadlines;
         Emit(
@@ -144,7 +144,9 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             null => false,
         };
         var norMapped =
-            place == node ? (Vi: "", En: "") : (Vi: $" và cũng không có bước “{place}”", En: $", nor “{place}”");
+            place == node
+                ? (Vi: "", En: "")
+                : (Vi: $" và cũng không có bước “{place}”", En: $" (“{place}” is also missing)");
         RefuseUnless(
             canHoldToken,
             Refusal.At(
@@ -152,7 +154,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 "step-vanished",
                 new(
                     $"Hồ sơ đang ở bước “{name.Vi}”, phiên bản mới không còn bước này{norMapped.Vi}. Đề nghị chọn bước thay thế.",
-                    $"The case is at the step “{name.En}”, which the new version no longer has{norMapped.En}. Choose the step that takes its place."
+                    $"The case is at the step “{name.En}”, which is not in the new version{norMapped.En}. "
+                        + "Choose a replacement step."
                 )
             )
         );
@@ -166,7 +169,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 "step-less-secret",
                 new(
                     $"Bước “{name.Vi}” chỉ người cần biết mới được xem; bước thay thế phải cùng mức bảo mật.",
-                    $"“{name.En}” is need-to-know; the step that takes its place must be, too."
+                    $"“{name.En}” is restricted, so the replacement step must also be restricted."
                 )
             )
         );
@@ -213,7 +216,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                     {
                         Due = day,
                         Next = Instant.StartOf(day),
-                        Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}"),
+                        Explanation = new($"Chờ đến ngày {day.Print()}", $"Waiting until {day.Print()}"),
                     },
                     "migrated",
                     reason

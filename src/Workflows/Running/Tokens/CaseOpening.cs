@@ -77,7 +77,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             new Refusal(
                 "may-not-start",
                 "Đồng chí không được mở hồ sơ theo quy trình này tại tổ chức này.",
-                "You may not open a case of this procedure in this organisation."
+                "You do not have permission to open this type of case in this organisation."
             )
         );
         if (
@@ -92,7 +92,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             new Refusal(
                 "not-eligible",
                 "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
-                "By the register this procedure does not apply to this person."
+                "According to the register, this procedure does not apply to this person."
             )
         );
     }
@@ -152,7 +152,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
                 : new Refusal(
                     "not-eligible",
                     "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
-                    "By the register this procedure does not apply to this person."
+                    "According to the register, this procedure does not apply to this person."
                 )
         );
         return occasion;
@@ -196,7 +196,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
                 Refusal.At(
                     "subject.id",
                     "unknown-member",
-                    new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.")
+                    new("Không tìm thấy đảng viên này trong danh sách.", "This member is not in the register.")
                 )
             );
             return subject with { Name = record!.Name, Facts = SubjectFacts.Of(record) };
@@ -209,7 +209,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             Refusal.At(
                 "subject.id",
                 "unknown-organisation",
-                new("Không tìm thấy tổ chức này trong danh sách.", "There is no such organisation in the register.")
+                new("Không tìm thấy tổ chức này trong danh sách.", "This organisation is not in the register.")
             )
         );
         return subject with { Organisation = organisation, Name = Facts.Organisations.NameOf(organisation) };

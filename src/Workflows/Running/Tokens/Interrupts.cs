@@ -14,7 +14,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             new Refusal(
                 "cannot-withdraw",
                 "Ở bước này không rút hồ sơ được nữa.",
-                "The case cannot be withdrawn at this step any more."
+                "The case can no longer be withdrawn at this step."
             )
         );
         Record(interrupt!, withdraw, Read(interrupt!, withdraw));

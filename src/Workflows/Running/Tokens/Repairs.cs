@@ -12,15 +12,11 @@ internal sealed class Repairs(Run run) : RunPart(run)
         RefuseUnless(State.Tokens.TryGetValue(repair.Token, out var token), Refusal.AlreadyDone);
         RefuseUnless(
             repair.Act == RepairAct.Move || token!.Fault is not null,
-            new Refusal("not-faulted", "Bước này không gặp sự cố.", "This step is not in trouble.")
+            new Refusal("not-faulted", "Bước này không gặp sự cố.", "This step has no error to fix.")
         );
         RefuseUnless(
             repair.Act != RepairAct.Move || repair.To is { } to && Definition.Nodes.ContainsKey(to),
-            Refusal.At(
-                "to",
-                "unknown-step",
-                new("Đề nghị chọn bước trong quy trình.", "Choose a step of the procedure.")
-            )
+            Refusal.At("to", "unknown-step", new("Đề nghị chọn bước trong quy trình.", "Choose a step."))
         );
         var port =
             repair.Act != RepairAct.Skip
@@ -33,7 +29,7 @@ internal sealed class Repairs(Run run) : RunPart(run)
             Refusal.At(
                 "to",
                 "unknown-outcome",
-                new("Đề nghị chọn một kết quả của bước này.", "Choose an outcome of this step.")
+                new("Đề nghị chọn một kết quả của bước này.", "Choose an outcome for this step.")
             )
         );
         foreach (var item in State.WorkItems.Values.Where(item => item.Token == token!.Id))

@@ -56,7 +56,7 @@ internal sealed partial class Run
                     onward,
                     new Text(
                         $"“{join.Label.Vi}” chờ đủ mọi nhánh, nhưng có nhánh không còn đi tới được.",
-                        "It waits for all branches, but one of them can no longer arrive."
+                        "The join is waiting for all branches, but one can no longer reach it."
                     )
                 );
             return true;

@@ -91,7 +91,7 @@ internal sealed partial class Run
             token,
             new Text(
                 "Quy trình chạy vòng mà không dừng ở bước nào có người xử lý.",
-                "The case loops without stopping at anybody's step."
+                "The case is stuck in a loop of automatic steps."
             )
         );
         return true;

@@ -26,7 +26,7 @@ public static class ClosingReasons
         outcome switch
         {
             DoneOnPaper => new("Đã làm trên giấy", "Done on paper"),
-            Lapsed => new("Không thực hiện", "Lapsed"),
+            Lapsed => new("Không thực hiện", "Not carried out"),
             OpenedByMistake => new("Lập nhầm", "Opened by mistake"),
             _ => null,
         };

@@ -9,7 +9,7 @@ public static class ClosingRefusals
     public static readonly Refusal NotResponsible = new(
         Refusal.NotAllowed.Code,
         "Cấp trên đã xử lý hồ sơ, hoặc đồng chí không phụ trách hồ sơ này.",
-        "A higher level has acted in the case, or you are not responsible for it."
+        "A higher level has acted on this case, or you are not responsible for it."
     );
 
     public static readonly Refusal Changed = new(
@@ -21,7 +21,7 @@ public static class ClosingRefusals
     public static readonly Refusal HasOpenSubCases = new(
         CannotClose,
         "Còn hồ sơ cấp dưới không đóng trong lần này.",
-        "Some of its sub-cases are not closed with it."
+        "Some of its sub-cases would remain open."
     );
 
     public static readonly Refusal IsLaunching = new(
@@ -33,25 +33,25 @@ public static class ClosingRefusals
     public static readonly Refusal OpenedByAnother = new(
         CannotClose,
         "Hồ sơ do hồ sơ khác mở. Đề nghị điều chỉnh phạm vi ở hồ sơ đó, hoặc chọn lý do khác.",
-        "Another case opened it. Adjust the scope there, or choose another reason."
+        "This is a sub-case. Adjust the scope of its parent case, or choose another reason."
     );
 
     public static readonly Refusal ParentIsClosed = new(
         CannotUndo,
         "Hồ sơ đã mở hồ sơ này vẫn đang đóng. Đề nghị hoàn tác hồ sơ đó trước.",
-        "The case that opened it is still closed. Undo that one first."
+        "The parent case is still closed. Reopen it first."
     );
 
     public static readonly Refusal NoLongerAsked = new(
         CannotUndo,
         "Hồ sơ đã mở hồ sơ này không chờ kết quả nữa.",
-        "The case that opened it no longer waits for it."
+        "The parent case is no longer waiting for this case."
     );
 
     internal static readonly Refusal NeedToKnow = new(
         CannotClose,
         "Hồ sơ hạn chế người biết chỉ kết thúc theo quy trình.",
-        "A need-to-know case ends only as its procedure says."
+        "A restricted case can only be closed through its workflow."
     );
 
     internal static Refusal InProgress(Text wordsOfPage) => new(CannotClose, wordsOfPage.Vi, wordsOfPage.En);
@@ -59,7 +59,7 @@ public static class ClosingRefusals
     internal static readonly Refusal MeetingIsConvened = new(
         CannotClose,
         "Đã gửi giấy mời cho một cuộc họp sắp tới.",
-        "People are invited to a coming meeting."
+        "Invitations have been sent for an upcoming meeting."
     );
 
     internal static readonly Refusal MustCount = new(
@@ -71,7 +71,7 @@ public static class ClosingRefusals
     internal static readonly Refusal HasTraces = new(
         CannotClose,
         "Hồ sơ đã có văn bản hoặc đã ghi vào sổ. Đề nghị hủy riêng hồ sơ này, hoặc chọn lý do khác.",
-        "The case has a paper or has written into the register. Discard it by itself, or choose another reason."
+        "The case has issued a paper or updated the register. Discard it separately, or choose another reason."
     );
 
     internal static readonly Refusal IsOpen = new("nothing-to-undo", "Hồ sơ đang mở.", "The case is open.");
@@ -79,13 +79,13 @@ public static class ClosingRefusals
     internal static readonly Refusal EndedOtherwise = new(
         "nothing-to-undo",
         "Hồ sơ đã được mở lại, rồi kết thúc vào lần khác.",
-        "The case came back and has ended again since."
+        "The case has since been reopened and closed again."
     );
 
     internal static readonly Refusal ClosedFromAbove = new(
         Refusal.NotAllowed.Code,
         "Chỉ cán bộ cùng cấp hoặc cấp trên của người đã đóng mới hoàn tác được.",
-        "Only an officer at or above the level that closed it may undo that."
+        "Only an officer at or above the level that closed the case can undo this."
     );
 
     internal static readonly Refusal Corrected = new(

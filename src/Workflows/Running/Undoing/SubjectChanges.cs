@@ -71,7 +71,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
             new($"{State.Subject.Name} đã từ trần", $"{State.Subject.Name} has died"),
             new(
                 "Hồ sơ tạm dừng. Đề nghị giải quyết tiếp để kết thúc hồ sơ theo quy trình.",
-                "The case is suspended. Resume it to end it as its procedure says."
+                "The case is suspended. Resume it to close it through its workflow."
             )
         );
         return Accept(Nothing);
@@ -135,7 +135,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         var name = State.Subject.Name;
         var reason = new Text(
             $"{name} đã là đảng viên theo sổ đảng viên",
-            $"By the register {name} is a member already"
+            $"{name} is already listed as a member in the register"
         );
         Run.Suspensions.Halt($"{reason.Vi}.", Today, null, byWorkflow: false);
         NotifyHandlers(

@@ -66,16 +66,12 @@ public sealed class UndoRights(
     {
         var isReopenable = definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
         if (!isReopenable || @case.Visits.GetValueOrDefault(step) is not { Lapsed: false, Number: > 1 } visit)
-            return Refusal.At(
-                "step",
-                "invalid",
-                new("Đề nghị chọn một bước đã làm xong.", "Choose a step that is done.")
-            );
+            return Refusal.At("step", "invalid", new("Đề nghị chọn một bước đã làm xong.", "Choose a completed step."));
         if (person == @case.Subject.Person || !Oversees(visit.Number, fromAbove: true, knowsSecrets: IsSecret(step)))
             return new(
                 Refusal.NotAllowed.Code,
                 "Chỉ cán bộ cấp trên của các tổ chức đã xử lý từ bước này mới mở lại được.",
-                "Only an officer above all organisations that have acted since this step may reopen it."
+                "Only an officer at a higher level than everyone who has acted since this step can reopen it."
             );
         if (
             @case.Outcome is CaseEnds.Discarded or CaseEnds.SubjectDied or PeriodEnds.OutOfScope
@@ -91,7 +87,8 @@ public sealed class UndoRights(
             ? new(
                 "cannot-reopen",
                 "Sau bước này hồ sơ đã phát động đợt, nhập vào hồ sơ khác hoặc đổi phiên bản quy trình, nên không mở lại từ đây được.",
-                "After this step the case launched a campaign, joined another case or changed its version. It cannot be reopened from here."
+                "The case cannot be reopened from this step, because it has since launched a campaign, been "
+                    + "merged or moved to another version."
             )
             : null;
     }

@@ -22,7 +22,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
                 : new(
                     "cannot-discard",
                     "Hồ sơ này do hồ sơ khác mở. Đề nghị điều chỉnh phạm vi ở hồ sơ đó.",
-                    "Another case opened this one. Adjust the scope there."
+                    "This is a sub-case. Adjust the scope of its parent case instead."
                 )
         );
         RefuseUnless(
@@ -30,7 +30,8 @@ internal sealed class Undoing(Run run) : RunPart(run)
             new(
                 Refusal.NotAllowed.Code,
                 "Hồ sơ đã có người khác xử lý hoặc đã có văn bản. Đề nghị cán bộ tổ chức phụ trách thu hồi.",
-                "Somebody else has acted, or a paper is issued. Ask the responsible officer to withdraw the case."
+                "Someone else has acted on this case, or a paper has been issued. Ask the responsible "
+                    + "officer to withdraw it."
             )
         );
         if (rights.NeedsReason)

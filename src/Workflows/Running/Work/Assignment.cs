@@ -138,7 +138,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
     {
         RefuseUnless(
             !string.IsNullOrWhiteSpace(comment.Text),
-            Refusal.At("text", "invalid", new("Đề nghị viết ý kiến.", "Write the comment."))
+            Refusal.At("text", "invalid", new("Đề nghị viết ý kiến.", "Enter a comment."))
         );
         Emit(new CommentAdded(comment.Text.Trim()));
         return Accept(Nothing);

@@ -19,18 +19,19 @@ internal sealed class BirthDates(Run run) : RunPart(run)
         if (born > Today)
             return new(
                 $"Ngày sinh {born.Print()} ở sau hôm nay ({Today.Print()}).",
-                $"The date of birth {born.Print()} is after today ({Today.Print()})."
+                $"The date of birth, {born.Print()}, is in the future (today is {Today.Print()})."
             );
         var months = DeadlineArithmetic.CompletedMonths(born, Today);
         if (Facts.Rules.TryAt(MinAgeRule, Today, out var minAge, Facts.Province) && months < minAge.Count)
             return new(
                 $"Ngày sinh {born.Print()}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {minAge.Short!.Vi}.",
-                $"Born on {born.Print()}: {months / 12} years old today; a case is opened from {minAge.Short.En}."
+                $"A person born on {born.Print()} is only {Plural.Of(months / 12, "year")} old. The minimum "
+                    + $"age for opening a case is {minAge.Short.En}."
             );
         if (Facts.Rules.TryAt(Oldest, Today, out var maxAge, Facts.Province) && months > maxAge.Count)
             return new(
                 $"Ngày sinh {born.Print()}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
-                $"Born on {born.Print()}: {months / 12} years old today. Check the year."
+                $"A person born on {born.Print()} would be {months / 12} years old. Check the year."
             );
         return null;
     }

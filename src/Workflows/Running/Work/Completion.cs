@@ -270,7 +270,7 @@ internal sealed class Completion(Run run) : RunPart(run)
                             Passed = false,
                             Extensions = deadline.Extensions + 1,
                             Length = null,
-                            Explanation = new($"Được đồng ý đến ngày {due.Print()}", $"Allowed until {due.Print()}"),
+                            Explanation = new($"Được đồng ý đến ngày {due.Print()}", $"Extended until {due.Print()}"),
                         }
                     ),
                     "extended",
@@ -301,7 +301,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             new Refusal(
                 "no-such-part",
                 "Phần này không còn để hủy. Đề nghị mở lại việc để xem phần hiện tại.",
-                "There is no such part to void any more. Open the work again to see where it stands."
+                "This part can no longer be voided. Reload the task to see its current status."
             )
         );
         var token = State.Tokens[item.Token];

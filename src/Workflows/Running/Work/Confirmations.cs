@@ -12,7 +12,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
     internal static readonly Refusal OwnCount = new(
         "second-person",
         "Người xác nhận phải là người khác với người đã nhập kết quả.",
-        "The second person must be somebody else than the one who entered the result."
+        "The result must be confirmed by someone other than the person who entered it."
     );
 
     internal PersonId? CheckSecondPerson(HumanStep step, JsonElement data, Errors errors)
@@ -24,7 +24,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         {
             var notOneself = new Text(
                 "Người xác nhận phải là người khác với người nhập kết quả.",
-                "The second person must be somebody else than the one who enters the result."
+                "The result must be confirmed by someone other than the person entering it."
             );
             // alone, this refusal has its own code
             RefuseUnless(!errors.IsEmpty, Refusal.At(SecondPerson, "second-person", notOneself));
@@ -35,7 +35,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 SecondPerson,
                 new(
                     "Người có liên quan không xác nhận kết quả trong hồ sơ của mình.",
-                    "The person concerned does not confirm a result in his own case."
+                    "The person concerned cannot confirm a result in their own case."
                 )
             );
         return person;

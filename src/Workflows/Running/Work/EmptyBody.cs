@@ -34,7 +34,8 @@ internal sealed record EmptyBody(Seat Seat, Text Sentence)
             seat,
             new(
                 $"Sổ chưa ghi ủy viên nào của {vi} vào ngày {context.On.Print()}. Đề nghị {who.Vi} ghi danh sách ủy viên, rồi làm tiếp bước này.",
-                $"{en}: the register lists no member on {context.On.Print()}. {who.En} can enter the members. Then continue with this step."
+                $"{en}: the register lists no members on {context.On.Print()}. {who.En} must add them before "
+                    + "you can continue."
             )
         );
     }

@@ -31,7 +31,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             "breachReason",
             new(
                 $"Quá thời hạn pháp định {late.Due.Print()}. Đề nghị ghi lý do chậm.",
-                $"The statutory deadline of {late.Due.Print()} has passed. Give the reason for being late."
+                $"The statutory deadline of {late.Due.Print()} has passed. Enter a reason for the delay."
             )
         );
     }
@@ -55,7 +55,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             new Refusal(
                 "computed-outcome",
                 "Kết quả này do hệ thống tính từ số liệu đã nhập, không chọn tay.",
-                "This result is computed from what was entered; it is not chosen."
+                "This result is calculated from your entries and cannot be chosen manually."
             )
         );
         RefuseUnless(chosen is not null, Refusal.UnknownOutcome);
@@ -96,7 +96,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     {
         var values = Values(step, data, outcome.Id);
         if (outcome.CommentRequired && string.IsNullOrWhiteSpace(done.Comment))
-            errors.Add("comment", new("Đề nghị ghi lý do.", "Give the reason."));
+            errors.Add("comment", new("Đề nghị ghi lý do.", "Enter a reason."));
         if (
             outcome.SuspendsUntil is null
             && ReturnTarget(step, outcome, done.ReturnTo) is null
@@ -105,7 +105,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                 || !outcome.ReturnsTo.IsEmpty && Definition.Map.From(step.Id, outcome.Id).IsEmpty
             )
         )
-            errors.Add("returnTo", new("Đề nghị chọn bước trả lại.", "Choose the step it goes back to."));
+            errors.Add("returnTo", new("Đề nghị chọn bước trả lại.", "Choose the step to return the case to."));
         if (outcome.Joins is { } joined && !errors.Has(joined) && Run.Joining.JoinedAt(step, joined, data) is null)
             errors.Add(joined, Refusal.NoSuchCase.Sentence);
         Run.Dossier.CheckLines(done.Dossier, errors);
@@ -195,7 +195,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                     ? Merge.Fill(sentence, Values(step, data, outcome.Id))
                     : new Text(
                         $"Hiện chưa chọn được “{outcome.Label.Vi}”.",
-                        $"“{outcome.Label.En}” cannot be chosen now."
+                        $"“{outcome.Label.En}” is not available at the moment."
                     )
             );
 

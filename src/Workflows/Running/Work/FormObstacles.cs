@@ -9,7 +9,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
     internal static readonly Field LateReason = new(
         "breachReason",
         FieldType.LongText,
-        new("Lý do quá hạn", "Reason for being late")
+        new("Lý do quá hạn", "Reason for the delay")
     );
 
     internal ImmutableArray<Obstacle> Of(HumanStep step, JsonElement form)

@@ -46,7 +46,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                         reason,
                         new(
                             $"{State.Subject.Name}: mức đề nghị khác với {column.Vi}; đồng chí ghi lý do.",
-                            $"{State.Subject.Name}: differs from {column.En}; give the reason."
+                            $"{State.Subject.Name}: the grade differs from that given by {column.En}. Enter a reason."
                         )
                     );
             }
@@ -79,7 +79,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             data = JsonSerializer.SerializeToElement(form);
             if (sheet.SumOf(CaseJson.Empty) is not { } sum)
                 continue;
-            var points = Print(sum);
+            var points = Numbers.Of(sum);
             var band = sheet.Bands.FirstOrDefault(band => sum >= band.From)?.Name ?? new("");
             settled = settled with
             {
@@ -117,7 +117,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         if (ScoreSheet.PointsOf(line, given) is not { } points)
         {
             if (mustBeComplete && field.Required && line.Kind != "computed" && !errors.Has(path))
-                errors.Add(path, new($"Đề nghị nhập: {line.Label.Vi}.", $"Please fill in: {line.Label.En}."));
+                errors.Add(path, new($"Đề nghị nhập: {line.Label.Vi}.", $"Fill in “{line.Label.En}”."));
             return;
         }
         if (line.Kind == "computed")
@@ -131,22 +131,19 @@ internal sealed class FormScores(Run run) : RunPart(run)
             errors.Add(
                 path,
                 new(
-                    $"Mục {line.Label.Vi} tối đa {Print(line.Max).Vi} điểm, đồng chí đã nhập {Print(points).Vi}.",
-                    $"At most {Print(line.Max).En}."
+                    $"Mục {line.Label.Vi} tối đa {Numbers.Of(line.Max).Vi} điểm, đồng chí đã nhập {Numbers.Of(points).Vi}.",
+                    $"The maximum score is {Numbers.Of(line.Max).En}."
                 )
             );
         else if (line.Kind == "points" && !Scoring.Fits(points, line.Step))
             errors.Add(
                 path,
                 new(
-                    $"Điểm ghi đến {Print(line.Step).Vi}, đồng chí sửa {Print(points).Vi}.",
-                    $"Steps of {Print(line.Step).En}."
+                    $"Điểm ghi đến {Numbers.Of(line.Step).Vi}, đồng chí sửa {Numbers.Of(points).Vi}.",
+                    $"Enter a multiple of {Numbers.Of(line.Step).En}."
                 )
             );
     }
-
-    private static Text Print(decimal number) =>
-        new(Value.Of(number).Print(), number.ToString("0.##", CultureInfo.InvariantCulture));
 
     /// <summary>Returns the grade of the last earlier column that has one, and that column's name.</summary>
     private (string Grade, Text Column)? GradeBefore(Scores scores, JsonElement data, HumanStep step)

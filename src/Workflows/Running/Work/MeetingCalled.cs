@@ -29,9 +29,9 @@ public sealed record MeetingCalled(string Step, MeetingNews News, DateOnly On, I
         News switch
         {
             MeetingNews.Convened when Changed is null => new($"Mời họp {On.Print()}", $"Invitation for {On.Print()}"),
-            MeetingNews.Convened => new($"Thay đổi giấy mời họp {On.Print()}", $"Changed invitation for {On.Print()}"),
+            MeetingNews.Convened => new($"Thay đổi giấy mời họp {On.Print()}", $"Updated invitation for {On.Print()}"),
             MeetingNews.Postponed => new($"Hoãn họp đến {On.Print()}", $"Postponed to {On.Print()}"),
-            MeetingNews.CalledOff => new($"Không họp {On.Print()}", $"No meeting on {On.Print()}"),
+            MeetingNews.CalledOff => new($"Không họp {On.Print()}", $"Meeting on {On.Print()} cancelled"),
         };
 
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };

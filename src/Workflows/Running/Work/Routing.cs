@@ -261,7 +261,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         var competent = table.InWords(on, Facts.Organisations);
         var reason = new Text(
             $"{competent.Vi} Kết quả vừa nhập không được ghi nhận; hồ sơ đã chuyển đến đúng cấp.",
-            $"{competent.En} What was entered does not count; the case has gone to the right body."
+            $"{competent.En} Your entries were not recorded, and the case has been sent to that body."
         );
         var to = step.Reroute ?? step.Id;
         Emit(new Rerouted(item.Id, step.Id, to, on, reason));

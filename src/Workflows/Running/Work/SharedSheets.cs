@@ -66,20 +66,20 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     {
         var errors = new Errors([]);
         if (string.IsNullOrWhiteSpace(reason))
-            errors.Add("reason", new("Đồng chí ghi lý do hoãn.", "Give the reason."));
+            errors.Add("reason", new("Đồng chí ghi lý do hoãn.", "Enter a reason."));
         if (day == default)
             errors.Add(
                 "newDate",
-                new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Give the new day, e.g. 05/02/2026.")
+                new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Enter the new date, e.g. 05/02/2026.")
             );
         else if (day < Today)
-            errors.Add("newDate", new($"Ngày họp {day.Print()} đã qua.", $"{day.Print()} is past."));
+            errors.Add("newDate", new($"Ngày họp {day.Print()} đã qua.", $"{day.Print()} is in the past."));
         else if (LastDayOf(item) is { } last && day > last)
             errors.Add(
                 "newDate",
                 new(
                     $"Ngày họp {day.Print()} sau hạn của đợt là {last.Print()}; đồng chí chọn ngày sớm hơn.",
-                    $"{day.Print()} is after the campaign's limit of {last.Print()}; choose an earlier day."
+                    $"{day.Print()} is after the campaign deadline of {last.Print()}. Choose an earlier date."
                 )
             );
         RefuseOn(errors);
@@ -97,6 +97,6 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     private static readonly Refusal NotOnASheet = new(
         "not-on-a-sheet",
         "Việc này không nằm trên phiếu chung nên không hoãn riêng được.",
-        "This work is on no shared sheet and cannot be put off by itself."
+        "This task is not on a shared sheet, so it cannot be postponed separately."
     );
 }

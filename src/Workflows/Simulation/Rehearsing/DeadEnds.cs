@@ -29,12 +29,12 @@ internal sealed class DeadEnds(Walk walk)
 
         Text advice = walk.State.Visits.ContainsKey(step.Id)
             ? new("Đề nghị đặt trường này là bắt buộc.", "Make that field required.")
-            : new("Trên lối này hồ sơ không qua bước đó.", "On this path the case does not pass that step.");
+            : new("Trên lối này hồ sơ không qua bước đó.", "This path skips that step.");
         if (field.Required && walk.State.Visits.ContainsKey(step.Id))
-            advice = new("Hồ sơ đã qua bước đó mà không phải nhập.", "The case has passed that step without it.");
+            advice = new("Hồ sơ đã qua bước đó mà không phải nhập.", "That step was completed without it.");
         Text why = new(
             $"Bước này cần “{field.Label.Vi}” của bước “{step.Label.Vi}”, nhưng trường đó trống. {advice.Vi}",
-            $"It needs “{field.Label.En}” of “{step.Label.En}”, which is empty. {advice.En}"
+            $"It needs “{field.Label.En}” from “{step.Label.En}”, which is empty. {advice.En}"
         );
         return DeadEnd(node, why, lacking);
     }
@@ -53,7 +53,7 @@ internal sealed class DeadEnds(Walk walk)
         {
             Text why = new(
                 $"Trường bắt buộc “{field.Label.Vi}” không nhận giá trị nào. Đề nghị xem lại các lựa chọn hoặc giới hạn của trường.",
-                $"The required field “{field.Label.En}” accepts no value. Check its options or limits."
+                $"No value is valid for the required field “{field.Label.En}”. Check its choices or limits."
             );
             return DeadEnd(step, why, []);
         }
@@ -62,7 +62,7 @@ internal sealed class DeadEnds(Walk walk)
             return Stop(step, refusal);
         Text noOutcome = new(
             "Với nội dung đã nhập ở các bước trước, không chọn được kết quả nào. Đề nghị xem lại điều kiện của các kết quả.",
-            "With what was entered before, no outcome can be chosen. Check the conditions of its outcomes."
+            "No outcome is available with the data entered so far. Check the outcome conditions."
         );
         return DeadEnd(step, noOutcome, Definition.Expand(blockers.SelectMany(blocker => blocker!.References)));
     }
@@ -86,7 +86,7 @@ internal sealed class DeadEnds(Walk walk)
             return null;
         Text why = new(
             "Hồ sơ cứ quay lại đây mãi, vì không bước nào trong vòng lặp đổi được câu trả lời. Đề nghị xem lại điều kiện.",
-            "It returns here for ever, because no step of the loop can change the answer. Check the condition."
+            "The case loops forever, because no step in the loop can change the answer. Check the condition."
         );
         return DeadEnd(branches[0], why, causes);
     }
@@ -96,7 +96,7 @@ internal sealed class DeadEnds(Walk walk)
         var node = Definition[walk.State.Tokens.Values.CountBy(token => token.Node).MaxBy(count => count.Value).Key];
         Text why = new(
             "Bước này cứ mở thêm mãi. Đề nghị xem lại các nhánh song song.",
-            "It opens more and more often. Check the parallel branches."
+            "The step keeps starting new copies of itself. Check the parallel branches."
         );
         return Stop(node, why);
     }
@@ -105,7 +105,7 @@ internal sealed class DeadEnds(Walk walk)
     {
         Text sentence = new(
             $"Hồ sơ thử không qua được bước “{node.Label.Vi}”. {why.Vi}",
-            $"The test case could not pass “{node.Label.En}”. {why.En}"
+            $"The test case could not get past “{node.Label.En}”. {why.En}"
         );
         return new(FindingKind.Stop, node.Id, sentence, walk.Steps);
     }

@@ -129,7 +129,8 @@ public sealed class Rehearsal
                 when drawing.Nodes.GetValueOrDefault(notice.Step) is { MailsTo.IsEmpty: false } node:
                 Text sentence = new(
                     $"Thông báo “{node.Label.Vi}” không đến ai: người nhận để trống, không có ở nơi này hoặc chưa có tài khoản.",
-                    $"The notice “{node.Label.En}” reaches nobody: its recipient is empty, does not exist here, or has no account."
+                    $"The notice “{node.Label.En}” will not reach anyone: the recipient is not set, does not "
+                        + "exist here or has no account."
                 );
                 findings.Add(new(FindingKind.NoticeToNobody, node.Id, sentence, walk.Steps));
                 break;

@@ -157,7 +157,9 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         var english = string.Concat(tally.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"));
         return new(
             $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{vietnamese}; im lặng {silent}/{counts.Scope}",
-            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{english}; silent {silent}/{counts.Scope}"
+            $"{Numbers.Of(counts.Done).En} of {Numbers.Of(counts.Scope).En} responded, "
+                + $"{new Share(counts.Done, counts.Scope).PercentIn(Language.English)}{english}; no response "
+                + $"{new Share(silent, counts.Scope).FractionIn(Language.English)}"
         );
     }
 
@@ -191,29 +193,25 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
                     new RecordPath(
                         $"sum.{AnswerWorkflow.Reached}",
                         RecordPath.Number,
-                        new("Đảng viên đã được phổ biến", "Members reached")
+                        new("Đảng viên đã được phổ biến", "Members briefed")
                     ),
                     new(
                         $"sum.{AnswerWorkflow.Expected}",
                         RecordPath.Number,
-                        new("Đảng viên phải được phổ biến", "Members to be reached")
+                        new("Đảng viên phải được phổ biến", "Members to brief")
                     ),
                 ]
                 : Array.Empty<RecordPath>(),
-            new("answers", RecordPath.Rows, new("Từng ý kiến", "Each answer"))
+            new("answers", RecordPath.Rows, new("Từng ý kiến", "Individual answers"))
             {
                 Columns =
                 [
-                    new(GivenAnswer.By, RecordPath.Text, new("Ai trả lời", "Who answered")),
-                    new(
-                        GivenAnswer.AtOrganisation,
-                        RecordPath.Organisation,
-                        new("Đơn vị trả lời", "Unit that answered")
-                    ),
+                    new(GivenAnswer.By, RecordPath.Text, new("Ai trả lời", "Respondent")),
+                    new(GivenAnswer.AtOrganisation, RecordPath.Organisation, new("Đơn vị trả lời", "Responding unit")),
                     new(
                         GivenAnswer.ByMember,
                         RecordPath.Member,
-                        new("Đồng chí được hỏi riêng", "Member who was asked alone")
+                        new("Đồng chí được hỏi riêng", "Member consulted individually")
                     ),
                     new(GivenAnswer.Answer, RecordPath.Text, new("Trả lời", "Answer")),
                     .. Form.SelectMany(formField =>
@@ -232,7 +230,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal static readonly ImmutableArray<RecordPath> OfAnswers =
     [
         new("answered", RecordPath.Number, new("Đã trả lời", "Answered")),
-        new(AnswerWorkflow.Silent, RecordPath.Number, new("Im lặng", "Silent")),
+        new(AnswerWorkflow.Silent, RecordPath.Number, new("Im lặng", "No response")),
     ];
 
     // if the scenario gives no counts, everybody has given the same answer
@@ -289,7 +287,8 @@ internal static class ConsultationKind
         new("Lấy ý kiến", "Consultation"),
         new(
             "Hỏi từng đơn vị hoặc đảng viên, nhắc người chưa trả lời và tổng hợp khi đủ ý kiến hoặc hết hạn.",
-            "Asks each unit or member, reminds who has not answered, and sums up once enough have or the time is over."
+            "Consults units or members, sends reminders, and summarises the answers once there are enough or "
+                + "the deadline passes."
         ),
         Read
     )
@@ -299,7 +298,7 @@ internal static class ConsultationKind
         IsHuman = true,
         Unattended = new(
             "Tự hỏi ngay khi hồ sơ đến bước này, không ai xem trước danh sách",
-            "Asks by itself as soon as the case comes here; nobody looks at the list before"
+            "Starts automatically when the case reaches this step, without a preview of the recipients"
         ),
         Outcomes =
         [
@@ -326,7 +325,7 @@ internal static class ConsultationKind
             StepInput.Object(
                 "For",
                 "Hỏi ai",
-                "Who is asked",
+                "Who to consult",
                 "Chọn đúng một cách",
                 "Choose exactly one",
                 ScopeInputs.Organisations,
@@ -338,56 +337,56 @@ internal static class ConsultationKind
                 "AnswerBy",
                 InputEditor.Who,
                 "Ai trả lời",
-                "Who answers",
+                "Respondent",
                 "Để trống: đồng chí được hỏi, hoặc bí thư của đơn vị",
-                "Empty: the member who is asked, or who leads the unit"
+                "Default: the member consulted, or the head of the unit"
             ),
             StepInput.NamedList(
                 "Answers",
                 "Các câu trả lời",
                 "Answers",
                 "Để trống: đồng ý, đồng ý có sửa đổi, không đồng ý",
-                "Empty: agree, agree with changes, disagree"
+                "Default: agree, agree with changes, disagree"
             ),
             StepInput.Text(
                 "Deadline",
                 InputEditor.Rule,
                 "Trả lời trong",
-                "To be answered within",
+                "Respond within",
                 "Mã quy định về số ngày làm việc",
-                "A rule with working days"
+                "A rule that sets the number of working days"
             ),
             StepInput.Text(
                 "Extension",
                 InputEditor.Rule,
                 "Gia hạn một lần",
-                "Extended once by",
+                "One-off extension",
                 "Khi chưa đủ ý kiến; để trống: không gia hạn",
-                "While too few have answered; empty: never"
+                "Applies if there are too few answers. Leave empty for no extension"
             ),
             StepInput.Text(
                 "Minimum",
                 InputEditor.Rule,
                 "Đủ khi có",
-                "Enough when",
+                "Required response rate",
                 "Mã quy định về tỷ lệ; để trống: mọi người trả lời",
-                "A rule with a share; empty: when all have answered"
+                "A threshold rule. Leave empty to require all answers"
             ),
             StepInput.Text(
                 "Ladder",
                 InputEditor.Rule,
                 "Mốc nhắc người chưa trả lời",
-                "When to remind",
+                "Reminder schedule",
                 "Mã quy định",
                 "A rule id"
             ),
             StepInput.List(
                 "Receipts",
                 "Đến từng đảng viên",
-                "A receipt for every member",
+                "Track every member",
                 "Các cách phổ biến cho người vắng mặt; để trống: đơn vị trả lời là đủ",
-                "How absent members may be reached; empty: the unit's answer is enough",
-                StepInput.Text("Id", InputEditor.Text, "Mã", "Id", "", ""),
+                "Ways to brief absent members. Leave empty if the unit’s answer is enough",
+                StepInput.Text("Id", InputEditor.Text, "Mã", "ID", "", ""),
                 StepInput.Text("Vi", InputEditor.Text, "Cách phổ biến", "In Vietnamese", "", ""),
                 StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", "")
             ),

@@ -19,7 +19,7 @@ internal static class EndKind
         new("Hết nhánh", "End of branch"),
         new(
             "Nhánh dừng ở đây; hồ sơ đi tiếp bằng các nhánh khác. Muốn dừng cả hồ sơ, hãy dùng Kết thúc.",
-            "This branch stops; the case goes on with the others. (Elsa's own End stops the whole flowchart: use Finish for that.)"
+            "Ends this branch while the others continue. To close the whole case, use Finish."
         ),
         (_, id, label) => new EndNode(id, label)
     )

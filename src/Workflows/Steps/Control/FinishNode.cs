@@ -37,7 +37,7 @@ internal static class FinishKind
                 "Mã kết quả hồ sơ",
                 "Result",
                 "Mã kết quả; để trống: mã bước",
-                "Id of the result; empty: the step's id"
+                "The result ID. Default: the step ID"
             ),
         ],
     };

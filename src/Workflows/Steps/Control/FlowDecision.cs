@@ -20,7 +20,7 @@ internal static class FlowDecisionKind
     public static readonly StepKind Kind = new(
         "Elsa.FlowDecision",
         new("Rẽ nhánh", "Branch"),
-        new("Một câu hỏi: có hay không.", "A question: yes or no."),
+        new("Một câu hỏi: có hay không.", "Chooses a path based on a yes/no condition."),
         (activity, id, label) => new FlowDecision(id, label, StepReader.RequiredCondition(activity["condition"].Input))
     )
     {

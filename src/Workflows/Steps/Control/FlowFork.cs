@@ -18,7 +18,7 @@ internal static class FlowForkKind
     public static readonly StepKind Kind = new(
         "Elsa.FlowFork",
         new("Tách nhánh song song", "Fork"),
-        new("Mở các nhánh đi song song.", "Opens branches that run side by side."),
+        new("Mở các nhánh đi song song.", "Starts parallel branches."),
         (activity, id, label) => new FlowFork(id, label, activity["branches"].Input.Texts)
     )
     {
@@ -30,7 +30,7 @@ internal static class FlowForkKind
                 "Branches",
                 "Object",
                 new("Các nhánh", "Branches"),
-                new("Mỗi nhánh một cổng", "A port for each branch"),
+                new("Mỗi nhánh một cổng", "Each branch has its own path"),
                 "dynamic-outcomes",
                 true
             )

@@ -25,7 +25,7 @@ internal static class FlowJoinKind
     public static readonly StepKind Kind = new(
         "Elsa.FlowJoin",
         new("Gộp nhánh", "Join"),
-        new("Chờ các nhánh song song.", "Waits for the branches."),
+        new("Chờ các nhánh song song.", "Waits for parallel branches."),
         (activity, id, label) =>
             new FlowJoin(
                 id,
@@ -44,10 +44,10 @@ internal static class FlowJoinKind
                 "Cách chờ",
                 "Mode",
                 "Chờ nhánh nào",
-                "Which branches it waits for",
-                (nameof(JoinMode.WaitAllActive), new("1. Mọi nhánh còn chạy", "1. All that still run")),
-                (nameof(JoinMode.WaitAll), new("2. Mọi nhánh", "2. All")),
-                (nameof(JoinMode.WaitAny), new("3. Nhánh đầu tiên", "3. The first"))
+                "Which branches to wait for",
+                (nameof(JoinMode.WaitAllActive), new("1. Mọi nhánh còn chạy", "1. All active branches")),
+                (nameof(JoinMode.WaitAll), new("2. Mọi nhánh", "2. All branches")),
+                (nameof(JoinMode.WaitAny), new("3. Nhánh đầu tiên", "3. First branch"))
             ) with
             {
                 IsWrapped = true,

@@ -59,7 +59,7 @@ internal static class FlowSwitchKind
         new("Chọn nhánh", "Switch"),
         new(
             "Nhiều trường hợp, mỗi trường hợp một cổng; không có trường hợp nào đúng thì đi lối “Còn lại”.",
-            "Several cases, a port each; Default when none holds."
+            "Chooses a path by condition, or follows “Otherwise” if none is met."
         ),
         (activity, id, label) =>
             new FlowSwitch(
@@ -78,8 +78,8 @@ internal static class FlowSwitchKind
             new(
                 "Cases",
                 "Object",
-                new("Các trường hợp", "Cases"),
-                new("Mỗi trường hợp một cổng", "A port for each case"),
+                new("Các trường hợp", "Conditions"),
+                new("Mỗi trường hợp một cổng", "Each condition has its own path"),
                 "flow-switch-editor",
                 false
             )
@@ -92,9 +92,9 @@ internal static class FlowSwitchKind
                 "Cách chọn",
                 "Mode",
                 "Trường hợp đúng đầu tiên, hoặc mọi trường hợp đúng",
-                "The first case that holds, or all",
-                ("MatchFirst", new("1. Đúng đầu tiên", "1. The first")),
-                ("MatchAny", new("2. Mọi trường hợp đúng", "2. All that hold"))
+                "Follow the first matching condition, or all of them",
+                ("MatchFirst", new("1. Đúng đầu tiên", "1. First match")),
+                ("MatchAny", new("2. Mọi trường hợp đúng", "2. All matches"))
             ) with
             {
                 IsWrapped = true,

@@ -9,7 +9,7 @@ internal static class ScopeInputs
         "Các tổ chức",
         "Organisations",
         "Điều kiện của từng tổ chức",
-        "A condition over each organisation"
+        "A condition that each organisation must meet"
     );
     public static readonly StepInput Members = StepInput.Json(
         "Members",
@@ -17,15 +17,15 @@ internal static class ScopeInputs
         "Các đảng viên",
         "Members",
         "Điều kiện của từng đảng viên",
-        "A condition over each member"
+        "A condition that each member must meet"
     );
     public static readonly StepInput Rows = StepInput.Text(
         "Rows",
         InputEditor.Path,
         "Danh sách của hồ sơ này",
-        "Rows of this case",
+        "A list in this case",
         "Mục lặp có đảng viên hoặc tổ chức",
-        "A repeat that names members or organisations"
+        "A repeating group of members or organisations"
     );
     public static readonly StepInput Under = StepInput.Text(
         "Under",
@@ -33,6 +33,6 @@ internal static class ScopeInputs
         "Trong",
         "Below",
         "Để trống: tổ chức của hồ sơ này và cấp dưới",
-        "Empty: this case's organisation and below"
+        "Default: this case’s organisation and its units"
     );
 }

@@ -34,7 +34,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     public bool AtOnce { get; init; }
 
     // the launch part has no fields
-    public override Text? Act => Fields.IsEmpty ? new("Phát động", "Launch") : new("Ghi thay đổi", "Write it down");
+    public override Text? Act => Fields.IsEmpty ? new("Phát động", "Launch") : new("Ghi thay đổi", "Save changes");
 
     private bool OfMembers => Opened.Opens.Any(opens => opens.For is MembersIn);
     private bool OfBoth => OfMembers && Opened.Opens.Any(opens => opens.For is OrganisationsIn);
@@ -57,7 +57,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                     Stands = true,
                     Fields =
                     [
-                        new(Rows, FieldType.Repeat, new("Thêm, bớt", "Added and removed"))
+                        new(Rows, FieldType.Repeat, new("Thêm, bớt", "Scope changes"))
                         {
                             Required = true,
                             MinItems = 1,
@@ -86,7 +86,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                                     Required = true,
                                     Options = [new(Add, new("Thêm", "Add")), new(Remove, new("Bớt", "Remove"))],
                                 },
-                                new("ground", FieldType.Choice, new("Lý do", "Ground"))
+                                new("ground", FieldType.Choice, new("Lý do", "Reason"))
                                 {
                                     Required = true,
                                     Options =
@@ -94,7 +94,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                                         .. ScopeGrounds.All.Select(ground => new FieldOption(ground.Id, ground.Name)),
                                     ],
                                 },
-                                new("on", FieldType.Date, new("Từ ngày", "Since")) { Required = true },
+                                new("on", FieldType.Date, new("Từ ngày", "Effective date")) { Required = true },
                                 new("documentNo", FieldType.Text, new("Số văn bản", "Document number")),
                             ],
                         },
@@ -131,7 +131,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 isEnough ? Complete : Incomplete,
                 new Text(
                     $"Hoàn thành {counts.Done}/{counts.Scope}, đạt {counts.Share}",
-                    $"{counts.Done} of {counts.Scope} done, {counts.Share}"
+                    $"{Numbers.Of(counts.Done).En} of {Numbers.Of(counts.Scope).En} completed, "
+                        + $"{new Share(counts.Done, counts.Scope).PercentIn(Language.English)}"
                 )
             )
             {
@@ -156,7 +157,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 Adjusting,
                 new(
                     $"Đã phát động “{launched.Name}”, phạm vi theo danh sách ngày {launched.On.Print()}.",
-                    $"“{launched.Name}” is launched; its scope is that of the register on {launched.On.Print()}."
+                    $"“{launched.Name}” was launched, based on the register as of {launched.On.Print()}."
                 )
             ) with
             {
@@ -307,22 +308,22 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("scope", "number", new("Phạm vi", "Scope")),
-        new("scopeAtLaunch", "number", new("Phạm vi lúc phát động", "Scope at the launch")),
+        new("scopeAtLaunch", "number", new("Phạm vi lúc phát động", "Scope at launch")),
         new("added", "number", new("Thêm", "Added")),
         new("removed", "number", new("Bớt", "Removed")),
         new("excluded", "number", new("Không mở hồ sơ", "Without a case")),
-        new("done", "number", new("Hoàn thành", "Done")),
+        new("done", "number", new("Hoàn thành", "Completed")),
         new("open", "number", new("Chưa xong", "Open")),
-        new("late", "number", new("Chậm", "Late")),
-        new("share", "text", new("Tỷ lệ", "Share")),
+        new("late", "number", new("Chậm", "Overdue")),
+        new("share", "text", new("Tỷ lệ", "Percentage")),
         new("areas", "rows", new("Từng đơn vị", "By unit"))
         {
             Columns =
             [
                 new("name", "text", new("Đơn vị", "Unit")),
                 new("scope", "number", new("Phạm vi", "Scope")),
-                new("done", "number", new("Hoàn thành", "Done")),
-                new("share", "text", new("Tỷ lệ", "Share")),
+                new("done", "number", new("Hoàn thành", "Completed")),
+                new("share", "text", new("Tỷ lệ", "Percentage")),
             ],
         },
     ];
@@ -340,7 +341,7 @@ internal static class SubCasesKind
         new("Triển khai cấp dưới", "Sub-cases"),
         new(
             "Mở hồ sơ cho từng đơn vị hoặc đảng viên trong phạm vi, theo dõi các mốc và chờ kết quả.",
-            "Opens a case for each unit or member in its scope, follows their milestones and waits for them."
+            "Opens a case for each unit or member in scope, tracks milestones and waits for the results."
         ),
         (activity, id, label) =>
             StepReader.Human(
@@ -360,12 +361,12 @@ internal static class SubCasesKind
         Parts = [SubCases.LaunchPart, SubCases.AdjustPart],
         Unattended = new(
             "Tự mở ngay khi hồ sơ đến bước này, không ai xem trước và phát động",
-            "Opens them by itself as soon as the case comes here; nobody previews and launches"
+            "Launches automatically when the case reaches this step, without a preview"
         ),
         Outcomes =
         [
             new(SubCases.Complete, new("Hoàn thành", "Complete")) { Computed = true },
-            new(SubCases.Incomplete, new("Hết hạn", "Time is up")) { Computed = true },
+            new(SubCases.Incomplete, new("Hết hạn", "Deadline reached")) { Computed = true },
         ],
         Ports = StepKind.Overdue,
         Paths = [.. SubCases.ResultPaths, SubCases.OfResults],
@@ -389,21 +390,21 @@ internal static class SubCasesKind
             StepInput.List(
                 "Opens",
                 "Mở hồ sơ gì, cho ai",
-                "What is opened, for whom",
+                "Cases to open",
                 "Mỗi dòng một quy trình",
-                "A procedure in each row",
+                "One procedure per row",
                 StepInput.Text(
                     "Procedure",
                     InputEditor.Procedure,
                     "Quy trình",
                     "Procedure",
                     "Chỉ quy trình đã công bố",
-                    "A published one"
+                    "Published procedures only"
                 ),
                 StepInput.Object(
                     "For",
                     "Cho ai",
-                    "For whom",
+                    "Scope",
                     "Chọn đúng một cách",
                     "Choose exactly one",
                     ScopeInputs.Organisations,
@@ -415,30 +416,30 @@ internal static class SubCasesKind
                     "Data",
                     InputEditor.Given,
                     "Điền sẵn",
-                    "Filled in",
+                    "Prefilled values",
                     "Trường của biểu mẫu đầu tiên lấy giá trị từ hồ sơ này",
-                    "Fields of the first form, with values of this case"
+                    "Fills in the first form with values from this case"
                 )
             ),
             StepInput.NamedList(
                 "Excluded",
                 "Không mở cho ai",
-                "Who gets no case",
+                "Exclusions",
                 "Điều kiện đầu tiên đúng là lý do",
-                "The first that holds is the reason",
+                "The first matching condition is given as the reason",
                 StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", "")
             ),
             StepInput.Object(
                 "Noted",
                 "Ghi vào danh sách người không mở",
-                "What the register notes of them",
+                "Register entry for exclusions",
                 "Để năm đó không thành năm thiếu",
-                "So that their year is no gap",
+                "Avoids a gap in their records for that year",
                 StepInput.Text(
                     "Record",
                     InputEditor.Text,
                     "Loại ghi nhận",
-                    "Kind of record",
+                    "Record type",
                     "Ví dụ: xếp loại",
                     "For example: rating"
                 ),
@@ -454,18 +455,18 @@ internal static class SubCasesKind
                     "Reason",
                     InputEditor.Text,
                     "Lý do ghi ở",
-                    "The reason goes to",
+                    "Reason field",
                     "Tên một giá trị",
-                    "The name of a value"
+                    "The name of a field in the record"
                 )
             ),
             StepInput.Json(
                 "On",
                 InputEditor.Term,
                 "Theo danh sách ngày",
-                "Counting day",
+                "Register as of",
                 "Để trống: ngày phát động",
-                "Empty: the day of the launch"
+                "Default: the launch date"
             ),
             StepInput.NamedList(
                 "Milestones",
@@ -477,7 +478,7 @@ internal static class SubCasesKind
                     "Late",
                     InputEditor.Words,
                     "Khi chậm gọi là",
-                    "When missed",
+                    "Label when overdue",
                     "Ví dụ: Chưa có lịch",
                     "For example: Not scheduled"
                 ),
@@ -487,7 +488,7 @@ internal static class SubCasesKind
                     "Hạn",
                     "Due",
                     "Của hồ sơ này hoặc của từng hồ sơ con; để trống: chỉ đếm",
-                    "Of this case or of each sub-case; empty: only counted"
+                    "A date from this case or each sub-case. Leave empty for no deadline"
                 ),
                 StepInput.Text(
                     "Reached",
@@ -501,9 +502,9 @@ internal static class SubCasesKind
                     "Of",
                     InputEditor.Procedure,
                     "Chỉ của quy trình",
-                    "Only of",
+                    "Only for procedure",
                     "Khi mở nhiều quy trình; để trống: mọi quy trình",
-                    "Where several procedures are opened; empty: all"
+                    "If several procedures are opened. Default: all"
                 ),
                 StepInput.Json(
                     "When",
@@ -511,63 +512,70 @@ internal static class SubCasesKind
                     "Chỉ khi",
                     "Only when",
                     "Theo hồ sơ con; để trống: mọi hồ sơ",
-                    "By the sub-case; empty: all"
+                    "Evaluated for each sub-case. Default: all"
                 ),
                 StepInput.Json(
                     "Unless",
                     InputEditor.Condition,
                     "Không chờ nữa khi",
-                    "Not waited for while",
+                    "Stop waiting when",
                     "Theo hồ sơ con",
-                    "By the sub-case"
+                    "Evaluated for each sub-case"
                 ),
                 StepInput.Json(
                     "Who",
                     InputEditor.Who,
                     "Nhắc ai",
-                    "Who is reminded",
+                    "Who to remind",
                     "Để trống: người phụ trách đơn vị",
-                    "Empty: who answers for the unit"
+                    "Default: the person responsible for the unit"
                 ),
-                StepInput.Text("Ladder", InputEditor.Rule, "Mốc nhắc", "Ladder", "Mã quy định", "A rule id")
+                StepInput.Text("Ladder", InputEditor.Rule, "Mốc nhắc", "Reminder schedule", "Mã quy định", "A rule id")
             ),
             StepInput.Json(
                 "Done",
                 InputEditor.Condition,
                 "Thế nào là hoàn thành",
-                "When a case is done",
+                "Completion condition",
                 "Để trống: khi hồ sơ con kết thúc",
-                "Empty: when it is finished"
+                "Default: when it is finished"
             ),
             StepInput.NamedList(
                 "Results",
                 "Cột kết quả",
-                "Columns of results",
+                "Result columns",
                 "Để trống: theo kết quả khi kết thúc",
-                "Empty: by how cases have ended",
+                "Default: one for each case result",
                 StepInput.Json("When", InputEditor.Condition, "Khi", "When", "", ""),
                 StepInput.Text(
                     "Of",
                     InputEditor.Procedure,
                     "Chỉ của quy trình",
-                    "Only of",
+                    "Only for procedure",
                     "Để trống: mọi quy trình",
-                    "Empty: all"
+                    "Default: all"
                 ),
                 StepInput.Object(
                     "Most",
                     "Tối đa",
-                    "At most",
+                    "Maximum",
                     "Để trống: không giới hạn",
-                    "Empty: no bound",
-                    StepInput.Text("Rule", InputEditor.Rule, "Quy định", "Rule", "Tỷ lệ tối đa", "A cap"),
+                    "Leave empty for no limit",
+                    StepInput.Text(
+                        "Rule",
+                        InputEditor.Rule,
+                        "Quy định",
+                        "Rule",
+                        "Tỷ lệ tối đa",
+                        "A proportional limit"
+                    ),
                     StepInput.Text(
                         "Among",
                         InputEditor.Text,
                         "Tính trên các cột",
-                        "Of the columns",
+                        "Based on columns",
                         "Mã các cột kết quả",
-                        "Ids of results"
+                        "Result IDs"
                     )
                 )
             ),
@@ -575,23 +583,16 @@ internal static class SubCasesKind
                 "Group",
                 InputEditor.Term,
                 "Tính tối đa theo nhóm",
-                "Bounds by group",
+                "Apply limits by group",
                 "Theo hồ sơ con",
-                "By the sub-case"
+                "Evaluated for each sub-case"
             ),
-            StepInput.Text(
-                "Groups",
-                InputEditor.Rule,
-                "Thứ tự các nhóm",
-                "Order of the groups",
-                "Mã quy định",
-                "A rule id"
-            ),
+            StepInput.Text("Groups", InputEditor.Rule, "Thứ tự các nhóm", "Group order", "Mã quy định", "A rule id"),
             StepInput.Json(
                 "Counted",
                 InputEditor.Words,
                 "Câu tổng hợp",
-                "What is counted",
+                "Summary text",
                 "Ví dụ: chi bộ hoàn thành đại hội",
                 "For example: cells have held their congress"
             ),
@@ -599,47 +600,54 @@ internal static class SubCasesKind
                 "Waits",
                 InputEditor.Rule,
                 "Chờ đến khi",
-                "Waits for",
+                "Wait for",
                 "all: tất cả; none: không chờ; hoặc mã quy định về tỷ lệ",
-                "all, none, or the id of a rule with a share"
+                "all, none, or the ID of a threshold rule"
             ) with
             {
                 Options =
                 [
-                    new(Campaign.All, new("Tất cả xong", "All are done")),
-                    new(Campaign.None, new("Không chờ", "Nothing")),
+                    new(Campaign.All, new("Tất cả xong", "All sub-cases")),
+                    new(Campaign.None, new("Không chờ", "Do not wait")),
                 ],
             },
             StepInput.Json(
                 "Until",
                 InputEditor.Term,
                 "Kết thúc ngày",
-                "Until",
+                "End date",
                 "Kết thúc dù còn hồ sơ chưa xong",
-                "It ends then whatever is open"
+                "Ends on this date even if cases are still open"
             ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,
             StepInput.NamedList(
                 "Structure",
                 "Cơ cấu",
-                "Structure",
+                "Breakdown",
                 "Đếm trong số đã hoàn thành, mỗi điều kiện một cột",
-                "Counted of the done ones, a column for each condition",
-                StepInput.Json("When", InputEditor.Condition, "Khi", "When", "Theo hồ sơ con", "By the sub-case"),
+                "Counts completed cases, with a column for each condition",
+                StepInput.Json(
+                    "When",
+                    InputEditor.Condition,
+                    "Khi",
+                    "When",
+                    "Theo hồ sơ con",
+                    "Evaluated for each sub-case"
+                ),
                 StepInput.Json(
                     "People",
                     InputEditor.Term,
                     "Đếm số người",
-                    "Counts people",
+                    "Count people",
                     "Mỗi hồ sơ con có bao nhiêu người; để trống: đếm hồ sơ",
-                    "How many people there are in a sub-case; empty: cases are counted"
+                    "The number of people in each sub-case. Leave empty to count cases"
                 )
             ),
             StepInput.Object(
                 "Table",
                 "Bảng của từng đơn vị",
-                "Table of a unit",
+                "Unit table",
                 "Đơn vị thấy các hồ sơ của mình với những cột này",
                 "A unit sees its own sub-cases with these columns",
                 StepInput.Json(
@@ -660,17 +668,17 @@ internal static class SubCasesKind
                         "Of",
                         InputEditor.Text,
                         "Lấy từ",
-                        "Taken from",
+                        "Source",
                         "Thông tin của tổ chức, hoặc một trường của hồ sơ con",
-                        "organisation.…, or step.field of the sub-case"
+                        "An organisation detail or a sub-case field"
                     ),
                     StepInput.Text(
                         "Typed",
                         InputEditor.Text,
                         "Ghi vào",
-                        "Typed into",
+                        "Save to",
                         "Trường được ghi ngay trong bảng khi bước đang chờ; để trống: như trên",
-                        "The field that is typed in the table while its step waits; empty: the same"
+                        "The field edited in the table while its step is open. Default: the source field"
                     )
                 )
             ),
@@ -678,9 +686,9 @@ internal static class SubCasesKind
                 "Plan",
                 InputEditor.Text,
                 "So với lịch theo mốc",
-                "Compared with",
+                "Compare with",
                 "Mã một mốc có ngày riêng của từng hồ sơ; để trống: không so",
-                "Id of a milestone with a day of each sub-case; empty: not compared"
+                "The ID of a milestone with a date for each sub-case. Leave empty for no comparison"
             ),
         ],
     };

@@ -23,7 +23,10 @@ internal static class WaitKind
     public static readonly StepKind Kind = new(
         "Procedures.Wait",
         new("Chờ", "Wait"),
-        new("Chờ tới một ngày tính từ hồ sơ, ví dụ 12 tháng sau ngày kết nạp.", "Until a day computed from the case."),
+        new(
+            "Chờ tới một ngày tính từ hồ sơ, ví dụ 12 tháng sau ngày kết nạp.",
+            "Waits until a date calculated from the case."
+        ),
         (activity, id, label) => new WaitStep(id, label, StepReader.RequiredTerm(activity["until"].Input))
     )
     {
@@ -35,9 +38,9 @@ internal static class WaitKind
                 "Until",
                 InputEditor.Term,
                 "Chờ tới ngày",
-                "Until",
+                "Wait until",
                 "Đường dẫn tới một ngày, hoặc phép tính: {\"addMonths\": [\"ceremony.heldOn\", 12]}",
-                "A path to a date, or a calculation"
+                "A date field or a calculation"
             ),
         ],
     };

@@ -19,7 +19,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
         Ballot = "ballot";
 
     internal static readonly Part ListPart = new(List, new("Danh sách bầu cử", "List of candidates"));
-    internal static readonly Part BallotPart = new(Ballot, new("Kiểm phiếu", "Counting"));
+    internal static readonly Part BallotPart = new(Ballot, new("Kiểm phiếu", "Vote count"));
 
     public override string Kind => "election";
 
@@ -148,7 +148,8 @@ internal static class ElectionKind
         new("Bầu cử", "Election"),
         new(
             "Đại hội bầu một chức danh: lập danh sách, bỏ phiếu, bầu lại khi còn thiếu hoặc bằng phiếu; kết quả do hệ thống tính.",
-            "A congress elects one office: a list, a ballot, further rounds when seats are left or votes are equal; the result is computed."
+            "A congress elects a body or post, with further rounds for ties or unfilled seats. The result is "
+                + "calculated automatically."
         ),
         Read
     )
@@ -159,7 +160,7 @@ internal static class ElectionKind
         ToldAs = "ballots",
         Paths =
         [
-            new(ElectionFields.MeetingDate, RecordPath.Date, new("Ngày bầu", "Day of the election")),
+            new(ElectionFields.MeetingDate, RecordPath.Date, new("Ngày bầu", "Election date")),
             .. ElectionRecord.Paths,
         ],
         Outcomes =
@@ -177,12 +178,12 @@ internal static class ElectionKind
                 "Đại hội, hội nghị",
                 "Meeting",
                 "Bước họp có danh sách điểm danh",
-                "The meeting whose roll holds"
+                "The meeting step where attendance is recorded"
             ),
             StepInput.Object(
                 "Elects",
                 "Bầu chức danh",
-                "Elects",
+                "Election for",
                 "Ủy viên một tập thể, hoặc một chức danh",
                 "The seats of a body, or a post",
                 StepInput.Choice(
@@ -190,7 +191,7 @@ internal static class ElectionKind
                     "Tập thể",
                     "Body",
                     "Để trống khi bầu một chức danh",
-                    "Empty when a post is filled",
+                    "Leave empty when electing to a post",
                     [.. Bodies.Shipped.Kinds.Select(body => (body.Id, body.Name))]
                 ) with
                 {
@@ -201,38 +202,45 @@ internal static class ElectionKind
                     "Chức danh",
                     "Post",
                     "Để trống khi bầu một tập thể",
-                    "Empty when a body is elected",
+                    "Leave empty when electing a body",
                     [.. Roles.Shipped.Kinds.Select(role => (role.Id, role.Name))]
                 ) with
                 {
                     Known = StepInput.Posts,
                 }
             ),
-            StepInput.Json("Seats", InputEditor.Term, "Số người cần bầu", "Seats", "Để trống: một người", "Empty: one"),
-            StepInput.Text("SeatsMin", InputEditor.Rule, "Ít nhất", "At least", "Mã quy định", "A rule id"),
-            StepInput.Text("SeatsMax", InputEditor.Rule, "Nhiều nhất", "At most", "Mã quy định", "A rule id"),
+            StepInput.Json(
+                "Seats",
+                InputEditor.Term,
+                "Số người cần bầu",
+                "Seats",
+                "Để trống: một người",
+                "Default: one"
+            ),
+            StepInput.Text("SeatsMin", InputEditor.Rule, "Ít nhất", "Minimum", "Mã quy định", "A rule id"),
+            StepInput.Text("SeatsMax", InputEditor.Rule, "Nhiều nhất", "Maximum", "Mã quy định", "A rule id"),
             StepInput.Text(
                 "Proposed",
                 InputEditor.Path,
                 "Người được chuẩn bị",
-                "Proposed",
+                "Proposed candidates",
                 "Danh sách của cấp ủy ghi ở một bước trước",
-                "The committee's names, as an earlier step has them"
+                "The committee’s nominees from an earlier step"
             ),
             StepInput.Text(
                 "Among",
                 InputEditor.Path,
                 "Chỉ bầu trong số",
-                "Only among",
+                "Limit candidates to",
                 "Ví dụ người trúng cử của lần bầu trước; để trống: mọi người đủ điều kiện",
-                "For example who was elected before; empty: whoever may stand"
+                "For example, the winners of an earlier election. Default: everyone eligible"
             ),
             StepInput.Object(
                 "Surplus",
                 "Số dư",
-                "Surplus",
+                "Extra candidates",
                 "Để trống: danh sách bằng số người cần bầu là được",
-                "Empty: as many names as seats will do",
+                "Leave empty to allow as many candidates as seats",
                 StepInput.Text(
                     "Required",
                     InputEditor.Rule,
@@ -241,8 +249,8 @@ internal static class ElectionKind
                     "Mã quy định có hoặc không",
                     "A rule id, yes or no"
                 ),
-                StepInput.Text("Prepared", InputEditor.Rule, "Số dư chuẩn bị", "Prepared", "Mã quy định", "A rule id"),
-                StepInput.Text("Max", InputEditor.Rule, "Số dư nhiều nhất", "At most", "Mã quy định", "A rule id")
+                StepInput.Text("Prepared", InputEditor.Rule, "Số dư chuẩn bị", "Planned", "Mã quy định", "A rule id"),
+                StepInput.Text("Max", InputEditor.Rule, "Số dư nhiều nhất", "Maximum", "Mã quy định", "A rule id")
             ),
             StepInput.Text(
                 "Support",
@@ -250,7 +258,7 @@ internal static class ElectionKind
                 "Đồng ý giới thiệu",
                 "Support from the floor",
                 "Mã quy định; để trống: không hỏi",
-                "A rule id; empty: not asked"
+                "A rule id; leave empty if no support is required"
             ),
             StepInput.Text(
                 "Bound",
@@ -272,17 +280,17 @@ internal static class ElectionKind
                 "Tie",
                 InputEditor.Rule,
                 "Bầu lại khi bằng phiếu",
-                "Tie round",
+                "Run-off",
                 "Mã quy định: nhiều phiếu hơn là đủ",
-                "A rule id: whether the most votes are enough"
+                "A rule id: whether the highest vote count wins"
             ),
             StepInput.Text(
                 "Rounds",
                 InputEditor.Rule,
                 "Số lần bầu nhiều nhất",
-                "Most rounds",
+                "Maximum rounds",
                 "Mã quy định; để trống: đại hội quyết định",
-                "A rule id; empty: the meeting decides"
+                "A rule id; default: the meeting decides"
             ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,
@@ -296,11 +304,14 @@ internal static class ElectionKind
         var body = elects["body"].Text;
         var role = elects["role"].Text;
         if (body is null == role is null)
-            elects.Error("Bầu chức danh: chọn một tập thể, hoặc một chức danh.", "Elects: choose a body, or a post.");
+            elects.Error(
+                "Bầu chức danh: chọn một tập thể, hoặc một chức danh.",
+                "Choose the body or post to be elected."
+            );
         if (!surplus["required"].IsNothing && surplus["max"].IsNothing)
             surplus.Error(
                 "Bắt buộc có số dư thì cần đặt cả số dư nhiều nhất.",
-                "Where a surplus is required, its largest size is needed too."
+                "If extra candidates are required, also set the maximum."
             );
         return StepReader.Human(
             activity,

@@ -136,7 +136,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             [
                 new("round", new("Lần bầu", "Round"), CurrentRound.Number),
                 new("seats", new("Cần bầu", "Seats"), CurrentRound.Seats),
-                new("base", new("Được tính", "Base"), @base.Size),
+                new("base", new("Được tính", "Eligible voters"), @base.Size),
                 new("present", new("Có mặt", "Present"), present),
                 .. IsTie
                     ? ImmutableArray<OfferedNumber>.Empty
@@ -185,8 +185,8 @@ internal sealed class ElectionBallotWork : IElectionWork
             return new("Trúng cử", "Elected");
         if (result.Tied.Contains(member))
             return after.Stage == ElectionStage.Ballot
-                ? new("bằng phiếu, bầu lại", "equal votes, another ballot")
-                : new("bằng phiếu", "equal votes");
+                ? new("bằng phiếu, bầu lại", "tied, run-off needed")
+                : new("bằng phiếu", "tied");
         return count.For < result.Needed
             ? new($"thiếu {result.Needed - count.For} phiếu", $"{result.Needed - count.For} short")
             : new("ít phiếu hơn", "fewer votes");
@@ -228,7 +228,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 ElectionFields.SecondPerson,
                 new(
                     "Người kiểm phiếu thứ hai là một người trong ban kiểm phiếu.",
-                    "The second teller is one of the counting board."
+                    "The second teller must be a member of the counting board."
                 )
             );
         if (day.AbsenceError(second) is { } absence)
@@ -241,10 +241,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         {
             errors.Add(
                 ElectionFields.Counts,
-                new(
-                    "Đồng chí nhập số phiếu của từng người trong danh sách.",
-                    "Enter the votes of every name on the list."
-                )
+                new("Đồng chí nhập số phiếu của từng người trong danh sách.", "Enter the votes for every candidate.")
             );
             return null;
         }
@@ -268,7 +265,8 @@ internal sealed class ElectionBallotWork : IElectionWork
                         ElectionFields.Next,
                         new(
                             $"Còn {course.Open} người chưa bầu được; đồng chí chọn bầu tiếp hay dừng.",
-                            $"{course.Open} seats are left; choose to vote again or to stop."
+                            $"{Plural.Of(course.Open, "seat is", "seats are")} still unfilled. Choose whether "
+                                + "to vote again or stop."
                         )
                     );
                     return null;

@@ -189,7 +189,7 @@ internal sealed class ElectionDay
         if (summoned.Size == 0)
             return new(
                 "Không có ai được tính để bầu vào ngày này. Đề nghị kiểm tra lại danh sách điểm danh.",
-                "Nobody may vote on this day. Check the roll of the meeting."
+                "Nobody is eligible to vote on this date. Check the attendance."
             );
         var present = Present(summoned);
         var needed = quorum is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size);
@@ -197,7 +197,8 @@ internal sealed class ElectionDay
             ? null
             : new(
                 $"Lúc bỏ phiếu còn {present} người, cần {needed}; đồng chí dừng và hẹn ngày khác.",
-                $"{present} are left at the ballot, {needed} are needed; stop and name another day."
+                $"Only {Plural.Of(present, "voter is", "voters are")} still present, and the quorum is "
+                    + $"{needed}. Stop and set another date."
             );
     }
 

@@ -49,7 +49,7 @@ public static class ElectionFields
         ];
 
     private static Field Day(Election step) =>
-        new(MeetingDate, FieldType.Date, new("Ngày bầu", "Day of the election"))
+        new(MeetingDate, FieldType.Date, new("Ngày bầu", "Election date"))
         {
             ReadOnly = true,
             Prefill = step.Meeting is "" ? null : new PathTerm($"{step.Meeting}.meetingDate"),
@@ -61,7 +61,7 @@ public static class ElectionFields
         {
             Min = 1,
         },
-        new(Floor, FieldType.Repeat, new("Người được giới thiệu tại đại hội", "Names from the floor"))
+        new(Floor, FieldType.Repeat, new("Người được giới thiệu tại đại hội", "Nominations from the floor"))
         {
             Fields =
             [
@@ -69,27 +69,27 @@ public static class ElectionFields
                 {
                     Required = true,
                 },
-                new("how", FieldType.Choice, new("Cách giới thiệu", "How"))
+                new("how", FieldType.Choice, new("Cách giới thiệu", "Nomination type"))
                 {
                     Required = true,
                     Options =
                     [
                         new(Nominated, new("Được đề cử", "Nominated")),
-                        new(Self, new("Tự ứng cử", "Stands himself")),
+                        new(Self, new("Tự ứng cử", "Self-nominated")),
                     ],
                 },
                 Member("by", "Ai giới thiệu", "Nominated by", "cell-members") with
                 {
                     ShownWhen = Is("how", Nominated),
                 },
-                new("agreed", FieldType.YesNo, new("Nhận đề cử", "Accepts")) { Required = true },
+                new("agreed", FieldType.YesNo, new("Nhận đề cử", "Accepts nomination")) { Required = true },
                 Number("supporters", "Số người đồng ý", "Supporters") with
                 {
                     Required = false,
                 },
             ],
         },
-        new(Withdrawn, FieldType.Repeat, new("Xin rút khỏi danh sách", "Asks to withdraw"))
+        new(Withdrawn, FieldType.Repeat, new("Xin rút khỏi danh sách", "Withdrawal requests"))
         {
             Fields =
             [
@@ -97,18 +97,18 @@ public static class ElectionFields
                 {
                     Required = true,
                 },
-                new("allowed", FieldType.YesNo, new("Đại hội đồng ý", "The meeting agrees")) { Required = true },
+                new("allowed", FieldType.YesNo, new("Đại hội đồng ý", "Approved by the meeting")) { Required = true },
             ],
         },
         new(
             Keep,
             FieldType.MultiChoice,
-            new("Danh sách quá dài: giữ lại những người", "The list is too long: who stays")
+            new("Danh sách quá dài: giữ lại những người", "Candidates to keep if the list is too long")
         )
         {
             OptionsFrom = "cell-officials",
         },
-        Number(ListFor, "Đồng ý danh sách", "Agree to the list"),
+        Number(ListFor, "Đồng ý danh sách", "In favour of the list"),
         Number(ListAgainst, "Không đồng ý danh sách", "Against the list"),
         new(Board, FieldType.Repeat, new("Ban kiểm phiếu", "Counting board"))
         {
@@ -127,7 +127,7 @@ public static class ElectionFields
 
     private static readonly ImmutableArray<Field> OfBallot =
     [
-        new(RollChanges, FieldType.Repeat, new("Người đến sau, người về trước", "Who came late or left"))
+        new(RollChanges, FieldType.Repeat, new("Người đến sau, người về trước", "Late arrivals and early departures"))
         {
             Fields =
             [
@@ -135,19 +135,19 @@ public static class ElectionFields
                 {
                     Required = true,
                 },
-                new("now", FieldType.Choice, new("Lúc này", "Now"))
+                new("now", FieldType.Choice, new("Lúc này", "Arrived or left"))
                 {
                     Required = true,
-                    Options = [new(Came, new("Đến", "Came")), new(Left, new("Về", "Left"))],
+                    Options = [new(Came, new("Đến", "Arrived")), new(Left, new("Về", "Left"))],
                 },
             ],
         },
-        new(Void, FieldType.YesNo, new("Hủy lần bầu này", "This round is void")),
-        new(VoidReason, FieldType.LongText, new("Lý do hủy", "Why it is void")) { ShownWhen = Is(Void, true) },
+        new(Void, FieldType.YesNo, new("Hủy lần bầu này", "Void this round")),
+        new(VoidReason, FieldType.LongText, new("Lý do hủy", "Reason for voiding")) { ShownWhen = Is(Void, true) },
         Number(Issued, "Số phiếu phát ra", "Ballots issued"),
         Number(Collected, "Số phiếu thu về", "Ballots collected"),
         Number(Valid, "Số phiếu hợp lệ", "Valid ballots"),
-        new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes of each name"))
+        new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes per candidate"))
         {
             Required = true,
             Fields =
@@ -163,11 +163,11 @@ public static class ElectionFields
                 },
             ],
         },
-        new(Next, FieldType.Choice, new("Còn thiếu người, đại hội quyết định", "Seats are left; the meeting decides"))
+        new(Next, FieldType.Choice, new("Còn thiếu người, đại hội quyết định", "Decision on unfilled seats"))
         {
             Options = [new(Again, new("Bầu tiếp", "Vote again")), new(Stop, new("Dừng bầu", "Stop"))],
         },
-        new(ReopenList, FieldType.YesNo, new("Lập lại danh sách trước khi bầu tiếp", "Make a new list first"))
+        new(ReopenList, FieldType.YesNo, new("Lập lại danh sách trước khi bầu tiếp", "Draw up a new list first"))
         {
             ShownWhen = Is(Next, Again),
         },

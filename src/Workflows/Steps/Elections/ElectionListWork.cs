@@ -75,7 +75,7 @@ internal sealed class ElectionListWork : IElectionWork
     private Text NobodyLeft =>
         new(
             $"Không còn ai để bầu làm {Office}: những người bầu được đều đã nhận chức danh khác. Chức danh này để khuyết.",
-            "Everybody who could be elected has another post. This one stays vacant."
+            "All eligible candidates already hold another post, so this post remains vacant."
         );
 
     public ImmutableArray<Field> Sheet(ImmutableArray<Field> allFields)
@@ -107,7 +107,7 @@ internal sealed class ElectionListWork : IElectionWork
             ],
             Help = new(
                 $"Nhiều nhất {list.Most} người: những người được nhiều người đồng ý nhất; bằng nhau thì đại hội chọn.",
-                $"At most {list.Most}: those with most supporters; between equals the meeting chooses."
+                $"Keep up to {list.Most}, starting with those with the most support. The meeting decides any tie."
             ),
         };
 
@@ -222,11 +222,11 @@ internal sealed class ElectionListWork : IElectionWork
     private IEnumerable<OfferedNumber> NumbersOf(CandidateList list)
     {
         yield return new("seats", new("Cần bầu", "Seats"), list.Seats);
-        yield return new("names", new("Danh sách", "Names"), list.Names.Length);
-        yield return new("surplus", new("Số dư", "Surplus"), list.Surplus);
+        yield return new("names", new("Danh sách", "Candidates"), list.Names.Length);
+        yield return new("surplus", new("Số dư", "Extra candidates"), list.Surplus);
         if (list.SurplusMost is { } most)
-            yield return new("surplusMost", new("Số dư nhiều nhất", "Largest surplus"), most);
-        yield return new("present", new("Có mặt, có quyền bầu", "Present who vote"), electorate.Present);
+            yield return new("surplusMost", new("Số dư nhiều nhất", "Maximum extra candidates"), most);
+        yield return new("present", new("Có mặt, có quyền bầu", "Voters present"), electorate.Present);
         if (electorate.Present > 0 && rules.Support?.VotesNeeded(electorate.Present) is { } supporters)
             yield return new("support", new("Cần người đồng ý giới thiệu", "Supporters needed"), supporters);
     }
@@ -284,13 +284,13 @@ internal sealed class ElectionListWork : IElectionWork
     private static Text Words(CandidateList list)
     {
         var (vi, en) = list.SurplusMost is { } most
-            ? ($", số dư {list.Surplus}/{most}", $", surplus {list.Surplus} of {most}")
+            ? ($", số dư {list.Surplus}/{most}", $", {list.Surplus} extra (maximum {most})")
             : ("", "");
         var rejectionsVi = string.Concat(list.Away.Select(refused => " " + refused.Vi));
         var rejectionsEn = string.Concat(list.Away.Select(refused => " " + refused.En));
         return new(
             $"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{rejectionsVi}",
-            $"{list.Names.Length} names for {list.Seats} seats{en}.{rejectionsEn}"
+            $"{Plural.Of(list.Names.Length, "candidate")} for {Plural.Of(list.Seats, "seat")}{en}.{rejectionsEn}"
         );
     }
 
@@ -353,19 +353,19 @@ internal sealed class ElectionListWork : IElectionWork
     private Text NominationOf(PersonId person)
     {
         if (IsReopened && Proposed.Contains(person))
-            return new("chưa trúng cử ở lần bầu trước", "not elected in the round before");
+            return new("chưa trúng cử ở lần bầu trước", "not elected in the previous round");
         if (Proposed.Contains(person))
-            return new("cấp ủy giới thiệu", "put forward by the committee");
+            return new("cấp ủy giới thiệu", "nominated by the committee");
         var nomination = Floor(context.Typed).FirstOrDefault(entry => entry.Member == person);
         var support =
             nomination?.Supporters is { } supporters && rules.Support is not null
                 ? (
                     Vi: $", {supporters}/{electorate.Present} người đồng ý",
-                    En: $", {supporters} of {electorate.Present} agree"
+                    En: $", supported by {supporters} of {electorate.Present}"
                 )
                 : (Vi: "", En: "");
         return nomination?.By == person
-            ? new($"tự ứng cử{support.Vi}", $"stands himself{support.En}")
+            ? new($"tự ứng cử{support.Vi}", $"self-nominated{support.En}")
             : new($"đại hội đề cử{support.Vi}", $"nominated from the floor{support.En}");
     }
 }

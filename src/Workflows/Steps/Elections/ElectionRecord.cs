@@ -131,24 +131,28 @@ internal sealed record ElectionRecord
             Columns =
             [
                 new("round", RecordPath.Number, new("Lần bầu", "Round")),
-                new("kind", RecordPath.Text, new("Hình thức", "Kind of round")),
+                new("kind", RecordPath.Text, new("Hình thức", "Round type")),
                 new("words", RecordPath.Text, new("Kết quả", "Result")),
             ],
         },
-        new("shares", RecordPath.Rows, new("Số phiếu cần theo số người được tính", "Votes needed by how many count"))
+        new(
+            "shares",
+            RecordPath.Rows,
+            new("Số phiếu cần theo số người được tính", "Votes needed by number of eligible voters")
+        )
         {
             Columns =
             [
-                new("counted", RecordPath.Text, new("Số người được tính", "Who count")),
+                new("counted", RecordPath.Text, new("Số người được tính", "Eligible voters")),
                 new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
             ],
         },
-        new("voided", RecordPath.Text, new("Lý do hủy lần bầu này", "Why this round is void")),
+        new("voided", RecordPath.Text, new("Lý do hủy lần bầu này", "Reason for voiding")),
         new("complaint", RecordPath.Text, new("Khiếu nại về lần bầu này", "Complaints about this round")),
         new(
             "hadBoxes",
             RecordPath.YesNo,
-            new("Phiếu lần này có ô đồng ý, không đồng ý", "Ballot of this round with boxes")
+            new("Phiếu lần này có ô đồng ý, không đồng ý", "This round’s ballot has for/against boxes")
         ),
     ];
 
@@ -167,10 +171,10 @@ internal sealed record ElectionRecord
                 new("sex", "text", new("Nam, nữ", "Sex")),
                 new("ethnicity", "text", new("Dân tộc", "Ethnicity")),
                 new("joined", "text", new("Ngày vào Đảng", "Joined")),
-                new("again", "text", new("Tái cử", "Again")),
+                new("again", "text", new("Tái cử", "Re-elected")),
             ],
         },
-        new("open", "number", new("Số người còn khuyết", "Seats left")),
+        new("open", "number", new("Số người còn khuyết", "Unfilled seats")),
         new("rounds", "number", new("Số lần bầu", "Rounds")),
         new("seats", "number", new("Số người cần bầu", "Seats")),
         new("words", "text", new("Kết quả bầu cử", "Result")),
@@ -181,7 +185,7 @@ internal sealed record ElectionRecord
             [
                 new("number", "number", new("Số thứ tự", "Number")),
                 new("name", "text", new("Họ và tên", "Name")),
-                new("how", "text", new("Cách giới thiệu", "How put forward")),
+                new("how", "text", new("Cách giới thiệu", "Nomination type")),
             ],
         },
         new("away", "rows", new("Không vào danh sách", "Not on the list"))
@@ -198,17 +202,17 @@ internal sealed record ElectionRecord
             ],
         },
         new("aheadSeats", "number", new("Số người bầu trên phiếu", "Seats on the ballot")),
-        new("toElect", "number", new("Số người bầu lần này", "Seats of this round")),
-        new("boxes", "yesNo", new("Phiếu có ô đồng ý, không đồng ý", "Ballot with boxes")),
+        new("toElect", "number", new("Số người bầu lần này", "Seats in this round")),
+        new("boxes", "yesNo", new("Phiếu có ô đồng ý, không đồng ý", "Ballot has for/against boxes")),
         new("round", "number", new("Lần bầu này", "This round")),
-        new("roundKind", "text", new("Hình thức", "Kind of round")),
-        new("base", "number", new("Số được tính", "Base")),
+        new("roundKind", "text", new("Hình thức", "Round type")),
+        new("base", "number", new("Số được tính", "Eligible voters")),
         new("present", "number", new("Có mặt", "Present")),
         new("needed", "number", new("Số phiếu cần", "Votes needed")),
         new("invalid", "number", new("Phiếu không hợp lệ", "Invalid ballots")),
-        new("threshold", "text", new("Tỷ lệ trúng cử", "Share needed")),
-        new("decided", "text", new("Đại hội quyết định", "Decided next")),
-        new("counted", "rows", new("Phiếu của từng người", "Votes of each name"))
+        new("threshold", "text", new("Tỷ lệ trúng cử", "Threshold")),
+        new("decided", "text", new("Đại hội quyết định", "Meeting’s decision")),
+        new("counted", "rows", new("Phiếu của từng người", "Votes per candidate"))
         {
             Columns =
             [
@@ -216,7 +220,7 @@ internal sealed record ElectionRecord
                 new("name", "text", new("Họ và tên", "Name")),
                 new("for", "number", new("Phiếu bầu", "Votes")),
                 new("against", "number", new("Không đồng ý", "Against")),
-                new("share", "text", new("Tỷ lệ", "Share")),
+                new("share", "text", new("Tỷ lệ", "Percentage")),
                 new("result", "text", new("Kết quả", "Result")),
             ],
         },

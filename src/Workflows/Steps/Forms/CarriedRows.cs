@@ -48,7 +48,7 @@ internal static class CarriedRows
                         list.Id,
                         new(
                             $"Dòng {index + 1}: “{key.Label.Vi}” bị trùng hoặc không có trong danh sách.",
-                            $"Row {index + 1}: “{key.Label.En}” is repeated, or is not on the list."
+                            $"Row {index + 1}: “{key.Label.En}” is a duplicate or is not on the list."
                         )
                     )
                 );

@@ -5,7 +5,7 @@ namespace Procedures.Steps;
 /// <summary>Names the day that a date is compared with: "ngày họp", "ngày họp ở bước “Chi bộ xét”", "mốc tính từ ngày ký".</summary>
 internal static class DayNames
 {
-    public static readonly Text SomeDay = new("ngày", "the day");
+    public static readonly Text SomeDay = new("ngày", "the date");
 
     /// <param name="beside">the sibling fields of the field that is checked</param>
     public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) =>
@@ -28,7 +28,7 @@ internal static class DayNames
                 ? Of(part, values, beside)
                 : SomeDay,
             ComputedTerm { Parts: [var from, ..] } => Of(from, values, beside) is var name && name != SomeDay
-                ? new($"mốc tính từ {name.Vi}", $"the day counted from {name.En}")
+                ? new($"mốc tính từ {name.Vi}", $"the date calculated from {name.En}")
                 : SomeDay,
             _ => SomeDay,
         };

@@ -132,11 +132,11 @@ internal readonly record struct CheckedField(
             Refuse($"không có lựa chọn “{id}”.", $"there is no option “{id}”.");
     }
 
-    public void CheckCount(int count, Text items)
+    public void CheckCount(int count, Text item)
     {
         if (Form.RequiresCompleteForm && Field.MinItems is { } min && count < min)
-            Refuse($"cần ít nhất {min} {items.Vi}.", $"at least {min} {items.En} are needed.");
+            Refuse($"cần ít nhất {min} {item.Vi}.", $"add at least {Plural.Of(min, item.En)}.");
         if (Field.MaxItems is { } max && count > max)
-            Refuse($"nhiều nhất {max} {items.Vi}.", $"at most {max} {items.En} are allowed.");
+            Refuse($"nhiều nhất {max} {item.Vi}.", $"the maximum is {Plural.Of(max, item.En)}.");
     }
 }

@@ -138,7 +138,7 @@ internal readonly record struct SentValue(
             .Select(item => FieldConversion.Clean(item, lines: false))
             .ToList();
         if (items.Contains(null))
-            return Refuse("cần một danh sách.", "a list is needed.");
+            return Refuse("cần một danh sách.", "must be a list.");
         return items.Count == 0 ? null : new JsonArray([.. items.Distinct().Select(item => JsonValue.Create(item))]);
     }
 }

@@ -73,7 +73,7 @@ public sealed record SameForAll(Text Label, ImmutableSortedDictionary<string, Te
     {
         var set = source["set"];
         if (!set.IsObject)
-            set.Error("Thiếu các trường được điền.", "The fields to be filled in are missing.");
+            set.Error("Thiếu các trường được điền.", "Choose the fields to fill in.");
         IEnumerable<string> fields = set.IsObject ? set.Json.EnumerateObject().Select(field => field.Name) : [];
         return new(
             source.Label("…"),

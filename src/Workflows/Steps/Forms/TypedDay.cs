@@ -43,15 +43,15 @@ public static partial class TypedDay
         int Part(string name) =>
             int.Parse(match.Groups[name].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
         if (!match.Success || Part("d") is < 1 or > 31 || Part("m") is < 1 or > 12)
-            return new("cần một ngày, ví dụ 05/02/2026.", "a date is needed, e.g. 05/02/2026.");
+            return new("cần một ngày, ví dụ 05/02/2026.", "enter a date, e.g. 05/02/2026.");
         var year = match.Groups["y"].Value;
         if (year.Length < 4)
-            return new("năm cần đủ bốn chữ số, ví dụ 05/02/2026.", "the year needs four figures, e.g. 05/02/2026.");
+            return new("năm cần đủ bốn chữ số, ví dụ 05/02/2026.", "enter a four-digit year, e.g. 05/02/2026.");
         if (Part("y") is < FirstYear or > LastYear)
-            return new($"năm {year} không đúng, đề nghị kiểm tra lại.", $"the year {year} cannot be right, check it.");
+            return new($"năm {year} không đúng, đề nghị kiểm tra lại.", $"{year} is not a valid year.");
         return new(
             $"ngày {Part("d"):00}/{Part("m"):00}/{year} không có trong lịch.",
-            $"there is no {Part("d"):00}/{Part("m"):00}/{year} in the calendar."
+            $"{Part("d"):00}/{Part("m"):00}/{year} is not a valid date."
         );
     }
 

@@ -85,9 +85,9 @@ internal sealed class GradedBallot
         {
             Numbers =
             [
-                new("base", new("Được tính", "Members counted"), @base.Size),
+                new("base", new("Được tính", "Eligible voters"), @base.Size),
                 new("needed", new("Số phiếu cần đạt", "Votes needed"), Needed),
-                new("presentNeeded", new("Cần có mặt", "Must be present"), PresentNeeded),
+                new("presentNeeded", new("Cần có mặt", "Quorum"), PresentNeeded),
             ],
             Rows = OfferedRows.Of(@base),
             Ballot = new(
@@ -167,7 +167,7 @@ internal sealed class GradedBallot
                 VoteSheetFields.Present,
                 new(
                     "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
-                    "Nobody is in the base of the vote on that day. Check the register and the meeting's date."
+                    "Nobody is eligible to vote on that date. Check the register and the meeting date."
                 )
             );
         var problems = VoteCounting.Check(
@@ -230,7 +230,8 @@ internal sealed class GradedBallot
                 GradedFields.Votes,
                 new(
                     $"{Name}: cộng các mức được {sum}, phải bằng {valid} phiếu hợp lệ; đồng chí đếm lại.",
-                    $"{Name}: the grades add up to {sum}, not to the {valid} valid ballots; count again."
+                    $"{Name}: the votes add up to {sum}, but must match the "
+                        + $"{Plural.Of(valid, "valid ballot")}. Count them again."
                 )
             );
         if (!errors.IsEmpty)
@@ -259,7 +260,7 @@ internal sealed class GradedBallot
                 GradedFields.ListFor,
                 new(
                     $"Tán thành {votes} + không tán thành {against} nhiều hơn {Present} người có mặt; đồng chí đếm lại.",
-                    $"{votes} for and {against} against are more than the {Present} present; count again."
+                    $"{votes} for and {against} against add up to more than the {Present} present. Count them again."
                 )
             );
         var result = votes >= option.Needed ? option : null;
@@ -269,7 +270,8 @@ internal sealed class GradedBallot
             votes,
             new(
                 $"Cần {option.Needed}/{BaseSize} phiếu; tán thành cả danh sách {votes}: {(result is null ? "không đạt" : Called(option.Grade).Vi)}",
-                $"{option.Needed} of {BaseSize} votes needed; {votes} for the whole list: {(result is null ? "not reached" : Called(option.Grade).En)}"
+                $"{option.Needed} of {BaseSize} votes needed; {votes} for the whole list: "
+                    + $"{(result is null ? "not passed" : Called(option.Grade).En)}"
             ),
             errors
         );
@@ -361,13 +363,14 @@ internal sealed class GradedBallot
         if (step.Minimum is { } rule && context.Rule(rule).Count is var minimum && @base.Size < minimum)
             return new(
                 $"Có {@base.Size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
-                $"The base is {@base.Size}, at least {minimum} are needed: no valid meeting."
+                $"No quorum: {Plural.Of(@base.Size, "eligible voter")}, at least {minimum} needed."
             );
         return Present >= PresentNeeded
             ? null
             : new(
                 $"Cần có mặt {PresentNeeded}/{@base.Size}; có mặt {Present}, thiếu {PresentNeeded - Present}: không đủ điều kiện họp.",
-                $"{PresentNeeded} of {@base.Size} must be present; {Present} are, {PresentNeeded - Present} lacking: no valid meeting."
+                $"No quorum: {Present} of {@base.Size} present, {PresentNeeded} needed "
+                    + $"({PresentNeeded - Present} short)."
             );
     }
 
@@ -378,7 +381,7 @@ internal sealed class GradedBallot
             return;
         var error = new Text(
             $"Đồng chí {Name} là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này.",
-            $"{Name} is the person concerned: neither chairs, nor takes the minutes, nor counts this row."
+            $"{Name} is the person concerned and cannot chair, take the minutes or count the votes for this row."
         );
         foreach (var duty in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
             if (GradedFields.PersonIn(context.Typed, duty) == concerned)

@@ -20,25 +20,25 @@ public static class GradedFields
 
     internal static ImmutableArray<Field> Of(GradedVote step) =>
         [
-            new(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
-            new(Place, FieldType.Text, new("Nơi họp", "Place")),
+            new(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
+            new(Place, FieldType.Text, new("Nơi họp", "Venue")),
             Person(Chair, "Chủ trì", "Chair", "meeting-officials") with
             {
                 Required = true,
             },
-            Person(MinutesTaker, "Thư ký ghi biên bản", "Minutes taker") with
+            Person(MinutesTaker, "Thư ký ghi biên bản", "Minute-taker") with
             {
                 Required = true,
             },
             Person(
                 StandIn,
                 "Người thay khi xét chính người chủ trì, thư ký",
-                "Who stands in while the chair or the minutes taker is graded"
+                "Stand-in while the chair or minute-taker is being considered"
             ),
             new(
                 Excluded,
                 FieldType.Repeat,
-                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted in the base")
+                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted as eligible voters")
             )
             {
                 Fields =
@@ -66,7 +66,7 @@ public static class GradedFields
                         {
                             Required = true,
                         },
-                        Number(NoOpinion, "Không có ý kiến", "No opinion") with
+                        Number(NoOpinion, "Không có ý kiến", "Abstentions") with
                         {
                             Required = true,
                         },
@@ -78,14 +78,14 @@ public static class GradedFields
                         new(Listed, FieldType.Choice, new("Mức theo danh sách", "Grade on the list"))
                         {
                             OptionsFrom = RuleChoices.From(step.Grades),
-                            Help = new("Để trống: bỏ phiếu riêng", "Empty: a ballot of its own"),
+                            Help = new("Để trống: bỏ phiếu riêng", "Leave empty for a separate ballot"),
                         },
                         Number(ListFor, "Tán thành cả danh sách", "For the whole list") with
                         {
                             ShownWhen = IsListed,
                             RequiredWhen = IsListed,
                         },
-                        Number(ListAgainst, "Không tán thành", "Against it") with
+                        Number(ListAgainst, "Không tán thành", "Against the list") with
                         {
                             ShownWhen = IsListed,
                         },
@@ -95,7 +95,7 @@ public static class GradedFields
             Ballot(step, Number(Valid, "Số phiếu hợp lệ", "Valid ballots")),
             Ballot(
                 step,
-                new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes of each grade"))
+                new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes per grade"))
                 {
                     Fields =
                     [
@@ -123,13 +123,13 @@ public static class GradedFields
                         new(
                             Down,
                             FieldType.YesNo,
-                            new("Đưa xuống mức dưới vì vượt chỉ tiêu", "Moved to the grade below, over the quota")
+                            new("Đưa xuống mức dưới vì vượt chỉ tiêu", "Moved down a grade (over quota)")
                         ),
-                        Number(TieFor, "Số phiếu khi chọn giữa những người bằng nhau", "Votes among equals"),
+                        Number(TieFor, "Số phiếu khi chọn giữa những người bằng nhau", "Tie-break votes"),
                     ],
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
-            new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
-            Person(SecondPerson, "Người xác nhận thứ hai", "Second person who confirms") with
+            new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
+            Person(SecondPerson, "Người xác nhận thứ hai", "To be confirmed by") with
             {
                 Required = true,
             },

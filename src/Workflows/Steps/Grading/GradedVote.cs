@@ -54,7 +54,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override bool NeedsFacts => true;
-    public override Text? Act => new("Ký và chuyển kết quả bỏ phiếu", "Sign and send the result of the ballot");
+    public override Text? Act => new("Ký và chuyển kết quả bỏ phiếu", "Sign and submit the ballot result");
     public override string? CompetentAs => Body.CompetentAs;
 
     internal override Seat? Seat(StepContext context) => context.Seat(Body);
@@ -138,16 +138,16 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("grade", RecordPath.Text, new("Mức", "Grade")),
-        new("gradeName", RecordPath.Text, new("Mức, bằng chữ", "Grade in words")),
-        new("how", RecordPath.Text, new("Cách xác định", "How it was found")),
-        new("sum", RecordPath.Number, new("Số phiếu của mức", "Votes that made it")),
+        new("gradeName", RecordPath.Text, new("Mức, bằng chữ", "Grade name")),
+        new("how", RecordPath.Text, new("Cách xác định", "Method")),
+        new("sum", RecordPath.Number, new("Số phiếu của mức", "Votes for the grade")),
         new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
-        new("base", RecordPath.Number, new("Số người được tính", "Members counted")),
+        new("base", RecordPath.Number, new("Số người được tính", "Eligible voters")),
         new("valid", RecordPath.Number, new("Số phiếu hợp lệ", "Valid ballots")),
         new("invalid", RecordPath.Number, new("Số phiếu không hợp lệ", "Invalid ballots")),
-        new("presentNeeded", RecordPath.Number, new("Số người cần có mặt", "Members who must be present")),
-        new("threshold", RecordPath.Text, new("Tỷ lệ cần đạt", "Share needed")),
-        new("words", RecordPath.Text, new("Kết quả bỏ phiếu", "Result of the ballot")),
+        new("presentNeeded", RecordPath.Number, new("Số người cần có mặt", "Quorum")),
+        new("threshold", RecordPath.Text, new("Tỷ lệ cần đạt", "Threshold")),
+        new("words", RecordPath.Text, new("Kết quả bỏ phiếu", "Ballot result")),
         new("notCounted", RecordPath.Rows, new("Không tính vào số phải biểu quyết", "Not counted"))
         {
             Columns =
@@ -156,12 +156,12 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
                 new("reason", RecordPath.Text, new("Lý do", "Reason")),
             ],
         },
-        new("added", RecordPath.Rows, new("Cộng dồn từng mức", "Added up, grade by grade"))
+        new("added", RecordPath.Rows, new("Cộng dồn từng mức", "Cumulative votes by grade"))
         {
             Columns =
             [
                 new("name", RecordPath.Text, new("Mức", "Grade")),
-                new("sum", RecordPath.Number, new("Cộng dồn đến mức này", "Sum down to it")),
+                new("sum", RecordPath.Number, new("Cộng dồn đến mức này", "Running total")),
             ],
         },
     ];
@@ -171,7 +171,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         [.. base.MergeFields, MinutesPaths.Tally, MinutesPaths.Removal, .. MinutesPaths.OfList];
 
     public override ImmutableArray<RecordPath> Paths =>
-        [.. ResultPaths, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
+        [.. ResultPaths, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes for one grade"))];
 
     /// <summary>The tellers are not required when no ballot was held.</summary>
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
@@ -341,10 +341,10 @@ internal static class GradedVoteKind
 {
     public static readonly StepKind Kind = new(
         "Procedures.GradedVote",
-        new("Bỏ phiếu nhiều mức", "Ballot with several grades"),
+        new("Bỏ phiếu nhiều mức", "Graded ballot"),
         new(
             "Một tập thể bỏ phiếu kín, đánh dấu một trong nhiều mức; hệ thống tìm mức đạt, cộng dồn khi không mức nào đủ phiếu.",
-            "A body marks one of several grades on a secret ballot; the result is computed, votes are added up when no grade has enough."
+            "A body chooses a grade by secret ballot. If no grade has enough votes, they are counted cumulatively."
         ),
         Read
     )
@@ -354,7 +354,7 @@ internal static class GradedVoteKind
         ToldAs = "grades",
         Paths =
         [
-            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")),
             .. GradedVote.ResultPaths,
         ],
         Outcomes =
@@ -382,16 +382,16 @@ internal static class GradedVoteKind
                 "Tập thể bỏ phiếu",
                 "Body",
                 "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền",
-                "A body at a place, or by the competence table"
+                "A body at a given level, or from the competence table"
             ),
             StepInput.Text("Grades", InputEditor.Rule, "Các mức", "Grades", "Mã quy định", "A rule id"),
             StepInput.Text(
                 "Gates",
                 InputEditor.Text,
                 "Điều kiện chặn",
-                "Gates",
+                "Grade restrictions",
                 "Mã quy định, hoặc đường dẫn tới một trường chấm điểm",
-                "A rule id, or the path of a field of points"
+                "A rule id, or a score field"
             ),
             VoteInputs.Threshold,
             VoteInputs.Quorum,
@@ -399,9 +399,9 @@ internal static class GradedVoteKind
             StepInput.Object(
                 "Question",
                 "Biểu quyết trước khi bỏ phiếu",
-                "Put first",
+                "Preliminary question",
                 "Không thông qua thì không bỏ phiếu",
-                "Without a yes there is no ballot",
+                "The ballot is held only if this passes",
                 StepInput.Text("Vi", InputEditor.Text, "Nội dung", "In Vietnamese", "", ""),
                 StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", ""),
                 StepInput.Text(
@@ -410,16 +410,16 @@ internal static class GradedVoteKind
                     "Tỷ lệ cần đạt",
                     "Threshold",
                     "Để trống: quá nửa",
-                    "Empty: more than half"
+                    "Default: more than half"
                 )
             ),
             StepInput.Text(
                 "Proposed",
                 InputEditor.Path,
                 "Mức đề nghị trên danh sách",
-                "Grade on a list",
+                "Proposed grade on the list",
                 "Trường ghi mức được đề nghị",
-                "A path, as appraisal.proposed"
+                "The field with the proposed grade"
             ),
             Quota.Input,
             VoteInputs.Reroute,

@@ -88,31 +88,24 @@ public sealed record Quota(string Rule, string Grade, Term Group)
         "Chỉ tiêu",
         "Quota",
         "Mỗi nhóm chỉ được một số người ở mức này",
-        "Only so many of a group may have a grade",
-        StepInput.Text("Rule", InputEditor.Rule, "Tối đa", "At most", "Mã quy định", "A rule id"),
-        StepInput.Text(
-            "Grade",
-            InputEditor.Text,
-            "Mức",
-            "Grade",
-            "Mức xếp loại bị giới hạn",
-            "Id of the grade, as excellent"
-        ),
+        "Limits how many people in a group can receive a grade",
+        StepInput.Text("Rule", InputEditor.Rule, "Tối đa", "Maximum", "Mã quy định", "A rule id"),
+        StepInput.Text("Grade", InputEditor.Text, "Mức", "Grade", "Mức xếp loại bị giới hạn", "The grade to limit"),
         StepInput.Json(
             "Group",
             InputEditor.Term,
             "Nhóm",
             "Group",
             "Những người được so với nhau",
-            "Who is compared with whom"
+            "The people who are compared with each other"
         ),
         StepInput.Text(
             "Groups",
             InputEditor.Rule,
             "Thứ tự các nhóm",
-            "Groups in order",
+            "Group order",
             "Mã quy định; nhóm nhỏ gộp vào nhóm sau",
-            "A rule id; a small group joins the next"
+            "A rule id; a small group is merged with the next"
         ),
         StepInput.Text(
             "Within",
@@ -120,23 +113,23 @@ public sealed record Quota(string Rule, string Grade, Term Group)
             "Tính trong",
             "Counted within",
             "Để trống: nơi quyết định",
-            "Empty: where it is decided"
+            "Default: the deciding organisation"
         ),
         StepInput.Json(
             "Refuses",
             InputEditor.Condition,
             "Không cho vượt khi",
-            "Refuses while",
+            "Enforce when",
             "Để trống: khi quyết định",
-            "Empty: where it is decided"
+            "Default: the deciding organisation"
         ),
         StepInput.Text(
             "Points",
             InputEditor.Path,
             "Xếp theo điểm",
-            "Ordered by points",
+            "Rank by score",
             "Trường ghi điểm",
-            "A path, as appraisal.points"
+            "The field with the score"
         ),
         StepInput.Text(
             "Votes",

@@ -107,7 +107,7 @@ internal sealed class ScoreSheet(
             return barred;
         var tooFewPoints = new Text(
             $"tổng điểm là {Value.Of(points).Print()}",
-            $"the points are {points.ToString("0.##", CultureInfo.InvariantCulture)}"
+            $"the total score is {Numbers.Of(points).En}"
         );
         return barred.SetItems(
             Bands

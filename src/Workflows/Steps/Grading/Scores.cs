@@ -46,7 +46,7 @@ public sealed record Scores(string Criteria, string By, string Column)
     private static readonly ImmutableSortedDictionary<string, Text> Columns = new Dictionary<string, Text>
     {
         ["self"] = new("tự nhận", "the self-rating"),
-        ["user"] = new("nơi sử dụng cán bộ", "the place of work"),
+        ["user"] = new("nơi sử dụng cán bộ", "the employer"),
         ["cell"] = new("chi bộ", "the cell"),
         ["decider"] = new("cấp quyết định", "the deciding level"),
         ["review"] = new("lần xem xét lại", "the review"),

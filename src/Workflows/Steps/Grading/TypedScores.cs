@@ -33,7 +33,7 @@ internal static class TypedScores
                 errors.Add(
                     new FieldError(
                         line == Scores.Total ? path : $"{path}.{line}",
-                        new Text($"{field.Label.Vi}: cần một số.", $"{field.Label.En}: a number is needed.")
+                        new Text($"{field.Label.Vi}: cần một số.", $"{field.Label.En}: enter a number.")
                     )
                 );
         }

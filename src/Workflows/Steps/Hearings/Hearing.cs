@@ -52,9 +52,13 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
-        new("invited", RecordPath.Number, new("Số lần mời có giấy tờ chứng minh", "Invitations that are proved")),
-        new("body", RecordPath.Text, new("Tập thể cử người nghe", "Body that hears")),
-        new("person", RecordPath.Text, new("Người trình bày", "Who is heard")),
+        new(
+            "invited",
+            RecordPath.Number,
+            new("Số lần mời có giấy tờ chứng minh", "Invitations with proof of delivery")
+        ),
+        new("body", RecordPath.Text, new("Tập thể cử người nghe", "Hearing body")),
+        new("person", RecordPath.Text, new("Người trình bày", "Person to be heard")),
     ];
 
     public override ImmutableArray<RecordPath> Paths => ResultPaths;
@@ -179,7 +183,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 new("invited", ResultPaths[0].Label, CountMissed(context, context.Typed)),
                 new(
                     "needed",
-                    new("Số lần mời cần có để ghi vắng mặt", "Needed to record absence"),
+                    new("Số lần mời cần có để ghi vắng mặt", "Invitations needed to record an absence"),
                     context.Rule(Invitations).Count
                 ),
             ],
@@ -188,7 +192,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 new("person", ResultPaths[2].Label, [new(NameOf(context))]),
                 new(
                     "hearers",
-                    new($"Người nghe: thành viên của {body.Name.Vi}", $"Who may hear: members of {body.Name.En}"),
+                    new($"Người nghe: thành viên của {body.Name.Vi}", $"To be heard by a member of {body.Name.En}"),
                     body.Members
                 ),
                 new(
@@ -208,13 +212,13 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         {
             { IsExcused: true } => new(
                 "xin hoãn có lý do, không tính là vắng mặt",
-                "asked for another day with a reason: not missed"
+                "postponement requested with a reason; not counted as an absence"
             ),
-            { HoldsFrom: null } => new("chưa có ngày đến tay", "not known to have arrived"),
-            _ when invitation.Holds(invitation.For) => new("đến tay đúng hạn", "arrived in time"),
+            { HoldsFrom: null } => new("chưa có ngày đến tay", "delivery not confirmed"),
+            _ when invitation.Holds(invitation.For) => new("đến tay đúng hạn", "delivered on time"),
             { HoldsFrom: { } first } => new(
                 $"đến tay muộn, nghe sớm nhất ngày {first.Print()}",
-                $"arrived late: {first.Print()} is the earliest day"
+                $"delivered late; the earliest hearing date is {first.Print()}"
             ),
         };
 
@@ -229,7 +233,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 HearingFields.HeardOn,
                 new(
                     $"Từ ngày {suspension.From.Print()} đến ngày {suspension.To.Print()} hồ sơ chưa xem xét, nên không nghe trình bày ngày {context.On.Print()}.",
-                    $"From {suspension.From.Print()} to {suspension.To.Print()} the case was deferred: there is no hearing on {context.On.Print()}."
+                    $"The case was deferred from {suspension.From.Print()} to {suspension.To.Print()}, so a "
+                        + $"hearing cannot be held on {context.On.Print()}."
                 )
             );
         var body = BodyOf(context);
@@ -242,7 +247,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 HearingFields.HeardBy,
                 new(
                     $"Người nghe phải là thành viên của {body.Name.Vi}.",
-                    $"Who hears must be a member of {body.Name.En}."
+                    $"The hearing must be conducted by a member of {body.Name.En}."
                 )
             );
         var invited = InvitationsIn(context, data);
@@ -254,7 +259,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 HearingFields.Invitations,
                 new(
                     $"Mới có {missed}/{needed} lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.",
-                    $"{missed} of {needed} invitations are proved; absence may be recorded after the last."
+                    $"There is proof of delivery for only {missed} of "
+                        + $"{Plural.Of(needed, "required invitation")}, so an absence cannot be recorded yet."
                 )
             );
         var late = invited.Where(invitation =>
@@ -269,7 +275,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             outcome == Absent
                 ? new(
                     $"Đã mời {missed} lần có giấy tờ chứng minh, cần {needed}",
-                    $"Invited {missed} times with proof, {needed} needed"
+                    $"{Plural.Of(missed, "invitation")} with proof of delivery, {needed} required"
                 )
                 : null;
         return new Settled(outcome, words)
@@ -401,7 +407,8 @@ internal static class HearingKind
         new("Nghe trình bày", "Hearing"),
         new(
             "Đại diện tập thể sẽ quyết định nghe người được xem xét trình bày; ghi từng lần mời và giấy tờ chứng minh.",
-            "A member of the body that will decide hears who is concerned; each invitation is recorded with its proof."
+            "A member of the deciding body hears the person concerned. Each invitation is recorded with "
+                + "proof of delivery."
         ),
         Read
     )
@@ -413,7 +420,7 @@ internal static class HearingKind
         Outcomes =
         [
             new(Hearing.Heard, new("Đã nghe trình bày", "Heard")),
-            new(Hearing.Written, new("Trình bày bằng văn bản", "Wrote instead")),
+            new(Hearing.Written, new("Trình bày bằng văn bản", "Written statement")),
             new(Hearing.Declined, new("Từ chối trình bày", "Declined")),
             new(Hearing.Absent, new("Vắng mặt, đã mời đủ lần", "Absent after all invitations")),
         ],
@@ -424,17 +431,17 @@ internal static class HearingKind
                 "Of",
                 InputEditor.Place,
                 "Người nghe thuộc",
-                "Who hears is of",
+                "Hearing body",
                 "Cấp quyết định: tập thể sẽ quyết định theo bảng thẩm quyền",
-                "The decider: the body that will decide by the competence table"
+                "The deciding body is taken from the competence table"
             ),
             StepInput.Text(
                 "Person",
                 InputEditor.Path,
                 "Người trình bày",
-                "Who is heard",
+                "Person to be heard",
                 "Để trống: người hoặc tổ chức được xét",
-                "Empty: whom the case is about"
+                "Default: the subject of the case"
             ),
             StepInput.Text(
                 "Invitations",
@@ -442,15 +449,15 @@ internal static class HearingKind
                 "Số lần mời",
                 "Invitations",
                 "Mã quy định; đủ số này mới ghi vắng mặt",
-                "A rule id: so many before absence may be recorded"
+                "A rule id: the number required before an absence can be recorded"
             ),
             StepInput.Text(
                 "Notice",
                 InputEditor.Rule,
                 "Báo trước ít nhất",
-                "Notice",
+                "Notice period",
                 "Mã quy định; giấy mời phải đến tay trước ngày nghe chừng ấy",
-                "A rule id: so long before the day an invitation must arrive"
+                "A rule id: how long before the hearing an invitation must arrive"
             ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,

@@ -41,7 +41,7 @@ public static class HearingFields
             Fields =
             [
                 new(SentOn, FieldType.Date, new("Ngày gửi giấy mời", "Sent on")) { Required = true },
-                new(Way, FieldType.Choice, new("Cách gửi", "Way"))
+                new(Way, FieldType.Choice, new("Cách gửi", "Delivery method"))
                 {
                     Required = true,
                     Options =
@@ -55,39 +55,39 @@ public static class HearingFields
                 {
                     NotBefore = [new PathTerm(SentOn)],
                 },
-                new(ForDate, FieldType.Date, new("Mời ngày", "Invited for"))
+                new(ForDate, FieldType.Date, new("Mời ngày", "Proposed hearing date"))
                 {
                     Required = true,
                     Future = true,
                     NotBefore = [new PathTerm(SentOn)],
                 },
-                new(ProofKeptAt, FieldType.Text, new("Giấy tờ chứng minh lưu ở", "Proof kept at"))
+                new(ProofKeptAt, FieldType.Text, new("Giấy tờ chứng minh lưu ở", "Location of proof"))
                 {
                     Required = true,
                     Help = new(
                         "Phần ký nhận, phiếu báo phát hoặc biên bản giao",
-                        "Receipt strip, advice of delivery or minutes of handing over"
+                        "Signed receipt, delivery confirmation or handover record"
                     ),
                 },
                 new(Answer, FieldType.Choice, new("Trả lời", "Answer"))
                 {
                     Options =
                     [
-                        new("comes", new("Sẽ đến", "Comes")),
-                        new(AsksDelay, new("Xin hoãn", "Asks for another day")),
-                        new("silent", new("Không trả lời", "Silent")),
+                        new("comes", new("Sẽ đến", "Will attend")),
+                        new(AsksDelay, new("Xin hoãn", "Postponement requested")),
+                        new("silent", new("Không trả lời", "No response")),
                     ],
                 },
                 new(Reason, FieldType.Text, new("Lý do xin hoãn", "Reason"))
                 {
                     Help = new(
                         "Xin hoãn có lý do chính đáng thì không tính là vắng mặt",
-                        "With a good reason the day is not missed"
+                        "A postponement for a valid reason does not count as an absence"
                     ),
                 },
             ],
         },
-        new(HeardOn, FieldType.Date, new("Ngày nghe", "Date of the hearing")),
+        new(HeardOn, FieldType.Date, new("Ngày nghe", "Hearing date")),
         new(HeardBy, FieldType.Member, new("Người nghe", "Heard by")),
         new(Present, FieldType.Repeat, new("Cùng dự", "Also present"))
         {
@@ -95,9 +95,9 @@ public static class HearingFields
         },
         new(Statement, FieldType.LongText, new("Nội dung trình bày", "Statement")),
         // the workflow supplies the options
-        new(OwnProposal, FieldType.Choice, new("Tự đề nghị hình thức", "Own proposal")),
-        new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
-        new(SignedByPerson, FieldType.YesNo, new("Người trình bày ký biên bản", "Signed by who was heard")),
+        new(OwnProposal, FieldType.Choice, new("Tự đề nghị hình thức", "Self-proposed sanction")),
+        new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
+        new(SignedByPerson, FieldType.YesNo, new("Người trình bày ký biên bản", "Signed by the person heard")),
         new(Witnesses, FieldType.Repeat, new("Người làm chứng", "Witnesses"))
         {
             ShownWhen = Unsigned,

@@ -17,8 +17,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         Postpone = "postpone",
         NotHeld = "not-held";
 
-    internal static readonly Part ConvenePart = new(Convene, new("Chuẩn bị, triệu tập", "Convened"));
-    internal static readonly Part HoldPart = new(Hold, new("Kết quả buổi họp", "Result of the meeting"));
+    internal static readonly Part ConvenePart = new(Convene, new("Chuẩn bị, triệu tập", "Invitation"));
+    internal static readonly Part HoldPart = new(Hold, new("Kết quả buổi họp", "Meeting results"));
 
     public override string Kind => "meeting";
 
@@ -78,7 +78,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public override bool IsConfirmed => Confirmed;
     public override bool StandsAlone => true;
     public override string? Agenda => Lines;
-    public override Text? Act => new("Gửi kết quả", "Send the result");
+    public override Text? Act => new("Gửi kết quả", "Submit results");
 
     internal override ImmutableArray<Part> OwnParts =>
         [
@@ -229,12 +229,12 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (Value.At(data, MeetingFields.PlannedOn).Day is not { } day)
         {
-            errors.Add(MeetingFields.PlannedOn, new("Đồng chí ghi ngày họp.", "Say on which day you meet."));
+            errors.Add(MeetingFields.PlannedOn, new("Đồng chí ghi ngày họp.", "Enter the meeting date."));
             return null;
         }
         if (context.By.Person is null && day <= context.Today)
             return Settled.Then(Hold);
-        if (IsOutOfPeriod(context, data, MeetingFields.PlannedOn, new("Ngày họp", "The day of the meeting"), errors))
+        if (IsOutOfPeriod(context, data, MeetingFields.PlannedOn, new("Ngày họp", "The meeting date"), errors))
             return null;
         if (Convening!.Notice is { } notice && context.Before(day, notice) < context.Today)
         {
@@ -243,12 +243,13 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                 MeetingFields.PlannedOn,
                 new(
                     $"Triệu tập ngày {context.Today.Print()} cho cuộc họp ngày {day.Print()} là quá gấp; cần báo trước {rule.Vi}.",
-                    $"Convening on {context.Today.Print()} for {day.Print()} is too short; {rule.En} are needed."
+                    $"An invitation sent on {context.Today.Print()} is too late for a meeting on "
+                        + $"{day.Print()}. The notice period is {rule.En}."
                 )
             );
             return null;
         }
-        return Settled.Then(Hold, new($"Họp ngày {day.Print()}", $"Meets on {day.Print()}")) with
+        return Settled.Then(Hold, new($"Họp ngày {day.Print()}", $"Meeting on {day.Print()}")) with
         {
             Record = MeetingPack.Of(this, context),
             Brings = IsInvitedElsewhere(data)
@@ -322,7 +323,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return words;
         return new(
             $"{words.Vi} Họp {lasted} phút, dưới {least} phút.",
-            $"{words.En} It lasted {lasted} minutes, less than {least}."
+            $"{words.En} The meeting lasted {Plural.Of(lasted, "minute")}, below the minimum of {least}."
         );
     }
 
@@ -402,7 +403,8 @@ internal static class MeetingKind
         new("Hội nghị", "Meeting"),
         new(
             "Triệu tập một tập thể, điểm danh, biểu quyết bằng thẻ; hệ thống tính đủ người và kết quả.",
-            "A body is convened, its roll taken, motions decided by card; quorum and result are computed."
+            "Convenes a body and records attendance and votes on motions. The quorum and results are "
+                + "calculated automatically."
         ),
         Read
     )
@@ -412,7 +414,7 @@ internal static class MeetingKind
         Icon = "users",
         Paths =
         [
-            new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")),
             .. MeetingFields.ResultPaths,
             .. MeetingFields.OfMotions,
         ],
@@ -441,7 +443,7 @@ internal static class MeetingKind
                 "Tập thể họp",
                 "Body",
                 "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc {\"rows\": \"call.learners\"}: những người đã nêu ở bước trước",
-                "A body at a place, or the members named in a repeat"
+                "A body at a given level, or the members listed in a repeating group"
             ) with
             {
                 Options = [new("rows", new("Những người nêu ở một bước", "The members named in a step"))],
@@ -451,9 +453,9 @@ internal static class MeetingKind
                 "Minimum",
                 InputEditor.Rule,
                 "Số đảng viên tối thiểu",
-                "Smallest base",
+                "Minimum eligible voters",
                 "Mã quy định; ít hơn thì không họp được",
-                "A rule id; fewer cannot meet"
+                "A rule id; the meeting cannot be held with fewer"
             ),
             StepInput.Text(
                 "Represented",
@@ -461,37 +463,37 @@ internal static class MeetingKind
                 "Số tổ chức trực thuộc có người dự",
                 "Organisations represented",
                 "Mã quy định: tỷ lệ tổ chức trực tiếp bên dưới phải có người có mặt",
-                "A rule id: the share of the organisations directly below of which somebody must be present"
+                "A rule id: the proportion of directly subordinate organisations that must be represented"
             ),
             StepInput.Text(
                 "Minutes",
                 InputEditor.Rule,
                 "Thời lượng tối thiểu",
-                "Least minutes",
+                "Minimum duration",
                 "Mã quy định; ngắn hơn vẫn tính, có ghi chú. So với thời gian họp đã ghi",
-                "A rule id; a shorter meeting counts and is called short. Read from the field length"
+                "A rule id; compared with the “length” field. A shorter meeting still counts, but is flagged"
             ),
             StepInput.Text(
                 "MinutesCombined",
                 InputEditor.Rule,
                 "Thời lượng khi kết hợp",
-                "Least minutes when combined",
+                "Minimum duration if combined",
                 "Mã quy định, khi họp kết hợp",
-                "A rule id, where the field combined says yes"
+                "A rule id; applies when the “combined” field is ticked"
             ),
             StepInput.Object(
                 "Convening",
                 "Triệu tập",
                 "Convening",
                 "Có mục này thì họp theo hai phần: triệu tập, rồi ghi kết quả",
-                "With it a meeting has two parts: convened, then held",
+                "Splits the step into two parts: sending invitations and recording results",
                 StepInput.Json(
                     "Planned",
                     InputEditor.Term,
                     "Ngày dự kiến",
-                    "Planned day",
+                    "Planned date",
                     "Ngày điền sẵn trong giấy mời",
-                    "The day that the invitation begins with"
+                    "The date prefilled in the invitation"
                 ),
                 StepInput.Json(
                     "Due",
@@ -499,33 +501,40 @@ internal static class MeetingKind
                     "Hạn gửi giấy mời",
                     "Invitation due",
                     "Để trống: theo thời hạn của bước",
-                    "Empty: the deadline of the step"
+                    "Default: the deadline of the step"
                 ),
-                StepInput.Text("Notice", InputEditor.Rule, "Báo trước ít nhất", "Notice", "Mã quy định", "A rule id"),
+                StepInput.Text(
+                    "Notice",
+                    InputEditor.Rule,
+                    "Báo trước ít nhất",
+                    "Notice period",
+                    "Mã quy định",
+                    "A rule id"
+                ),
                 StepInput.Text(
                     "ByItself",
                     InputEditor.Rule,
                     "Tự gửi trước ngày họp",
-                    "Goes out by itself",
+                    "Send automatically",
                     "Mã quy định; để trống: chờ người gửi",
-                    "A rule id; empty: it waits for somebody"
+                    "A rule id; leave empty to send manually"
                 )
             ),
             StepInput.NamedList(
                 "Motions",
                 "Nội dung biểu quyết bằng thẻ",
-                "Motions by card",
+                "Motions (show of cards)",
                 "Mọi người có mặt đều tán thành, trừ khi ghi khác",
-                "Everybody present is in favour unless something else is entered",
+                "Everyone present is counted in favour unless you enter otherwise",
                 StepInput.Text("Threshold", InputEditor.Rule, "Tỷ lệ cần đạt", "Threshold", "Mã quy định", "A rule id"),
-                StepInput.YesNo("Required", "Luôn đưa ra biểu quyết", "Always put", "", ""),
+                StepInput.YesNo("Required", "Luôn đưa ra biểu quyết", "Always put to a vote", "", ""),
                 StepInput.Json(
                     "When",
                     InputEditor.Condition,
                     "Chỉ khi",
                     "Only when",
                     "Để trống: ở mọi cuộc họp",
-                    "Empty: at every meeting"
+                    "Default: at every meeting"
                 )
             ),
             StepInput.Text(
@@ -534,15 +543,15 @@ internal static class MeetingKind
                 "Mã phiếu chung của buổi họp",
                 "Shared sheet",
                 "Việc của phiếu này là nội dung họp",
-                "Its open work is the agenda"
+                "Its open tasks form the agenda"
             ),
             StepInput.Text(
                 "AgendaStep",
                 InputEditor.Step,
                 "Bước lập chương trình xét hồ sơ",
-                "Step of the agenda",
+                "Agenda step",
                 "Hội nghị biểu quyết các hồ sơ được chọn ở bước đó",
-                "The meeting votes on the cases that are chosen there"
+                "The meeting votes on the cases selected in that step"
             ),
             StepInput.YesNo(
                 "Confirmed",
@@ -554,9 +563,9 @@ internal static class MeetingKind
             StepInput.YesNo(
                 "SharesMeeting",
                 "Chung phiên họp",
-                "Shares the meeting",
+                "Reuse meeting details",
                 "Lấy sẵn nơi họp, chủ trì, thư ký từ việc khác của cùng phiên họp",
-                "Place, chair and minutes taker are taken from other work of the same meeting"
+                "Copies the venue, chair and minute-taker from other tasks for the same meeting"
             ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,

@@ -17,7 +17,7 @@ internal static class MeetingDuties
     public static Text Absent(string name) =>
         new(
             $"Đồng chí {name} không có mặt theo điểm danh. Đề nghị chọn người có mặt, hoặc sửa điểm danh.",
-            $"The roll says that {name} was not present. Choose somebody who was, or correct the roll."
+            $"{name} is not marked as present. Choose someone who attended, or correct the attendance."
         );
 
     /// <summary>

@@ -48,25 +48,25 @@ public static class MeetingFields
 
     internal static readonly ImmutableArray<Field> OfConvening =
     [
-        new(PlannedOn, FieldType.Date, new("Ngày họp", "Day of the meeting"))
+        new(PlannedOn, FieldType.Date, new("Ngày họp", "Meeting date"))
         {
             Required = true,
             Future = true,
             NotBefore = [new PathTerm("today")],
         },
         new(Time, FieldType.Text, new("Giờ họp", "Time")) { Help = new("Ví dụ 19 giờ 30", "E.g. 19:30") },
-        new(Place, FieldType.Text, new("Nơi họp", "Place")),
+        new(Place, FieldType.Text, new("Nơi họp", "Venue")),
         new(Agenda, FieldType.LongText, new("Nội dung", "Agenda")),
         new(Guests, FieldType.Text, new("Khách mời", "Guests")),
         new(
             InvitedElsewhere,
             FieldType.YesNo,
-            new("Chi bộ mời qua Sổ tay đảng viên điện tử", "The cell invites through the members’ electronic handbook")
+            new("Chi bộ mời qua Sổ tay đảng viên điện tử", "Invite through the electronic Party member handbook")
         )
         {
             Help = new(
                 "Hệ thống không gửi thư nữa. Nội dung để dán có ở “Xem trước văn bản”.",
-                "No mail goes out from here. The text to paste is in the preview of the paper."
+                "No emails will be sent. Preview the paper to copy the invitation text."
             ),
         },
     ];
@@ -80,20 +80,20 @@ public static class MeetingFields
             : (null, null);
         return
         [
-            new(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
+            new(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
             new(EndedOn, FieldType.Date, new("Ngày kết thúc", "Ended on"))
             {
                 NotBefore = [new PathTerm(MeetingDate)],
-                Help = new("Chỉ ghi khi họp nhiều ngày", "Only when it took several days"),
+                Help = new("Chỉ ghi khi họp nhiều ngày", "Only if the meeting lasted more than one day"),
             },
-            new(Place, FieldType.Text, new("Nơi họp", "Place")),
+            new(Place, FieldType.Text, new("Nơi họp", "Venue")),
             new(Chair, FieldType.Member, new("Chủ trì", "Chair")) { Required = true, OptionsFrom = entitled },
-            new(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minutes taker"))
+            new(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minute-taker"))
             {
                 Required = true,
                 OptionsFrom = members,
             },
-            new(Roll, FieldType.Repeat, new("Điểm danh", "Roll"))
+            new(Roll, FieldType.Repeat, new("Điểm danh", "Attendance"))
             {
                 Required = true,
                 Fields =
@@ -117,18 +117,18 @@ public static class MeetingFields
                 Options = [new(RollStates.Present, RollStates.Of(RollStates.Present))],
                 Help = new(
                     "Chọn “Có mặt” thì chỉ cần điểm danh người vắng",
-                    "With “present” only absentees have to stand on the roll"
+                    "Choose “Present” to list only the absentees"
                 ),
             },
             .. meeting.Motions.IsEmpty
                 ? []
                 : (Field[])
                     [
-                        new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions by card"))
+                        new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions (show of cards)"))
                         {
                             Help = new(
                                 "Để trống số tán thành: những người biểu quyết còn lại tán thành",
-                                "Without a count, all other voters are in favour"
+                                "Leave “For” empty to count all remaining voters in favour"
                             ),
                             Fields =
                             [
@@ -142,7 +142,7 @@ public static class MeetingFields
                                 },
                                 Count(For, "Tán thành", "For"),
                                 Count(Against, "Không tán thành", "Against"),
-                                Count(NoOpinion, "Không có ý kiến", "No opinion"),
+                                Count(NoOpinion, "Không có ý kiến", "Abstentions"),
                             ],
                         },
                     ],
@@ -155,18 +155,18 @@ public static class MeetingFields
                             Fields =
                             [
                                 new(Item, FieldType.Text, new("Việc", "Item")) { Required = true },
-                                new(Done, FieldType.YesNo, new("Đã bàn", "Done")),
+                                new(Done, FieldType.YesNo, new("Đã bàn", "Discussed")),
                                 new(Note, FieldType.Text, new("Ghi chú", "Note")),
                             ],
                         },
                     ],
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
-            new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
+            new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             new(Photos, FieldType.File, new("Ảnh buổi họp, biên bản", "Photos of the meeting or its minutes")),
             .. meeting.Confirmed
                 ? (Field[])
                     [
-                        new(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms"))
+                        new(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "To be confirmed by"))
                         {
                             Required = true,
                             OptionsFrom = members,
@@ -187,13 +187,13 @@ public static class MeetingFields
     internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("summoned", "number", new("Số được tính để họp", "Counted for the quorum")),
-        new("present", "number", new("Có mặt trong số được tính", "Present of those")),
-        new("needed", "number", new("Cần có mặt", "Must be present")),
+        new("present", "number", new("Có mặt trong số được tính", "Eligible voters present")),
+        new("needed", "number", new("Cần có mặt", "Quorum")),
         new("attended", "number", new("Số người dự", "Attended")),
         new("due", "number", new("Số người phải dự", "Expected")),
-        new("excused", "number", new("Vắng có lý do", "Absent with reason")),
-        new("absent", "number", new("Vắng không lý do", "Absent without reason")),
-        new("share", "number", new("Tỷ lệ dự họp", "Share that attended")) { IsShare = true },
+        new("excused", "number", new("Vắng có lý do", "Excused absence")),
+        new("absent", "number", new("Vắng không lý do", "Unexcused absence")),
+        new("share", "number", new("Tỷ lệ dự họp", "Attendance rate")) { IsShare = true },
         new(
             "longestAbsence",
             "number",
@@ -220,8 +220,8 @@ public static class MeetingFields
 
     private static readonly ImmutableArray<FieldOption> Reasons =
     [
-        new("duty", new("Công tác", "Duty")),
-        new("ill", new("Ốm", "Ill")),
+        new("duty", new("Công tác", "Work commitment")),
+        new("ill", new("Ốm", "Illness")),
         new("family", new("Việc gia đình", "Family")),
         new("other", new("Khác", "Other")),
     ];

@@ -271,7 +271,7 @@ internal static class MeetingForm
                         ? new($"Đồng chí {name} không có trong danh sách.", $"{name} is not on the list.")
                         : new(
                             $"Đồng chí {name} không thuộc {context.Facts.Organisations.NameOf(place)} vào ngày họp.",
-                            $"{name} was not in {context.Facts.Organisations.LabelOf(place).En} on that day."
+                            $"{name} was not a member of {context.Facts.Organisations.LabelOf(place).En} on that date."
                         )
                 );
                 continue;
@@ -285,7 +285,7 @@ internal static class MeetingForm
                     $"{path}.{MeetingFields.State}",
                     new(
                         $"Theo danh sách đảng viên, đồng chí {member.Name} không ghi được “{RollStates.Of(state).Vi}”.",
-                        $"By the register {member.Name} cannot be “{RollStates.Of(state).En}”."
+                        $"According to the register, {member.Name} cannot be marked “{RollStates.Of(state).En}”."
                     )
                 );
             if (state == RollStates.Excused && Value.At(row, MeetingFields.Reason).IsEmpty)
@@ -293,7 +293,7 @@ internal static class MeetingForm
                     $"{path}.{MeetingFields.Reason}",
                     new(
                         $"Đồng chí ghi lý do vắng của {member.Name}; không có lý do thì ghi “vắng không lý do”.",
-                        $"Give the reason of {member.Name}'s absence, or mark it as without reason."
+                        $"Enter a reason for {member.Name}’s absence, or mark it as unexcused."
                     )
                 );
             states[key] = state;
@@ -435,7 +435,7 @@ internal static class MeetingForm
         var more = names.Length - MaxNames;
         return new(
             $"Chưa điểm danh: {listed}{(more > 0 ? $" và {more} đồng chí khác" : "")}.",
-            $"Not on the roll yet: {listed}{(more > 0 ? $" and {more} more" : "")}."
+            $"Attendance not yet recorded for {listed}{(more > 0 ? $" and {more} more" : "")}."
         );
     }
 

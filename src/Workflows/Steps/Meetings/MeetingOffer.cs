@@ -33,7 +33,7 @@ internal static class MeetingOffer
             [
                 new("summoned", new("Được tính", "Counted"), count.Summoned.Size),
                 new("present", new("Có mặt", "Present"), count.Present),
-                new("needed", new("Cần có mặt", "Must be present"), count.Needed),
+                new("needed", new("Cần có mặt", "Quorum"), count.Needed),
                 // members who count only when they are present may raise the quorum
                 .. baseIfPresent.Size == baseIfAbsent.Size
                     ? []
@@ -43,7 +43,7 @@ internal static class MeetingOffer
                             $"neededWith{more}",
                             new(
                                 $"Cần có mặt khi {more} đồng chí được miễn đến dự",
-                                $"Must be present when {more} come who need not"
+                                $"Quorum if {Plural.Of(more, "exempt member attends", "exempt members attend")}"
                             ),
                             quorum?.Threshold.VotesNeeded(Math.Max(1, baseIfAbsent.Size + more)) ?? 1
                         )),
@@ -52,7 +52,7 @@ internal static class MeetingOffer
             [
                 new(
                     "roll",
-                    new("Danh sách điểm danh", "Roll"),
+                    new("Danh sách điểm danh", "Attendance"),
                     [.. members.Select(member => new OfferedRow(member.Name, NoteOf(member), member.Person))]
                 ),
                 .. RollStates.Known.Select(state => new OfferedRows(
@@ -107,7 +107,7 @@ internal static class MeetingOffer
     private static Text? NoteOf(RollMember member) =>
         member switch
         {
-            { TemporaryHere: true } => new("sinh hoạt tạm thời", "here for a time"),
+            { TemporaryHere: true } => new("sinh hoạt tạm thời", "temporary member"),
             { State: MemberStates.Probationary } => new("dự bị", "probationary"),
             _ => RollStates.KnownOf(member) is { } state ? DayNames.InSentence(RollStates.Of(state)) : null,
         };

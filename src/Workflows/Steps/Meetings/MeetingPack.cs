@@ -18,7 +18,7 @@ internal static class MeetingPack
             ? []
             :
             [
-                new("invited", RecordPath.Rows, new("Người được triệu tập", "Summoned"))
+                new("invited", RecordPath.Rows, new("Người được triệu tập", "Invited"))
                 {
                     Columns =
                     [
@@ -30,16 +30,16 @@ internal static class MeetingPack
                 new(
                     "shares",
                     RecordPath.Rows,
-                    new("Số phiếu cần theo số người được tính", "Votes needed by how many count")
+                    new("Số phiếu cần theo số người được tính", "Votes needed by number of eligible voters")
                 )
                 {
                     Columns =
                     [
-                        new("counted", RecordPath.Text, new("Số người được tính", "Who count")),
+                        new("counted", RecordPath.Text, new("Số người được tính", "Eligible voters")),
                         new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
                     ],
                 },
-                new("officials", RecordPath.Number, new("Đảng viên chính thức", "Official members")),
+                new("officials", RecordPath.Number, new("Đảng viên chính thức", "Full members")),
                 new("probationers", RecordPath.Number, new("Đảng viên dự bị", "Probationary members")),
             ];
 

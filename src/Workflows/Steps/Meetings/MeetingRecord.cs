@@ -20,13 +20,13 @@ internal static class MeetingRecord
     internal static readonly RecordPath OfSessions = new(
         Sessions,
         RecordPath.Rows,
-        new("Số buổi của từng người", "Meetings of each")
+        new("Số buổi của từng người", "Attendance by member")
     )
     {
         Columns =
         [
             new(MeetingFields.Member, RecordPath.Member, new("Họ và tên", "Name")),
-            new(Came, RecordPath.Number, new("Số buổi dự", "Came to")),
+            new(Came, RecordPath.Number, new("Số buổi dự", "Attended")),
             new(Absences, RecordPath.Number, new("Số buổi vắng", "Missed")),
         ],
     };

@@ -7,14 +7,14 @@ internal static class MinutesPaths
     public static readonly RecordPath Taker = new(
         "minutes.taker",
         RecordPath.Text,
-        new("Thư ký, nếu không phải người chủ trì", "The minutes taker, unless he is the chair")
+        new("Thư ký, nếu không phải người chủ trì", "Minute-taker, if not the chair")
     );
 
     /// <summary>The votes of each name in a poll, or of each grade in a graded ballot.</summary>
     public static readonly RecordPath Tally = new(
         "minutes.tally",
         RecordPath.Rows,
-        new("Số phiếu kèm tỷ lệ", "Votes with their shares")
+        new("Số phiếu kèm tỷ lệ", "Votes with percentages")
     )
     {
         Columns =
@@ -22,15 +22,15 @@ internal static class MinutesPaths
             new("name", RecordPath.Text, new("Người hoặc mức", "Name or grade")),
             new("groupName", RecordPath.Text, new("Chức danh", "Title")),
             new("votes", RecordPath.Number, new("Số phiếu", "Votes")),
-            new("ofAll", RecordPath.Text, new("So với số được tính", "Share of all who count")),
-            new("ofPresent", RecordPath.Text, new("So với số có mặt", "Share of those present")),
+            new("ofAll", RecordPath.Text, new("So với số được tính", "Percentage of eligible voters")),
+            new("ofPresent", RecordPath.Text, new("So với số có mặt", "Percentage of those present")),
         ],
     };
 
     public static readonly RecordPath Removal = new(
         "minutes.removal",
         RecordPath.YesNo,
-        new("Khi hình thức đạt phiếu là cách chức", "If the ballot gave removal from post")
+        new("Khi hình thức đạt phiếu là cách chức", "If the result is removal from post")
     );
 
     /// <summary>Only minutes that list many cases fill them.</summary>
@@ -40,15 +40,19 @@ internal static class MinutesPaths
         {
             Columns =
             [
-                new("name", RecordPath.Text, new("Người được xét", "Whose row")),
-                new("words", RecordPath.Text, new("Điều khác với cả cuộc họp", "What differs from the meeting")),
+                new("name", RecordPath.Text, new("Người được xét", "Person concerned")),
+                new(
+                    "words",
+                    RecordPath.Text,
+                    new("Điều khác với cả cuộc họp", "Differences from the rest of the meeting")
+                ),
             ],
         },
-        new("minutes.signers", RecordPath.Rows, new("Người ký ngoài chủ trì, thư ký", "Who else signs the minutes"))
+        new("minutes.signers", RecordPath.Rows, new("Người ký ngoài chủ trì, thư ký", "Other signatories"))
         {
             Columns =
             [
-                new("duty", RecordPath.Text, new("Nhiệm vụ", "Duty")),
+                new("duty", RecordPath.Text, new("Nhiệm vụ", "Role")),
                 new("name", RecordPath.Text, new("Họ và tên", "Name")),
             ],
         },
@@ -56,18 +60,18 @@ internal static class MinutesPaths
 
     public static readonly ImmutableArray<RecordPath> OfElection =
     [
-        new("minutes.chair", RecordPath.Text, new("Người chủ trì buổi bầu cử", "Chair of the meeting that elects")),
+        new("minutes.chair", RecordPath.Text, new("Người chủ trì buổi bầu cử", "Election chair")),
         new("minutes.chairElected", RecordPath.YesNo, new("Khi người chủ trì trúng cử", "If the chair was elected")),
-        new("minutes.byCommittee", RecordPath.YesNo, new("Khi cấp ủy bầu", "If a committee elects")),
+        new("minutes.byCommittee", RecordPath.YesNo, new("Khi cấp ủy bầu", "If elected by a committee")),
     ];
 
     public static readonly ImmutableArray<RecordPath> OfMeeting =
     [
         new("minutes.month", RecordPath.Text, new("Tháng của cuộc họp", "Month of the meeting")),
-        new("minutes.begins", RecordPath.Text, new("Giờ bắt đầu", "Opening hour")),
-        new("minutes.ends", RecordPath.Text, new("Giờ kết thúc", "Closing hour")),
+        new("minutes.begins", RecordPath.Text, new("Giờ bắt đầu", "Start time")),
+        new("minutes.ends", RecordPath.Text, new("Giờ kết thúc", "End time")),
         new("minutes.guests", RecordPath.Text, new("Cấp trên và khách mời dự họp", "Visitors and guests")),
-        new("minutes.officials", RecordPath.Number, new("Số đảng viên chính thức", "Number of official members")),
+        new("minutes.officials", RecordPath.Number, new("Số đảng viên chính thức", "Number of full members")),
         new("minutes.probationers", RecordPath.Number, new("Số đảng viên dự bị", "Number of probationary members")),
         new("minutes.exempt", RecordPath.Number, new("Số được miễn, không dự", "Number exempt and not present")),
         new("minutes.motions", RecordPath.Rows, new("Kết quả biểu quyết bằng thẻ", "Results of the motions"))
@@ -77,34 +81,34 @@ internal static class MinutesPaths
                 new("name", RecordPath.Text, new("Nội dung", "Motion")),
                 new("for", RecordPath.Number, new("Tán thành", "For")),
                 new("against", RecordPath.Number, new("Không tán thành", "Against")),
-                new("noOpinion", RecordPath.Number, new("Không có ý kiến", "No opinion")),
+                new("noOpinion", RecordPath.Number, new("Không có ý kiến", "Abstentions")),
                 new("adopted", RecordPath.YesNo, new("Được thông qua", "Adopted")),
-                new("entered", RecordPath.YesNo, new("Khi có người ghi số phiếu", "If somebody entered a count")),
+                new("entered", RecordPath.YesNo, new("Khi có người ghi số phiếu", "If votes were entered")),
             ],
         },
     ];
 
     public static readonly ImmutableArray<RecordPath> OfVote =
     [
-        new("vote.question", RecordPath.Text, new("Nội dung biểu quyết", "The question")),
+        new("vote.question", RecordPath.Text, new("Nội dung biểu quyết", "Question")),
         new(
             "vote.occasion",
             RecordPath.Text,
-            new("Tại hội nghị hay bằng văn bản, ngày nào", "Where and when it voted")
+            new("Tại hội nghị hay bằng văn bản, ngày nào", "Where and when the vote was held")
         ),
-        new("vote.form", RecordPath.Text, new("Hình thức biểu quyết, như đã chọn", "Form of voting, as it was chosen")),
-        new("vote.forShare", RecordPath.Text, new("Tỷ lệ tán thành", "Share in favour")),
-        new("vote.againstShare", RecordPath.Text, new("Tỷ lệ không tán thành", "Share against")),
-        new("vote.noOpinionShare", RecordPath.Text, new("Tỷ lệ không có ý kiến", "Share without an opinion")),
-        new("vote.written", RecordPath.YesNo, new("Khi biểu quyết bằng văn bản", "If it voted in writing")),
-        new("vote.sentOn", RecordPath.Date, new("Ngày gửi phiếu xin ý kiến", "Day on which the question was sent")),
+        new("vote.form", RecordPath.Text, new("Hình thức biểu quyết, như đã chọn", "Selected voting method")),
+        new("vote.forShare", RecordPath.Text, new("Tỷ lệ tán thành", "Percentage in favour")),
+        new("vote.againstShare", RecordPath.Text, new("Tỷ lệ không tán thành", "Percentage against")),
+        new("vote.noOpinionShare", RecordPath.Text, new("Tỷ lệ không có ý kiến", "Percentage abstaining")),
+        new("vote.written", RecordPath.YesNo, new("Khi biểu quyết bằng văn bản", "If it was a written vote")),
+        new("vote.sentOn", RecordPath.Date, new("Ngày gửi phiếu xin ý kiến", "Date ballots were sent")),
         new("vote.sent", RecordPath.Number, new("Số phiếu xin ý kiến đã gửi", "Ballots sent")),
         new("vote.details", RecordPath.Rows, new("Các điều khác ghi khi biểu quyết", "Other fields of the vote"))
         {
             Columns =
             [
                 new("label", RecordPath.Text, new("Tên trường", "Field")),
-                new("words", RecordPath.Text, new("Nội dung", "What it says")),
+                new("words", RecordPath.Text, new("Nội dung", "Value")),
             ],
         },
     ];

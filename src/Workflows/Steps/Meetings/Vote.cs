@@ -50,7 +50,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override bool NeedsFacts => true;
-    public override Text? Act => new("Ký và chuyển kết quả biểu quyết", "Sign and send the result of the vote");
+    public override Text? Act => new("Ký và chuyển kết quả biểu quyết", "Sign and submit the vote result");
     public override string? CompetentAs => Body.CompetentAs;
 
     internal override Seat? Seat(StepContext context) => context.Seat(Body);
@@ -70,9 +70,9 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal static readonly ImmutableArray<RecordPath> ResultPaths =
     [
-        new("base", RecordPath.Number, new("Số người được tính", "Members counted")),
+        new("base", RecordPath.Number, new("Số người được tính", "Eligible voters")),
         new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
-        new("presentNeeded", RecordPath.Number, new("Số người cần có mặt", "Members who must be present")),
+        new("presentNeeded", RecordPath.Number, new("Số người cần có mặt", "Quorum")),
     ];
 
     public override ImmutableArray<RecordPath> Paths => ResultPaths;
@@ -81,23 +81,19 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     private static readonly ImmutableArray<RecordPath> OnPaper =
     [
-        new("vote.body", RecordPath.Text, new("Tập thể biểu quyết", "The body that voted")),
-        new("vote.organisation", RecordPath.Text, new("Tổ chức của tập thể này", "Its organisation")),
-        new("vote.convened", RecordPath.Number, new("Số người triệu tập", "Convened")),
-        new("vote.base", RecordPath.Number, new("Số người được tính để biểu quyết", "Counted for the vote")),
-        new(
-            "vote.presentNeeded",
-            RecordPath.Number,
-            new("Số người phải có mặt để họp", "Must be present for a valid meeting")
-        ),
-        new("vote.quorum", RecordPath.Text, new("Quy định về số người có mặt", "Rule on who must be present")),
+        new("vote.body", RecordPath.Text, new("Tập thể biểu quyết", "Voting body")),
+        new("vote.organisation", RecordPath.Text, new("Tổ chức của tập thể này", "Voting body’s organisation")),
+        new("vote.convened", RecordPath.Number, new("Số người triệu tập", "Invited")),
+        new("vote.base", RecordPath.Number, new("Số người được tính để biểu quyết", "Eligible voters")),
+        new("vote.presentNeeded", RecordPath.Number, new("Số người phải có mặt để họp", "Quorum")),
+        new("vote.quorum", RecordPath.Text, new("Quy định về số người có mặt", "Quorum rule")),
         new("vote.for", RecordPath.Number, new("Số tán thành", "In favour")),
-        new("vote.needed", RecordPath.Number, new("Số tán thành cần có", "Needed in favour")),
+        new("vote.needed", RecordPath.Number, new("Số tán thành cần có", "Votes in favour needed")),
         new("vote.invalid", RecordPath.Number, new("Số phiếu không hợp lệ", "Invalid ballots")),
-        new("vote.threshold", RecordPath.Text, new("Quy định về tỷ lệ phải đạt", "Rule on the share needed")),
-        new("vote.words", RecordPath.Text, new("Kết quả biểu quyết thành câu", "The result in a sentence")),
-        new("vote.reached", RecordPath.YesNo, new("Đạt tỷ lệ", "The share was reached")),
-        new("vote.excluded", RecordPath.Rows, new("Người không được tính", "Who was not counted"))
+        new("vote.threshold", RecordPath.Text, new("Quy định về tỷ lệ phải đạt", "Threshold rule")),
+        new("vote.words", RecordPath.Text, new("Kết quả biểu quyết thành câu", "Result summary")),
+        new("vote.reached", RecordPath.YesNo, new("Đạt tỷ lệ", "Threshold reached")),
+        new("vote.excluded", RecordPath.Rows, new("Người không được tính", "Members not counted"))
         {
             Columns =
             [
@@ -188,7 +184,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
                 VoteSheetFields.Present,
                 new(
                     "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
-                    "Nobody is in the base of the vote on that day. Check the register and the meeting's date."
+                    "Nobody is eligible to vote on that date. Check the register and the meeting date."
                 )
             );
             return null;
@@ -217,7 +213,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         var words = tooFew
             ? new Text(
                 $"Chi bộ có {@base.Size} đảng viên chính thức, cần ít nhất {minimum}: không đủ điều kiện họp.",
-                $"The cell has {@base.Size} official members and needs {minimum}: it may not meet."
+                $"The cell has {Plural.Of(@base.Size, "full member")} and needs at least {minimum} to hold a meeting."
             )
             : new Text(result.Vi, result.En);
         var (organisation, body) = context.Seat(Body);
@@ -251,7 +247,7 @@ internal static class VoteKind
         new("Biểu quyết", "Vote"),
         new(
             "Một tập thể biểu quyết; nhập số phiếu, kết quả do hệ thống tính theo quy định của ngày họp.",
-            "A body votes; counts are entered, the result is computed by the rules of the day."
+            "Records a body’s vote and calculates the result under the rules in force on the meeting date."
         ),
         (activity, id, label) =>
             StepReader.Human(
@@ -275,14 +271,14 @@ internal static class VoteKind
         ToldAs = "vote",
         Paths =
         [
-            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
+            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")),
             .. Vote.ResultPaths,
         ],
         IsHuman = true,
         Outcomes =
         [
-            new(Vote.Reached, new("Đạt", "Reached")) { Computed = true },
-            new(Vote.NotReached, new("Không đạt", "Not reached")) { Computed = true },
+            new(Vote.Reached, new("Đạt", "Passed")) { Computed = true },
+            new(Vote.NotReached, new("Không đạt", "Not passed")) { Computed = true },
             new(Vote.NoMeeting, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
         ],
         Ports = StepKind.Overdue,
@@ -294,7 +290,7 @@ internal static class VoteKind
                 "Tập thể biểu quyết",
                 "Body",
                 "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền",
-                "A body at a place, or by the competence table"
+                "A body at a given level, or from the competence table"
             ),
             VoteInputs.Threshold,
             VoteInputs.Quorum,
@@ -303,9 +299,9 @@ internal static class VoteKind
             StepInput.Choice(
                 "Forms",
                 "Chỉ biểu quyết bằng",
-                "Only by",
+                "Voting method",
                 "Để trống: hội nghị tự chọn hình thức",
-                "Empty: the meeting chooses the form",
+                "Leave empty to let the meeting choose",
                 (VoteSheetFields.SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
                 (VoteSheetFields.MemberCard, new("Giơ tay, giơ thẻ", "Show of hands or cards"))
             ),
@@ -326,7 +322,7 @@ internal static class VoteKind
                 VoteSheetFields.WrittenOpinion,
             ])
         )
-            source.Error($"Không có hình thức biểu quyết “{unknown}”.", $"There is no form of voting “{unknown}”.");
+            source.Error($"Không có hình thức biểu quyết “{unknown}”.", $"Unknown voting method “{unknown}”.");
         return forms;
     }
 }

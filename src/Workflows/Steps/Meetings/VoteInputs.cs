@@ -9,10 +9,10 @@ internal static class VoteInputs
         "Tỷ lệ cần đạt",
         "Threshold",
         "Mã quy định, hoặc competence: theo bảng thẩm quyền",
-        "A rule id, or competence: by the competence table"
+        "A rule id, or “competence” to use the competence table"
     ) with
     {
-        Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))],
+        Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "From the competence table"))],
     };
     public static readonly StepInput Quorum = StepInput.Text(
         "Quorum",
@@ -26,9 +26,9 @@ internal static class VoteInputs
         "Minimum",
         InputEditor.Rule,
         "Số đảng viên tối thiểu",
-        "Smallest base",
+        "Minimum eligible voters",
         "Mã quy định; ít hơn thì không họp được",
-        "A rule id; fewer cannot meet"
+        "A rule id; the meeting cannot be held with fewer"
     );
     public static readonly StepInput Reroute = StepInput.Text(
         "Reroute",
@@ -41,8 +41,8 @@ internal static class VoteInputs
     public static readonly StepInput SharesMeeting = StepInput.YesNo(
         "SharesMeeting",
         "Chung phiên họp",
-        "Shares the meeting",
+        "Reuse meeting details",
         "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp",
-        "Day, chair and minutes taker are taken from the last case of the same meeting"
+        "Copies the date, chair and minute-taker from the previous case at the same meeting"
     );
 }

@@ -81,10 +81,10 @@ public static partial class VoteSheetFields
         ImmutableArray<FieldOption> forms =
         [
             new(SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
-            new(MemberCard, new("Giơ thẻ đảng viên", "Raised member card")),
+            new(MemberCard, new("Giơ thẻ đảng viên", "Show of membership cards")),
         ];
         if (!body.IsCell)
-            forms = forms.Add(new(WrittenOpinion, new("Lấy ý kiến bằng văn bản", "Written opinion")));
+            forms = forms.Add(new(WrittenOpinion, new("Lấy ý kiến bằng văn bản", "Written vote")));
         var ballots = JsonSerializer.Serialize(forms.Select(form => form.Id).Where(form => form != MemberCard));
 
         Field Ballots(string id, string vi, string en) =>
@@ -95,15 +95,15 @@ public static partial class VoteSheetFields
 
         return
         [
-            new Field(MeetingDate, FieldType.Date, new("Ngày họp", "Date of the meeting")) { Required = true },
-            new Field(Place, FieldType.Text, new("Nơi họp", "Place")),
+            new Field(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
+            new Field(Place, FieldType.Text, new("Nơi họp", "Venue")),
             new Field(Chair, FieldType.Member, new("Chủ trì", "Chair")) { Required = true, OptionsFrom = entitled },
-            new Field(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minutes taker"))
+            new Field(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minute-taker"))
             {
                 Required = true,
                 OptionsFrom = members,
             },
-            new Field(Form, FieldType.Choice, new("Hình thức biểu quyết", "Form of voting"))
+            new Field(Form, FieldType.Choice, new("Hình thức biểu quyết", "Voting method"))
             {
                 Required = true,
                 Options = forms,
@@ -111,7 +111,7 @@ public static partial class VoteSheetFields
             new Field(
                 Excluded,
                 FieldType.Repeat,
-                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted in the base")
+                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted as eligible voters")
             )
             {
                 Fields =
@@ -134,13 +134,13 @@ public static partial class VoteSheetFields
             Ballots(Valid, "Số phiếu hợp lệ", "Valid ballots"),
             Count(For, "Tán thành", "For"),
             Count(Against, "Không tán thành", "Against"),
-            Count(NoOpinion, "Không có ý kiến", "No opinion") with
+            Count(NoOpinion, "Không có ý kiến", "Abstentions") with
             {
                 ShownWhen = new Compare(new PathTerm(Form), Operator.Is, Literal($"\"{MemberCard}\"")),
             },
             new Field(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
-            new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
-            new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms"))
+            new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
+            new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "To be confirmed by"))
             {
                 Required = true,
                 OptionsFrom = members,
@@ -150,20 +150,14 @@ public static partial class VoteSheetFields
 
     internal static readonly ImmutableArray<FieldOption> Reasons =
     [
-        new(
-            "temporary-elsewhere",
-            new("Đang sinh hoạt đảng tạm thời nơi khác", "In temporary Party activity elsewhere")
-        ),
+        new("temporary-elsewhere", new("Đang sinh hoạt đảng tạm thời nơi khác", "On temporary transfer elsewhere")),
         new(
             "exempt-and-absent",
-            new(
-                "Được miễn công tác và sinh hoạt đảng, không dự họp",
-                "Exempt from Party activity and not at the meeting"
-            )
+            new("Được miễn công tác và sinh hoạt đảng, không dự họp", "Exempt from Party activities and absent")
         ),
-        new("suspended", new("Không tính theo quy định", "Not counted, as the rules say")),
+        new("suspended", new("Không tính theo quy định", "Excluded under the rules")),
         new("person-concerned", new("Là người được xét", "The person concerned")),
-        new("not-a-member", new("Không còn là đảng viên chính thức", "Not an official member")),
+        new("not-a-member", new("Không còn là đảng viên chính thức", "Not a full member")),
     ];
 
     private static Field Count(string id, string vi, string en) =>

@@ -12,7 +12,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     public const string GroupName = "groupName";
 
     /// <summary>The field from which the term for the places reads the current group.</summary>
-    private static readonly Field GroupOfPlaces = new("group", FieldType.Text, new("Nhóm đang xét", "The group"));
+    private static readonly Field GroupOfPlaces = new("group", FieldType.Text, new("Nhóm đang xét", "Current group"));
 
     public static readonly ImmutableArray<StepInput> Inputs =
     [
@@ -20,17 +20,17 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
             "Names",
             InputEditor.Path,
             "Những người được xét",
-            "Who is considered",
+            "Candidates",
             "Cột họ tên của một danh sách ở bước trước",
-            "The column with the names, in a list of an earlier step"
+            "The name column of a list from an earlier step"
         ),
         StepInput.Text(
             "Group",
             InputEditor.Path,
             "Xét riêng theo",
-            "Separately by",
+            "Group by",
             "Cột chức danh hoặc vị trí của danh sách đó; để trống: xét chung",
-            "The column with the title or position; empty: all together"
+            "The title or position column. Leave empty to consider everyone together"
         ),
         StepInput.Json(
             "Places",
@@ -38,7 +38,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
             "Số người được chọn",
             "Places",
             "Một số, hoặc cột chỉ tiêu của danh sách vị trí; để trống: không giới hạn",
-            "A number, or a column of the list of positions; empty: no limit"
+            "A number, or a column of the list of positions. Default: no limit"
         ),
     ];
 

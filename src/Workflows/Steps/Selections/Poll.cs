@@ -37,7 +37,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     internal override bool FitsSittingForm => false;
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
-    public override Text? Act => new("Ký và chuyển kết quả lấy phiếu", "Sign and send the result of the poll");
+    public override Text? Act => new("Ký và chuyển kết quả lấy phiếu", "Sign and submit the poll result");
     internal override IEnumerable<RecordPath> MergeFields => [.. base.MergeFields, MinutesPaths.Tally];
 
     public override ImmutableArray<RecordPath> Paths => PollKind.ResultPaths;
@@ -141,7 +141,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 Steps.Outcome.NoMeeting,
                 new(
                     $"Cần có mặt {needed}/{summoned}; có mặt {present}: không đủ điều kiện họp",
-                    $"Needs {needed} of {summoned} present; {present} came: the meeting cannot be held"
+                    $"No quorum: {present} of {summoned} present, {needed} needed"
                 )
             )
             {
@@ -186,13 +186,13 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 PollFields.Counts,
                 new(
                     "Cần số phiếu của từng người trong danh sách, theo đúng thứ tự.",
-                    "Give the votes of every name of the list, in its order."
+                    "Enter the votes for every candidate, in list order."
                 )
             );
         if (members.Contains(Value.At(data, VoteSheetFields.SecondPerson).Whole))
             errors.Add(
                 VoteSheetFields.SecondPerson,
-                new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate does not confirm the count.")
+                new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate cannot confirm the count.")
             );
         var valid = Value.At(data, VoteSheetFields.Valid).Whole;
         var sums = Counted(context, data).Select(group => group.Sum(contender => contender.Merit.First));
@@ -201,7 +201,8 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 PollFields.Counts,
                 new(
                     $"Mỗi phiếu chỉ giới thiệu một người, nhưng cộng lại được {sum}, nhiều hơn {valid} phiếu hợp lệ.",
-                    $"A ballot names one person, but the votes add up to {sum}, more than the {valid} valid ballots."
+                    $"Each ballot names one person, but the votes add up to {sum}, more than the "
+                        + $"{Plural.Of(valid!.Value, "valid ballot")}."
                 )
             );
     }
@@ -258,21 +259,21 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         if (Threshold is null)
             return new(
                 "Phiếu để tham khảo, không công bố tại hội nghị",
-                "The poll only advises and is not announced at the meeting"
+                "The poll is advisory, and the result is not announced at the meeting"
             );
         var needed = $"{Needed(context, data, Threshold)}/{BaseOf(context, data, Threshold)}";
         var lower = Fallback is null
             ? new Text("", "")
             : new(
                 $" (không ai đạt thì cần {Needed(context, data, Fallback)})",
-                $" ({Needed(context, data, Fallback)} if nobody has them)"
+                $" ({Needed(context, data, Fallback)} if nobody reaches that)"
             );
         var names = string.Join(", ", winners.Select(contender => $"{contender.Name} ({contender.Merit.First})"));
         var result =
             winners.Count == 0
                 ? new Text("không ai đạt", "nobody passed")
                 : new($"được giới thiệu: {names}", $"passed: {names}");
-        return new($"Cần {needed} phiếu{lower.Vi}; {result.Vi}", $"Needs {needed} votes{lower.En}; {result.En}");
+        return new($"Cần {needed} phiếu{lower.Vi}; {result.Vi}", $"{needed} votes needed{lower.En}; {result.En}");
     }
 
     private int?[] MembersIn(StepContext context) =>

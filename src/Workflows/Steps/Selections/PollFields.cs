@@ -22,18 +22,18 @@ public static class PollFields
         Shared(Place),
         Shared(Chair),
         Shared(MinutesTaker),
-        new(Summoned, FieldType.Number, new("Số người được triệu tập", "Summoned"))
+        new(Summoned, FieldType.Number, new("Số người được triệu tập", "Invited"))
         {
             Required = true,
             Whole = true,
             Min = 1,
             Help = new(
                 "Tính cả người được giới thiệu, nếu người đó được triệu tập.",
-                "A candidate who was summoned counts too."
+                "Include any candidates who were invited."
             ),
         },
         .. Totals.Skip(1).Select((id, before) => Shared(id) with { NotAfter = [new PathTerm(Totals[before])] }),
-        new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes for each name"))
+        new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes per candidate"))
         {
             Required = true,
             Fields =

@@ -10,15 +10,15 @@ internal static class PollKind
     public static readonly ImmutableArray<RecordPath> ResultPaths =
     [
         new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
-        new("advises", RecordPath.YesNo, new("Phiếu chỉ để tham khảo", "The poll only advises")),
-        new("passed", RecordPath.Rows, new("Người được giới thiệu", "Who passed"))
+        new("advises", RecordPath.YesNo, new("Phiếu chỉ để tham khảo", "Advisory poll")),
+        new("passed", RecordPath.Rows, new("Người được giới thiệu", "Successful candidates"))
         {
             Columns =
             [
                 new(PollFields.Member, RecordPath.Member, new("Đồng chí", "Member")),
                 new("name", RecordPath.Text, new("Họ và tên", "Name")),
                 new("group", RecordPath.Text, new("Chức danh, để xét tiếp", "Title, for the next poll")),
-                new(ContenderList.GroupName, RecordPath.Text, new("Tên chức danh", "Name of the title")),
+                new(ContenderList.GroupName, RecordPath.Text, new("Tên chức danh", "Title name")),
                 new(PollFields.Votes, RecordPath.Number, new("Số phiếu", "Votes")),
             ],
         },
@@ -29,7 +29,7 @@ internal static class PollKind
         new("Lấy phiếu giới thiệu", "Poll"),
         new(
             "Hội nghị bỏ phiếu kín cho từng người trong danh sách; ai đủ phiếu được xét tiếp.",
-            "A secret ballot over the names of a list; those with enough votes go on."
+            "A secret ballot on a list of candidates. Those with enough votes go forward."
         ),
         Read
     )
@@ -37,14 +37,10 @@ internal static class PollKind
         Icon = "user-check",
         IsHuman = true,
         ToldAs = "poll",
-        Paths =
-        [
-            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
-            .. ResultPaths,
-        ],
+        Paths = [new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")), .. ResultPaths],
         Outcomes =
         [
-            new(Poll.Passed, new("Có người đạt", "Somebody passed")) { Computed = true },
+            new(Poll.Passed, new("Có người đạt", "At least one passed")) { Computed = true },
             new(Poll.Nobody, new("Không ai đạt", "Nobody passed")) { Computed = true },
             new(Outcome.NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
             {
@@ -59,11 +55,11 @@ internal static class PollKind
             StepInput.Choice(
                 "Mode",
                 "Cách ghi phiếu",
-                "A ballot names",
+                "Ballot type",
                 "Để trống: xét từng người",
-                "Empty: each name stands alone",
-                (Each, new("Xét từng người", "Each name stands alone")),
-                (One, new("Mỗi phiếu một người", "One person"))
+                "Default: a separate vote on each candidate",
+                (Each, new("Xét từng người", "Separate vote on each candidate")),
+                (One, new("Mỗi phiếu một người", "One candidate per ballot"))
             ),
             StepInput.Text(
                 "Quorum",
@@ -71,7 +67,7 @@ internal static class PollKind
                 "Số dự họp tối thiểu",
                 "Quorum",
                 "Tính trên số người được triệu tập",
-                "Of those who were summoned"
+                "Based on the number invited"
             ),
             StepInput.Text(
                 "Threshold",
@@ -79,22 +75,22 @@ internal static class PollKind
                 "Tỷ lệ cần đạt",
                 "Threshold",
                 "Để trống: chỉ để tham khảo, mọi người đều được xét tiếp",
-                "Empty: the poll only advises, and everybody goes on"
+                "Leave empty for an advisory poll, where everyone goes forward"
             ),
             StepInput.Text(
                 "Fallback",
                 InputEditor.Rule,
                 "Nếu không ai đạt thì cần",
-                "If nobody reaches it",
+                "Fallback threshold",
                 "Tỷ lệ thấp hơn; để trống: không có",
-                "A lower share; empty: none"
+                "An optional lower threshold, used if nobody passes"
             ),
             StepInput.YesNo(
                 "Halves",
                 "Chủ trì chọn khi phiếu chia đôi",
-                "The chair settles halves",
+                "Chair breaks ties",
                 "Khi hai người cùng được đúng một nửa",
-                "When two have exactly half each"
+                "When two candidates each have exactly half the votes"
             ),
             StepInput.Json(
                 "Body",
@@ -102,7 +98,7 @@ internal static class PollKind
                 "Tập thể biểu quyết",
                 "Body",
                 "Để trống: hội nghị không có danh sách cố định",
-                "Empty: a conference without a fixed roll"
+                "Leave empty for a conference with no fixed membership"
             ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,

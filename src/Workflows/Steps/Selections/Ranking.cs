@@ -64,7 +64,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             Rows =
             [
                 new("passed", RankingKind.Passed.Label, RowsOf(certain)),
-                new("tied", new("Ngang điểm ở chỉ tiêu cuối", "Equal at the last place"), RowsOf(tied)),
+                new("tied", new("Ngang điểm ở chỉ tiêu cuối", "Tied for the last place"), RowsOf(tied)),
                 new("reserve", RankingKind.Reserve.Label, RowsOf(qualified.Except(certain).Except(tied))),
                 new(
                     "failed",
@@ -101,7 +101,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         // the sentence goes into lists and emails, so it names nobody
         var words = new Text(
             $"Xét {candidates} người: {qualified.Length} đủ điểm, {winners.Count} được chọn",
-            $"Of {candidates}, {qualified.Length} have enough points and {winners.Count} get a place"
+            $"{Plural.Of(candidates, "candidate")}: {qualified.Length} qualified, {winners.Count} selected"
         );
         return new(winners.Count > 0 ? Poll.Passed : Poll.Nobody, words)
         {

@@ -7,7 +7,7 @@ internal static class RankingKind
     public static readonly RecordPath Passed = new(
         "passed",
         RecordPath.Rows,
-        new("Người được chọn", "Who gets a place")
+        new("Người được chọn", "Successful candidates")
     )
     {
         Columns =
@@ -24,7 +24,7 @@ internal static class RankingKind
     public static readonly RecordPath Reserve = Passed with
     {
         Path = "reserve",
-        Label = new("Người đủ điểm xếp sau", "Who comes next"),
+        Label = new("Người đủ điểm xếp sau", "Reserve list"),
     };
 
     public static readonly ImmutableArray<RecordPath> ResultPaths =
@@ -39,7 +39,7 @@ internal static class RankingKind
         new("Xếp hạng", "Ranking"),
         new(
             "Xếp một danh sách theo điểm, lấy từ cao xuống thấp cho đủ chỉ tiêu.",
-            "Orders a list by points and gives the places to the best."
+            "Ranks a list by score and fills the places from the top."
         ),
         Read
     )
@@ -64,17 +64,17 @@ internal static class RankingKind
                 "Bonus",
                 InputEditor.Path,
                 "Cột điểm ưu tiên",
-                "Points of priority",
+                "Priority points",
                 "Cộng vào điểm; có nhiều mức thì lấy mức cao nhất",
-                "Added to the points; of several only the highest"
+                "Added to the score. If there are several, only the highest counts"
             ),
             StepInput.Text(
                 "TieBreak",
                 InputEditor.Path,
                 "Khi ngang điểm thì xét",
-                "Between equals",
+                "Tie-breaker",
                 "Xét sau tổng điểm và điểm chưa cộng ưu tiên",
-                "Compared after the total and the points without priority"
+                "Compared after the total and the score without priority points"
             ),
             StepInput.Text(
                 "Minimum",
@@ -82,7 +82,7 @@ internal static class RankingKind
                 "Điểm tối thiểu",
                 "Minimum",
                 "Chưa cộng điểm ưu tiên",
-                "Without the points of priority"
+                "Excluding priority points"
             ),
             StepInput.Text(
                 "Codes",
@@ -90,7 +90,7 @@ internal static class RankingKind
                 "Cột mã số",
                 "Codes",
                 "Ví dụ số báo danh; để trống: số thứ tự của dòng",
-                "Such as the candidate number; empty: the number of the row"
+                "Such as the candidate number. Default: the number of the row"
             ),
             StepInput.Json(
                 "Without",
@@ -98,7 +98,7 @@ internal static class RankingKind
                 "Mã số của người đã thôi",
                 "Codes of those who dropped out",
                 "Khi xếp hạng lại, người kế tiếp nhận chỗ của họ",
-                "When the step is done again, the next ones get their places"
+                "If the ranking is repeated, their places go to the next candidates"
             ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,

@@ -11,11 +11,11 @@ internal static class TieChoice
 
     public static readonly ImmutableArray<Field> Fields =
     [
-        new(Chosen, FieldType.MultiChoice, new("Người được chọn khi ngang nhau", "Chosen among equals"))
+        new(Chosen, FieldType.MultiChoice, new("Người được chọn khi ngang nhau", "Tie-break selection"))
         {
             IsFedByKind = true,
         },
-        new(Reason, FieldType.LongText, new("Lý do chọn", "Why they were chosen")),
+        new(Reason, FieldType.LongText, new("Lý do chọn", "Reason for the selection")),
     ];
 
     public static ImmutableArray<Field> Ask(ImmutableArray<Field> form, IEnumerable<Shortlist> lists)

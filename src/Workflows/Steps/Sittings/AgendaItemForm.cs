@@ -87,7 +87,8 @@ internal sealed class AgendaItemForm(StepContext context, int number, bool isBef
             duty,
             new(
                 $"{field.Label.Vi} là người được xét hoặc không tham gia mục này. Đề nghị chọn một người thay đang có mặt.",
-                $"{field.Label.En}: this person is concerned, or takes no part in this item. Choose a stand-in who is present."
+                $"{field.Label.En}: this person is the subject of this item or is not taking part in it. "
+                    + "Choose a stand-in who is present."
             )
         );
         return null;

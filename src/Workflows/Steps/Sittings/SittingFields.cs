@@ -43,16 +43,16 @@ public static class SittingFields
     internal static readonly RecordPath Agenda = new(
         Items,
         RecordPath.Rows,
-        new("Hồ sơ trong chương trình", "Items of the agenda")
+        new("Hồ sơ trong chương trình", "Agenda items")
     )
     {
         Columns =
         [
             new("no", RecordPath.Number, new("Mục", "Item")),
             new("matter", RecordPath.Text, new("Việc", "Matter")),
-            new("name", RecordPath.Text, new("Tên hồ sơ", "Name of the case")),
-            new("number", RecordPath.Text, new("Số hồ sơ", "Number of the case")),
-            new("lateReason", RecordPath.Text, new("Lý do bổ sung", "Why it was added")),
+            new("name", RecordPath.Text, new("Tên hồ sơ", "Case title")),
+            new("number", RecordPath.Text, new("Số hồ sơ", "Case number")),
+            new("lateReason", RecordPath.Text, new("Lý do bổ sung", "Reason for adding")),
             new("result", RecordPath.Text, new("Kết quả", "Result")),
         ],
     };
@@ -67,10 +67,10 @@ public static class SittingFields
                 {
                     Required = true,
                 },
-                new(Now, FieldType.Choice, new("Đến hay về", "Came or left"))
+                new(Now, FieldType.Choice, new("Đến hay về", "Arrived or left"))
                 {
                     Required = true,
-                    Options = [new(Came, new("đến", "came")), new(Left, new("về", "left"))],
+                    Options = [new(Came, new("đến", "arrived")), new(Left, new("về", "left"))],
                 },
                 new(Before, FieldType.Number, new("Trước mục số", "Before item"))
                 {
@@ -84,18 +84,21 @@ public static class SittingFields
         {
             Help = new(
                 "Thay người chủ trì, thư ký hoặc người xác nhận ở mục mà đồng chí đó ra ngoài",
-                "Chairs, takes the minutes or confirms while the holder of that duty is outside"
+                "Covers for the chair, minute-taker or confirmer while they are out of the room"
             ),
         },
         new(GradedFields.Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
         {
-            Help = new("Cần khi bỏ phiếu nhiều mức, như xếp loại", "Needed for a ballot with several grades"),
+            Help = new("Cần khi bỏ phiếu nhiều mức, như xếp loại", "Required for a graded ballot"),
             Fields = [Member(MeetingFields.Member, new("Đồng chí", "Member")) with { Required = true }],
         },
         new(
             NoObjection,
             FieldType.YesNo,
-            new("Chủ trì đã hỏi từng hồ sơ, tất cả tán thành", "The chair put each case, and all agreed")
+            new(
+                "Chủ trì đã hỏi từng hồ sơ, tất cả tán thành",
+                "The chair put each case to a vote, and all were in favour"
+            )
         ),
     ];
 

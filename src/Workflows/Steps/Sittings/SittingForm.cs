@@ -63,13 +63,13 @@ internal static class SittingForm
                 IsValid = true,
                 Words = new(
                     $"Dự họp {attended}; thông qua {adopted} hồ sơ.",
-                    $"{attended} attended; {adopted} items were adopted."
+                    $"{attended} attended; {adopted} items adopted."
                 ),
             }
             : byRoll with
             {
                 IsValid = false,
-                Words = new("Không mục nào đủ số người dự họp.", "No item had its quorum."),
+                Words = new("Không mục nào đủ số người dự họp.", "There was no quorum for any item."),
             };
     }
 

@@ -64,7 +64,7 @@ internal sealed class SittingRoll(JsonElement form)
             if (change.Before > items + 1)
                 errors.Add(
                     $"{path}.{SittingFields.Before}",
-                    new($"Chương trình chỉ có {items} mục.", $"The agenda has only {items} items.")
+                    new($"Chương trình chỉ có {items} mục.", $"The agenda has only {Plural.Of(items, "item")}.")
                 );
             if (Apply(change, present))
                 continue;
@@ -73,11 +73,12 @@ internal sealed class SittingRoll(JsonElement form)
                 change.Came
                     ? new(
                         "Đồng chí này đang được ghi có mặt. Người đến muộn thì bỏ dấu ở phần điểm danh.",
-                        "This member is present already. Untick a latecomer on the roll."
+                        "This member is already marked as present. If they arrived late, untick them in the "
+                            + "attendance list."
                     )
                     : new(
                         "Đồng chí này không có mặt lúc đó nên không ghi về sớm được.",
-                        "This member is not present then, and so cannot leave."
+                        "This member was not present at that point, so they cannot be marked as leaving."
                     )
             );
         }

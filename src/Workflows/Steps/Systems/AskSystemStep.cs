@@ -31,7 +31,8 @@ internal static class AskSystemKind
         new("Hỏi hệ thống khác", "Ask another system"),
         new(
             "Gửi thông tin đã chọn, rồi đợi hệ thống kia điền biểu mẫu trong thời hạn. Người xử lý theo dõi và có thể nhập thay.",
-            "Sends chosen fields and waits until the deadline for the other system to fill in the form. The handler may do so instead."
+            "Sends the selected fields and waits until the deadline for the other system to fill in the "
+                + "form. The assignee can also fill it in."
         ),
         (activity, id, label) => StepReader.Human(activity, new AskSystemStep(id, label, Sending.Read(activity)), Kind!)
     )

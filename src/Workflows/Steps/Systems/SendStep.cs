@@ -21,7 +21,7 @@ internal static class SendKind
         new("Gửi sang hệ thống khác", "Send to another system"),
         new(
             "Gửi thông tin đã chọn sang một hệ thống khác rồi đi tiếp.",
-            "Sends chosen fields to another system and goes on."
+            "Sends the selected fields to another system and continues."
         ),
         (activity, id, label) => new SendStep(id, label, Sending.Read(activity))
     )

@@ -33,10 +33,10 @@ public sealed record Sending(string Connection, ImmutableArray<SentField> Fields
         StepInput.NamedList(
             "Sends",
             "Thông tin gửi đi",
-            "What is sent",
+            "Data to send",
             "Số hồ sơ luôn được gửi. Thông tin hạn chế người biết không gửi được",
             "The case number is always sent. Restricted content cannot be sent",
-            StepInput.Text("Value", InputEditor.Path, "Lấy từ", "Taken from", "", "")
+            StepInput.Text("Value", InputEditor.Path, "Lấy từ", "Source", "", "")
         ),
     ];
 

@@ -30,10 +30,10 @@ public static class Standing
         [Probationary] = ("đảng viên dự bị", "probationary"),
         [NotRecognisedYet] = (
             "ngày {0:dd/MM/yyyy} chưa ký quyết định công nhận",
-            "recognition not signed on {0:dd/MM/yyyy}"
+            "recognition decision not signed by {0:dd/MM/yyyy}"
         ),
         [Suspended] = ("đang bị đình chỉ, khởi tố hoặc tạm giam", "suspended, prosecuted or detained"),
-        [NotOfOrganisation] = ("không thuộc {1} ngày đó", "not of {1} that day"),
+        [NotOfOrganisation] = ("không thuộc {1} ngày đó", "not a member of {1} on that date"),
         [NotElected] = ("không trúng cử cấp ủy", "not elected to the committee"),
         [HoldsPost] = ("đã trúng cử chức danh khác tại đại hội này", "elected to another post at this congress"),
     }.ToFrozenDictionary();
@@ -71,14 +71,14 @@ public static class Standing
                 who.Member,
                 who.Name,
                 $"{who.Name}: cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.",
-                $"{who.Name}: speak with the grassroots committee before you go on."
+                $"{who.Name}: contact the grassroots committee before continuing."
             );
         var found = reasons.Select(reason => Words[reason]).ToArray();
         return new(
             who.Member,
             who.Name,
             $"{who.Name} không được ứng cử, nhận đề cử: {Joined(found.Select(reason => reason.Vi))}.",
-            $"{who.Name} may not stand: {Joined(found.Select(reason => reason.En))}."
+            $"{who.Name} is not eligible to stand: {Joined(found.Select(reason => reason.En))}."
         );
 
         string Joined(IEnumerable<string> words) =>

@@ -42,7 +42,7 @@ public sealed record CandidateList(
                     Reject(
                         electorate.Named(leaver.Member),
                         who => $"{who} xin rút, đại hội đồng ý.",
-                        who => $"{who} withdrew; the meeting agreed."
+                        who => $"{who} withdrew with the meeting’s approval."
                     )
                 );
 
@@ -53,7 +53,7 @@ public sealed record CandidateList(
                 Reject(
                     who,
                     name => $"{name}: danh sách quá dài, đại hội không giữ lại.",
-                    name => $"{name}: the list was too long, the meeting did not keep the name."
+                    name => $"{name} was removed by the meeting because the list was too long."
                 )
             );
         var all = InOrder(contenders.Select(contender => contender.Who));
@@ -103,13 +103,13 @@ public sealed record CandidateList(
                 who.Member,
                 who.Name,
                 $"{bound.Name} thuộc cấp ủy triệu tập: không được đề cử người ngoài danh sách của cấp ủy, không được nhận đề cử khi không có trong danh sách.",
-                $"{bound.Name} sits on the convening committee: may neither nominate outside its list nor stand without being on it."
+                $"{bound.Name} is on the convening committee, so cannot nominate anyone outside its list or stand without being on it."
             );
         if (!name.Agreed)
             return Reject(
                 who,
                 nominee => $"{nominee} không nhận đề cử.",
-                nominee => $"{nominee} does not accept the nomination."
+                nominee => $"{nominee} declined the nomination."
             );
         if (rules.Support is not { } support || electorate.Present == 0)
             return null;
@@ -121,7 +121,7 @@ public sealed record CandidateList(
                 who,
                 nominee =>
                     $"{nominee} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
-                nominee => $"{supporters} of {electorate.Present} support {nominee}, {needed} are needed."
+                nominee => $"{nominee} is supported by {supporters} of {electorate.Present}, but needs {needed}."
             );
     }
 
@@ -157,25 +157,25 @@ public sealed record CandidateList(
             yield return Problem(
                 "seats",
                 $"Được bầu từ {rules.SeatsMin ?? 1} đến {rules.SeatsMax ?? Seats} người; đồng chí đang ghi {Seats}.",
-                $"Between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats} seats; you gave {Seats}."
+                $"The number of seats must be between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats}. You entered {Seats}."
             );
         else if (Names.Length > Most)
             yield return Problem(
                 "keep",
                 $"Danh sách có {Names.Length} người, nhiều nhất được {Most}; đồng chí chọn người giữ lại.",
-                $"{Names.Length} names, at most {Most}; choose who stays."
+                $"There are {Names.Length} candidates, but the maximum is {Most}. Choose who to keep."
             );
         else if (rules.SurplusRequired && Surplus < 1)
             yield return Problem(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; phải có số dư, đồng chí giới thiệu thêm.",
-                $"{Names.Length} names for {Seats} seats: a surplus is needed; add names."
+                $"The list has {Plural.Of(Names.Length, "candidate")} for {Plural.Of(Seats, "seat")}. Add more, as there must be more candidates than seats."
             );
         else if (Surplus < 0)
             yield return Problem(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; đồng chí giới thiệu thêm.",
-                $"{Names.Length} names for {Seats} seats; add names."
+                $"The list has {Plural.Of(Names.Length, "candidate")} for {Plural.Of(Seats, "seat")}. Add more candidates."
             );
     }
 
@@ -189,13 +189,13 @@ public sealed record CandidateList(
             yield return Problem(
                 "listFor",
                 $"Đồng ý và không đồng ý danh sách cộng lại {sum}, nhưng chỉ có {electorate.Present} người có mặt được biểu quyết.",
-                $"{sum} voted on the list, but only {electorate.Present} present may vote."
+                $"The votes on the list add up to {sum}, but only {Plural.Of(electorate.Present, "eligible voter is", "eligible voters are")} present."
             );
         else if (sheet.For < needed)
             yield return Problem(
                 "listFor",
                 $"Danh sách được {sheet.For}/{electorate.Base} người đồng ý, cần {needed}; đồng chí trình lại danh sách khác.",
-                $"{sheet.For} of {electorate.Base} agree to the list, {needed} are needed; put another list to the meeting."
+                $"The list received {sheet.For} of {electorate.Base} votes, but needs {needed}. Put another list to the meeting."
             );
     }
 
@@ -208,7 +208,7 @@ public sealed record CandidateList(
                 yield return new(
                     $"board[{i}].member",
                     $"{who.Name} có tên trong danh sách bầu cử nên không được kiểm phiếu.",
-                    $"{who.Name} is on the list and cannot count votes."
+                    $"{who.Name} is a candidate and cannot count votes."
                 );
             else if (
                 Standing.ReasonsAgainst(who.Member, electorate.Find(who.Member), electorate.On) is { IsEmpty: false }
@@ -216,14 +216,14 @@ public sealed record CandidateList(
                 yield return new(
                     $"board[{i}].member",
                     $"{who.Name} không phải đảng viên chính thức của {electorate.Organisation} ngày đó nên không được kiểm phiếu.",
-                    $"{who.Name} is no official member of {electorate.Organisation} that day and cannot count votes."
+                    $"{who.Name} is not a full member of {electorate.Organisation} on that date and cannot count votes."
                 );
         }
         if (board.Count(teller => teller.Head) != 1)
             yield return new(
                 "board",
                 "Ban kiểm phiếu có một trưởng ban; đồng chí chọn một người.",
-                "A counting board has one head; choose one."
+                "Choose one person to head the counting board."
             );
     }
 

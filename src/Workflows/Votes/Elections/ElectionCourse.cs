@@ -113,7 +113,7 @@ public sealed record ElectionCourse
         int most = 0
     )
     {
-        var round = Next ?? throw new InvalidOperationException("no round is ahead");
+        var round = Next ?? throw new InvalidOperationException("there is no further round");
         var held = new HeldRound(round, count, @base, round.Result(count, @base, threshold, mostDecides));
         var after = this with { Rounds = Rounds.Add(held) };
         if (after.Open == 0)
@@ -149,7 +149,7 @@ public sealed record ElectionCourse
     /// <summary>The upcoming round does not count; one of the same kind with the same names follows.</summary>
     public ElectionCourse Voided(RoundCount count, int @base, string reason)
     {
-        var round = Next ?? throw new InvalidOperationException("no round is ahead");
+        var round = Next ?? throw new InvalidOperationException("there is no further round");
         return this with
         {
             Rounds = Rounds.Add(new(round, count, @base, null, reason)),

@@ -26,8 +26,8 @@ public static class ElectionWords
         kind switch
         {
             RoundKind.First => new("Bầu lần đầu", "First ballot"),
-            RoundKind.Next => new("Bầu tiếp số còn thiếu", "Ballot for the seats left"),
-            RoundKind.Tie => new("Bầu lại giữa những người bằng phiếu", "Ballot between equals"),
+            RoundKind.Next => new("Bầu tiếp số còn thiếu", "Ballot for the remaining seats"),
+            RoundKind.Tie => new("Bầu lại giữa những người bằng phiếu", "Run-off"),
         };
 
     /// <summary>A round in the minutes of the meeting, which are in Vietnamese: "Nguyễn Văn An 16, Rơ Châm Bình 8; cần 9/17 phiếu; trúng cử: Nguyễn Văn An".</summary>
@@ -52,11 +52,11 @@ public static class ElectionWords
     private static Text Needed(ElectionCourse election, RuleValue threshold)
     {
         if (election.Rounds.LastOrDefault(held => held.Result is not null) is not { } last)
-            return new("chưa có lần bầu nào được tính", "no round counts yet");
+            return new("chưa có lần bầu nào được tính", "no valid rounds yet");
         if (last.Result!.Needed == 0)
             return new(
                 "bầu lại giữa những người bằng phiếu, ai nhiều phiếu hơn thì trúng cử",
-                "between equals the most votes win"
+                "in a run-off, the highest vote count wins"
             );
         var share = threshold.Threshold.Threshold;
         var (vi, en) = threshold.Basis is { } basis
@@ -70,7 +70,7 @@ public static class ElectionWords
             : ("", "");
         return new(
             $"cần {last.Result.Needed}/{last.Base} phiếu, {share.Vi} đảng viên được tính{vi}",
-            $"{last.Result.Needed} of {last.Base} votes needed, {share.En} of the members counted{en}"
+            $"{last.Result.Needed} of {last.Base} votes needed, {share.En} of eligible voters{en}"
         );
     }
 
@@ -86,11 +86,13 @@ public static class ElectionWords
             if (election.Stage == ElectionStage.Asks)
                 return new(
                     $"{tiedNames} lại cùng {votes} phiếu: đại hội chọn bầu tiếp hay dừng",
-                    $"{tiedNames} have {votes} votes each again: the meeting chooses to vote again or to stop"
+                    $"{tiedNames} are tied again on {Plural.Of(votes, "vote")}: the meeting must decide "
+                        + "whether to vote again or stop"
                 );
             return new(
                 $"{tiedNames} cùng {votes} phiếu: bầu lại riêng giữa những người này, lấy {tie.Seats} người",
-                $"{tiedNames} have {votes} votes each: another ballot between them, {tie.Seats} to be elected"
+                $"{tiedNames} are tied on {Plural.Of(votes, "vote")}: a run-off is needed for "
+                    + $"{Plural.Of(tie.Seats, "seat")}"
             );
         }
         if (election.Open == 0 || election.Rounds.IsEmpty || election.Rounds[^1].Void is not null)
@@ -98,8 +100,9 @@ public static class ElectionWords
         return election.Stage == ElectionStage.Incomplete && election.Elected.IsEmpty
             ? new(
                 $"Đã bầu {election.Held} lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định",
-                $"{election.Held} rounds and nobody has enough votes. Stop; the level above will appoint"
+                $"Nobody has enough votes after {Plural.Of(election.Held, "round")}. Stop the election and "
+                    + "ask the level above to make an appointment"
             )
-            : new($"Còn khuyết {election.Open}", $"{election.Open} open");
+            : new($"Còn khuyết {election.Open}", $"{Plural.Of(election.Open, "seat")} unfilled");
     }
 }

@@ -54,7 +54,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
                 Problem(
                     "issued",
                     $"Phát ra {count.Issued} phiếu nhưng chỉ {count.Present} đồng chí có mặt được bầu. Đồng chí kiểm tra lại.",
-                    $"{count.Issued} ballots issued, but only {count.Present} present may vote. Check again."
+                    $"{Plural.Of(count.Issued, "ballot")} issued, but only {Plural.Of(count.Present, "eligible voter")} present. Check the numbers."
                 )
             );
         if (count.Collected > count.Issued)
@@ -62,7 +62,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
                 Problem(
                     "collected",
                     $"Thu về {count.Collected} phiếu, phát ra {count.Issued}; đếm lại, vẫn thừa thì hủy lần bầu này.",
-                    $"{count.Collected} collected, {count.Issued} issued; count again, else void the round."
+                    $"{Plural.Of(count.Collected, "ballot")} collected, but only {count.Issued} issued. Count again, and void the round if there are still too many."
                 )
             );
         if (count.Valid > count.Collected)
@@ -70,7 +70,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
                 Problem(
                     "valid",
                     $"Hợp lệ {count.Valid} phiếu, nhiều hơn {count.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
-                    $"{count.Valid} valid ballots, more than the {count.Collected} collected. Count the valid ballots again."
+                    $"{Plural.Of(count.Valid, "valid ballot")}, but only {count.Collected} collected. Count the valid ballots again."
                 )
             );
         for (var i = 0; i < count.Names.Length; i++)
@@ -84,7 +84,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
                 Problem(
                     "counts",
                     $"Cộng các tên được {sum}, phải từ {count.Valid} đến {most}.",
-                    $"The names add up to {sum}, not to {count.Valid} … {most}."
+                    $"The votes add up to {sum}, but the total must be between {count.Valid} and {most}."
                 )
             );
         return problems.ToImmutable();
@@ -97,19 +97,19 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             return new(
                 path + ".for",
                 "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.",
-                "A count cannot be less than 0. Please enter it again."
+                "A count cannot be negative. Enter it again."
             );
         if (name.For > valid)
             return Problem(
                 path + ".for",
                 $"{who} được {name.For} phiếu, nhiều nhất là {valid}.",
-                $"{who} has {name.For} votes, at most {valid} are possible."
+                $"{who} has {Plural.Of(name.For, "vote")}, but the maximum is {valid}."
             );
         return !HasSurplus && name.For + (long)(name.Against ?? 0) > valid
             ? Problem(
                 path + ".against",
                 $"{who}: đồng ý {name.For} và không đồng ý {name.Against} là {name.For + name.Against}, nhiều nhất là {valid}.",
-                $"{who}: {name.For} for and {name.Against} against make {name.For + name.Against}, at most {valid} are possible."
+                $"{who}: {name.For} for and {name.Against} against add up to {name.For + name.Against}, but the maximum is {valid}."
             )
             : null;
     }

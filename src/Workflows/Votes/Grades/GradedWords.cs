@@ -9,12 +9,12 @@ public static class GradedWords
     {
         var noun = one ?? new("mức", "grade");
         var added = one is null
-            ? new Text("Cộng dồn", "Added up")
-            : new($"Cộng dồn từ {one.Vi} cao nhất", $"Added up from the heaviest {one.En}");
+            ? new Text("Cộng dồn", "Cumulative votes")
+            : new($"Cộng dồn từ {one.Vi} cao nhất", $"Cumulative votes from the most severe {one.En}");
         if (result.Result is not { } winner)
             return new(
                 $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: không {noun.Vi} nào đạt",
-                $"No {noun.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: no {noun.En} is reached"
+                $"No {noun.En} received {needed} of {@base} votes. {added.En}: {Sums(result).En}. No {noun.En} passed"
             );
         var name = winner.Grade.Name;
         var shortName = winner.Grade.Short;
@@ -22,17 +22,18 @@ public static class GradedWords
         if (result.How == GradedCounting.Majority)
             return new(
                 $"Cần {winner.Needed}/{@base} phiếu; {shortName.Vi} {result.Sum}: {verdict.Vi}",
-                $"{winner.Needed} of {@base} votes needed; {shortName.En} {result.Sum}: {verdict.En}"
+                $"{winner.Needed} of {@base} votes needed; {shortName.En} received {result.Sum}. Result: {verdict.En}"
             );
         if (called is null)
             return new(
                 $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: {verdict.Vi}",
-                $"No {noun.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: {verdict.En}"
+                $"No {noun.En} received {needed} of {@base} votes. {added.En}: {Sums(result).En}. Result: {verdict.En}"
             );
         var before = Sums(result with { Running = result.Running[..^1] });
         return new(
             $"Cần {needed}/{@base} phiếu; {before.Vi}, cộng dồn {shortName.Vi} {result.Sum}: {verdict.Vi}",
-            $"{needed} of {@base} votes needed; {before.En}, with {shortName.En} {result.Sum}: {verdict.En}"
+            $"{needed} of {@base} votes needed; {before.En}, rising to {result.Sum} with {shortName.En}. "
+                + $"Result: {verdict.En}"
         );
     }
 
@@ -42,7 +43,7 @@ public static class GradedWords
             ? why
             : new(
                 $"{name} không xếp được mức {grade.Vi}, vì {why.Vi}.",
-                $"{grade.En} is not open to {name}, because {why.En}."
+                $"{name} is not eligible for “{grade.En}”, because {why.En}."
             );
 
     private static Text Sums(GradedResult result) =>

@@ -51,11 +51,12 @@ public sealed record QuotaGroup(
     public Text Words(Text grade, Text lower) =>
         new(
             $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {grade.Vi.LowerFirst()} ({Base} {Noun} từ {lower.Vi} trở lên)",
-            $"Group {Name}: {Count} of {Allowed} places at {grade.En.LowerFirst()} ({Base} at {lower.En.LowerFirst()} or better)"
+            $"Group {Name}: {Count} of {Plural.Of(Allowed, "place")} used for “{grade.En}” ({Base} rated "
+                + $"“{lower.En}” or better)"
         );
 
     /// <summary>The label of the action that moves the rows over the quota down one grade.</summary>
-    public Text Move => new($"Đưa {Over.Length} {Noun} xuống mức dưới", $"Move {Over.Length} to the grade below");
+    public Text Move => new($"Đưa {Over.Length} {Noun} xuống mức dưới", $"Move {Over.Length} down a grade");
 
     /// <summary>Explains why the list cannot be decided as it is; null: the quota is not exceeded.</summary>
     public Text? Refusal(Text grade) =>
@@ -63,11 +64,13 @@ public sealed record QuotaGroup(
         : Tied.IsEmpty
             ? new(
                 $"Nhóm {Name}: mức {grade.Vi} tối đa {Allowed} {Noun}, danh sách đang có {Count}; đồng chí đưa {Over.Length} {Noun} xuống mức dưới.",
-                $"Group {Name} may have {Allowed} at {grade.En}, the list has {Count}; move {Over.Length} to the grade below."
+                $"Group {Name} has a quota of {Allowed} for “{grade.En}”, but the list has {Count}. Move "
+                    + $"{Over.Length} down a grade."
             )
         : new(
             $"{Tied.Length} {Noun} bằng nhau ở {Places} chỉ tiêu cuối của nhóm {Name}; cấp ủy biểu quyết chọn.",
-            $"{Tied.Length} are equal for the last {Places} places of {Name}; let the committee vote."
+            $"{Tied.Length} are tied for {Plural.Of(Places, "remaining place")} in group {Name}. The "
+                + "committee must vote to decide."
         );
 }
 

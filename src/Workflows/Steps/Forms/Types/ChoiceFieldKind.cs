@@ -4,12 +4,12 @@ namespace Procedures.Steps;
 
 internal sealed class ChoiceFieldKind : FieldKind
 {
-    public override Text Name => new("Chọn một", "One of several");
+    public override Text Name => new("Chọn một", "Single choice");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) => names.Option(Plain(value));
 
     internal override JsonNode? Convert(SentValue sent) =>
-        FieldConversion.Clean(sent.Json, lines: false) ?? sent.Refuse("cần chọn một mục.", "one option is needed.");
+        FieldConversion.Clean(sent.Json, lines: false) ?? sent.Refuse("cần chọn một mục.", "choose one option.");
 
     internal override void Check(JsonNode value, CheckedField input) => input.CheckOptions([value.GetValue<string>()]);
 

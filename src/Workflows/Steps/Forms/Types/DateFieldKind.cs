@@ -27,7 +27,7 @@ internal sealed class DateFieldKind : FieldKind
         if (!input.Field.Future && day > today)
             input.RefuseAsSubject(
                 $"không được ở tương lai (hôm nay {today.Print()}).",
-                $"must not be in the future (today {today.Print()})."
+                $"must not be in the future (today is {today.Print()})."
             );
         foreach (var term in input.Field.NotBefore)
             if (term.Of(input.Values).Day is { } first && day < first)

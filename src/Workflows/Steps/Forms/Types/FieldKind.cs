@@ -27,7 +27,7 @@ public abstract class FieldKind
     internal virtual void Check(JsonNode value, CheckedField input) { }
 
     /// <summary>The error of a required field without a value.</summary>
-    internal virtual Text Missing(Text label) => new($"Đề nghị nhập: {label.Vi}.", $"Please fill in: {label.En}.");
+    internal virtual Text Missing(Text label) => new($"Đề nghị nhập: {label.Vi}.", $"Fill in “{label.En}”.");
 
     /// <summary>Invents a value for a field that has no example of its own; null if it cannot.</summary>
     internal abstract JsonNode? Invent(Field field, ExampleSources sources);
@@ -36,7 +36,7 @@ public abstract class FieldKind
     internal virtual JsonNode? Fit(Value value, IFormDirectory directory) => value.ToJson();
 
     private protected static Text NotChosen(Text label) =>
-        new($"Đề nghị chọn: {label.Vi}.", $"Please choose: {label.En}.");
+        new($"Đề nghị chọn: {label.Vi}.", $"Choose an option for “{label.En}”.");
 
     private protected static string Plain(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();

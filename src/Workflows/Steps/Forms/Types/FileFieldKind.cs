@@ -8,7 +8,7 @@ internal sealed class FileFieldKind : FieldKind
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         value.ValueKind == JsonValueKind.Array
-            ? $"{value.GetArrayLength()} {(names.English ? "files" : "tệp")}"
+            ? $"{value.GetArrayLength()} {(names.English ? Plural.Word(value.GetArrayLength(), "file") : "tệp")}"
             : Plain(value);
 
     internal override JsonNode? Convert(SentValue sent) => sent.AsList();
@@ -16,11 +16,12 @@ internal sealed class FileFieldKind : FieldKind
     internal override void Check(JsonNode value, CheckedField input)
     {
         if (!value.AsArray().GetValues<string>().All(input.Form.Directory.IsFile))
-            input.Refuse("không có tệp này; đề nghị tải lại.", "there is no such file; please upload it again.");
-        input.CheckCount(value.AsArray().Count, new("tệp", "files"));
+            input.Refuse("không có tệp này; đề nghị tải lại.", "file not found. Upload it again.");
+        input.CheckCount(value.AsArray().Count, new("tệp", "file"));
     }
 
-    internal override Text Missing(Text label) => new($"Đề nghị đính kèm: {label.Vi}.", $"Please attach: {label.En}.");
+    internal override Text Missing(Text label) =>
+        new($"Đề nghị đính kèm: {label.Vi}.", $"Attach a file for “{label.En}”.");
 
     internal override JsonNode? Invent(Field field, ExampleSources sources) => null;
 

@@ -31,7 +31,7 @@ internal abstract class IdFieldKind(string defaultSource, Text invalidIdError) :
         || input.Options.Any(option => option.Id == id.ToString(CultureInfo.InvariantCulture));
 }
 
-internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần chọn một đảng viên.", "a member is needed."))
+internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần chọn một đảng viên.", "choose a member."))
 {
     public override Text Name => new("Đảng viên", "Member");
 
@@ -42,14 +42,14 @@ internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần ch�
     {
         var id = value.GetValue<int>();
         if (!input.Form.Directory.IsMember(new PersonId(id)))
-            input.Refuse("không có đảng viên này.", "there is no such member.");
+            input.Refuse("không có đảng viên này.", "member not found.");
         else if (!IsOffered(id, input))
-            input.Refuse("không thuộc danh sách được chọn.", "is not among those who may be chosen.");
+            input.Refuse("không thuộc danh sách được chọn.", "choose a member from the list.");
     }
 }
 
 internal sealed class OrganisationFieldKind()
-    : IdFieldKind("organisations", new("cần chọn một tổ chức đảng.", "an organisation is needed."))
+    : IdFieldKind("organisations", new("cần chọn một tổ chức đảng.", "choose an organisation."))
 {
     public override Text Name => new("Tổ chức", "Organisation");
 
@@ -60,8 +60,8 @@ internal sealed class OrganisationFieldKind()
     {
         var id = value.GetValue<int>();
         if (!input.Form.Directory.IsOrganisation(new OrganisationId(id)))
-            input.Refuse("không có tổ chức đảng này.", "there is no such organisation.");
+            input.Refuse("không có tổ chức đảng này.", "organisation not found.");
         else if (!IsOffered(id, input))
-            input.Refuse("không thuộc danh sách được chọn.", "is not among those that may be chosen.");
+            input.Refuse("không thuộc danh sách được chọn.", "choose an organisation from the list.");
     }
 }

@@ -4,7 +4,7 @@ namespace Procedures.Steps;
 
 internal sealed class MultiChoiceFieldKind : FieldKind
 {
-    public override Text Name => new("Chọn nhiều", "Several of several");
+    public override Text Name => new("Chọn nhiều", "Multiple choice");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         value.ValueKind == JsonValueKind.Array
@@ -16,7 +16,7 @@ internal sealed class MultiChoiceFieldKind : FieldKind
     internal override void Check(JsonNode value, CheckedField input)
     {
         input.CheckOptions(value.AsArray().GetValues<string>());
-        input.CheckCount(value.AsArray().Count, new("mục", "options"));
+        input.CheckCount(value.AsArray().Count, new("mục", "option"));
     }
 
     internal override Text Missing(Text label) => NotChosen(label);

@@ -16,39 +16,37 @@ internal sealed class NumberFieldKind : FieldKind
     internal override JsonNode? Convert(SentValue sent)
     {
         if (FieldConversion.NumberOf(sent.Json) is not { } number)
-            return sent.Refuse("cần một số.", "a number is needed.");
+            return sent.Refuse("cần một số.", "enter a number.");
         if (Math.Abs(number) > (sent.Field.Whole ? int.MaxValue : FieldConversion.MaxNumber))
-            return sent.Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large, check it.");
+            return sent.Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large.");
         if (!sent.Field.Whole)
             return FieldConversion.AsPrinted(number);
         return number == decimal.Truncate(number)
             ? decimal.Truncate(number)
-            : sent.Refuse("cần một số nguyên, ví dụ 14.", "a whole number is needed, e.g. 14.");
+            : sent.Refuse("cần một số nguyên, ví dụ 14.", "enter a whole number, e.g. 14.");
     }
 
     internal override void Check(JsonNode value, CheckedField input)
     {
         var number = value.GetValue<decimal>();
         if (input.Field.Min is { } min && number < min)
-            input.Refuse($"không được nhỏ hơn {Print(min)}.", $"must not be less than {Print(min)}.");
+            input.Refuse($"không được nhỏ hơn {Numbers.Of(min).Vi}.", $"must be at least {Numbers.Of(min).En}.");
         if (input.Field.Max is { } max && number > max)
-            input.Refuse($"không được lớn hơn {Print(max)}.", $"must not be more than {Print(max)}.");
+            input.Refuse($"không được lớn hơn {Numbers.Of(max).Vi}.", $"must not be more than {Numbers.Of(max).En}.");
         foreach (var term in input.Field.NotBefore)
             if (term.Of(input.Values).Number is { } least && number < least)
                 input.RefuseAsSubject(
-                    $"({Print(number)}) không được ít hơn {input.NameOf(term).Vi} ({Print(least)}).",
-                    $"({Print(number)}) must not be less than {input.NameOf(term).En} ({Print(least)})."
+                    $"({Numbers.Of(number).Vi}) không được ít hơn {input.NameOf(term).Vi} ({Numbers.Of(least).Vi}).",
+                    $"({Numbers.Of(number).En}) must not be less than {input.NameOf(term).En} ({Numbers.Of(least).En})."
                 );
         foreach (var term in input.Field.NotAfter)
             if (term.Of(input.Values).Number is { } most && number > most)
                 input.RefuseAsSubject(
-                    $"({Print(number)}) không được nhiều hơn {input.NameOf(term).Vi} ({Print(most)}).",
-                    $"({Print(number)}) must not be more than {input.NameOf(term).En} ({Print(most)})."
+                    $"({Numbers.Of(number).Vi}) không được nhiều hơn {input.NameOf(term).Vi} ({Numbers.Of(most).Vi}).",
+                    $"({Numbers.Of(number).En}) must not be more than {input.NameOf(term).En} ({Numbers.Of(most).En})."
                 );
     }
 
     internal override JsonNode Invent(Field field, ExampleSources sources) =>
         Math.Min(Math.Max(1, field.Min ?? 1), field.Max ?? decimal.MaxValue);
-
-    private static string Print(decimal number) => Value.Of(number).Print();
 }

@@ -4,7 +4,7 @@ namespace Procedures.Steps;
 
 internal sealed class RepeatFieldKind : FieldKind
 {
-    public override Text Name => new("Nhóm lặp lại", "Repeated group");
+    public override Text Name => new("Nhóm lặp lại", "Repeating group");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         value.ValueKind == JsonValueKind.Array
@@ -15,9 +15,12 @@ internal sealed class RepeatFieldKind : FieldKind
     {
         var list = sent.Json;
         if (list.ValueKind != JsonValueKind.Array || !list.EnumerateArray().All(IsRow))
-            return sent.Refuse("cần một danh sách các dòng.", "a list of rows is needed.");
+            return sent.Refuse("cần một danh sách các dòng.", "must be a list of rows.");
         if (list.GetArrayLength() > FormReader.MostRows)
-            return sent.Refuse($"nhiều quá {FormReader.MostRows} dòng.", $"more than {FormReader.MostRows} rows.");
+            return sent.Refuse(
+                $"nhiều quá {FormReader.MostRows} dòng.",
+                $"the maximum is {Numbers.Of(FormReader.MostRows).En} rows."
+            );
         var rows = list.EnumerateArray()
             .Select((row, i) => FieldConversion.Group(sent.Field.Fields, row, $"{sent.Path}[{i}].", sent.Errors))
             .ToList();
@@ -34,11 +37,11 @@ internal sealed class RepeatFieldKind : FieldKind
             input.Form.CheckRow(input.Field.Fields, row!.AsObject(), input.Values, $"{input.Path}[{index}].");
         foreach (var column in input.Field.Fields.Where(column => column.Unique))
             CheckUnique(column, rows, input);
-        input.CheckCount(rows.Count, new("dòng", "rows"));
+        input.CheckCount(rows.Count, new("dòng", "row"));
     }
 
     internal override Text Missing(Text label) =>
-        new($"Đề nghị thêm ít nhất một dòng: {label.Vi}.", $"Please add at least one row: {label.En}.");
+        new($"Đề nghị thêm ít nhất một dòng: {label.Vi}.", $"Add at least one row to “{label.En}”.");
 
     internal override JsonNode Invent(Field field, ExampleSources sources) => FormExamples.Rows(field, sources);
 
@@ -55,7 +58,7 @@ internal sealed class RepeatFieldKind : FieldKind
             if (key.Length == 0 || firstRows.TryAdd(key, index + 1))
                 continue;
             var cell = input with { Field = column, Path = $"{input.Path}[{index}].{column.Id}" };
-            cell.Refuse($"trùng với dòng {firstRows[key]}.", $"the same as in row {firstRows[key]}.");
+            cell.Refuse($"trùng với dòng {firstRows[key]}.", $"duplicates row {firstRows[key]}.");
         }
     }
 }

@@ -5,7 +5,7 @@ namespace Procedures.Steps;
 /// <summary>Points by criterion. Their sums and limits are checked later, with the whole form.</summary>
 internal sealed class ScoresFieldKind : FieldKind
 {
-    public override Text Name => new("Chấm điểm", "Points");
+    public override Text Name => new("Chấm điểm", "Scores");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         Value.At(value, Scores.Sum).Number?.ToString("#,0.##", names.Numbers) ?? "";

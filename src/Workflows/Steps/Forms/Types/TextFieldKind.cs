@@ -9,11 +9,11 @@ internal class TextFieldKind(int longest = FieldConversion.TextLength, bool hasL
     internal override JsonNode? Convert(SentValue sent)
     {
         if (FieldConversion.Clean(sent.Json, hasLines) is not { } text)
-            return sent.Refuse("cần một đoạn chữ.", "a text is needed.");
+            return sent.Refuse("cần một đoạn chữ.", "enter text.");
         if (text.Length > longest)
             return sent.Refuse(
                 $"dài quá {longest.ToString("#,0", Vietnamese.Culture)} ký tự.",
-                $"longer than {longest} characters."
+                $"use {Numbers.Of(longest).En} characters or fewer."
             );
         return text.Length == 0 ? null : text;
     }

@@ -11,7 +11,7 @@ internal sealed class YesNoFieldKind : FieldKind
     }
 
     internal override JsonNode? Convert(SentValue sent) =>
-        AnswerOf(sent.Json) ?? sent.Refuse("cần trả lời có hoặc không.", "yes or no is needed.");
+        AnswerOf(sent.Json) ?? sent.Refuse("cần trả lời có hoặc không.", "choose yes or no.");
 
     internal override Text Missing(Text label) => NotChosen(label);
 
