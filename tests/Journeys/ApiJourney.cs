@@ -6,7 +6,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys;
 
 /// <summary>Tests the API's reference page, the manual's script and a generated client.</summary>
-[Collection<WithOwnDrawings>]
+[Collection<WithOwnWorkflows>]
 public sealed partial class ApiJourney(Browser browser, DemoApp app)
 {
     [Fact]

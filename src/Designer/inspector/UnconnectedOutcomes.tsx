@@ -51,7 +51,10 @@ export function UnconnectedOutcomes({ id }: { readonly id: string }) {
         <Icon name="flag" size={16} />
         {exits.length === 1
           ? t('Dẫn về đây', 'Connect it here')
-          : t(`Dẫn cả ${exits.length} lối về đây`, `Connect all ${exits.length} here`)}
+          : t(
+              `Dẫn cả ${exits.length} lối về đây`,
+              exits.length === 2 ? 'Connect both here' : `Connect all ${exits.length} here`,
+            )}
       </button>
     </div>
   );

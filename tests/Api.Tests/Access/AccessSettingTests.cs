@@ -29,12 +29,12 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
         using var output = new StringWriter();
         (await host.Factory.Services.RunAsync(line, output, output)).ShouldBe(0);
         var oneTime = output.ToString().Trim().Split(' ')[^1];
-        var program = await host.ProgramAsync(administrator, oneTime);
+        var program = await host.ApiClientAsync(administrator, oneTime);
         var chosen = await program
             .PostAsJsonAsync("/api/account/password", new { old = oneTime, @new = "Sáng sớm tưới vườn cải 24" })
             .JsonAsync();
 
-        await host.ProgramWith(chosen.Text("accessToken"))
+        await host.ApiClientWith(chosen.Text("accessToken"))
             .GetAsync("/api/users")
             .ProblemAsync(403, "second-factor-to-set-up");
     }
@@ -43,16 +43,16 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
     public async Task Other_posts_need_no_second_factor_and_the_idle_time_ends_browsers_but_not_tokens()
     {
         var browser = (await PortalSession.SignInAsync(host, host.Secretary)).Client;
-        var program = await host.ProgramAsync(host.Secretary);
+        var program = await host.ApiClientAsync(host.Secretary);
         await browser.GetAsync("/api/cases").JsonAsync();
-        host.Pass(TimeSpan.FromMinutes(30));
+        host.AdvanceTime(TimeSpan.FromMinutes(30));
         await browser.GetAsync("/api/cases").ProblemAsync(401, "signed-out");
         await program.GetAsync("/api/cases").JsonAsync();
     }
 
     private async Task ShouldRequireSecondFactorAsync(string user)
     {
-        var program = await host.ProgramAsync(user);
+        var program = await host.ApiClientAsync(user);
         await program.GetAsync("/api/cases").ProblemAsync(403, "second-factor-to-set-up");
         var browser = await PortalSession.SignInAsync(host, user);
         (await browser.Client.GetAsync("/cases")).Headers.Location!.OriginalString.ShouldBe(Phone.Page);

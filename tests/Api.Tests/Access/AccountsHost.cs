@@ -14,7 +14,7 @@ public class AccountsHost : AHost
 
     public DateTimeOffset Now => clock.GetUtcNow();
 
-    public void Pass(TimeSpan time) => clock.Advance(time);
+    public void AdvanceTime(TimeSpan time) => clock.Advance(time);
 
     /// <summary>An account that no other test uses. The administrator, the clerk and the second person are left for tests that name them.</summary>
     public string NextUser() =>
@@ -35,10 +35,10 @@ public class AccountsHost : AHost
         );
 
     /// <summary>An API client with a new token.</summary>
-    public async Task<HttpClient> ProgramAsync(string userName, string password = "demo", string? code = null) =>
-        ProgramWith((await TrySignInAsync(userName, password, code).JsonAsync()).Text("accessToken"));
+    public async Task<HttpClient> ApiClientAsync(string userName, string password = "demo", string? code = null) =>
+        ApiClientWith((await TrySignInAsync(userName, password, code).JsonAsync()).Text("accessToken"));
 
-    public HttpClient ProgramWith(string token)
+    public HttpClient ApiClientWith(string token)
     {
         var client = Factory.CreateClient();
         client.DefaultRequestHeaders.Authorization = new("Bearer", token);
@@ -50,7 +50,7 @@ public class AccountsHost : AHost
 
     public async Task<JsonElement[]> AuditLogAsync(string query)
     {
-        var administrator = await ProgramAsync(UserWith("administrator"));
+        var administrator = await ApiClientAsync(UserWith("administrator"));
         return (await administrator.GetAsync($"/api/users/protocol?{query}").JsonAsync()).Items();
     }
 

@@ -33,7 +33,7 @@ public sealed class BulkRequestTests(ReachableHost host)
         });
         var request = await administrator
             .PostAsJsonAsync("/api/posts/accounts", new { way = "mail", rows })
-            .WaitsAsync(host);
+            .ShouldAwaitApprovalAsync(host);
 
         await accounts.SaveAsync(new("da.co", "its own", new(members[0].Id), true, members[0].Name));
         await host.RunSqlAsync($"update persons set email = 'khac@example.org' where id = {members[1].Id}");

@@ -61,7 +61,7 @@ public sealed class ContactTests(ReachableHost host) : IAsyncLifetime
         string email
     )
     {
-        var request = await SetAsync(by, new { email }).WaitsAsync(host);
+        var request = await SetAsync(by, new { email }).ShouldAwaitApprovalAsync(host);
         (await host.AccountAsync(Owner)).ShouldBe(before);
 
         await host.ApproveAsync(request);

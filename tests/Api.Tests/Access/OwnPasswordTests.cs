@@ -14,16 +14,16 @@ public sealed class OwnPasswordTests(AccountsHost host) : IClassFixture<Accounts
     public async Task A_long_password_counts_to_its_last_letter_ends_other_sessions_and_does_not_expire()
     {
         var password = string.Concat(Enumerable.Repeat("Sáng sớm tưới vườn cải, ", 9))[..(Passwords.Longest - 1)] + "x";
-        var program = await host.ProgramAsync(user);
-        var elsewhere = await host.ProgramAsync(user);
+        var program = await host.ApiClientAsync(user);
+        var elsewhere = await host.ApiClientAsync(user);
 
         await program.PostAsJsonAsync("/api/account/password", new { old = "demo", @new = password }).JsonAsync();
 
         await elsewhere.GetAsync("/api/me").ProblemAsync(401, "signed-out");
         foreach (var nearMiss in (string[])[password[..^1], password.ToLowerInvariant(), $" {password}"])
             await host.TrySignInAsync(user, nearMiss).ProblemAsync(401, "wrong-password");
-        host.Pass(TimeSpan.FromDays(800));
-        await (await host.ProgramAsync(user, password)).GetAsync("/api/work-items").JsonAsync();
+        host.AdvanceTime(TimeSpan.FromDays(800));
+        await (await host.ApiClientAsync(user, password)).GetAsync("/api/work-items").JsonAsync();
     }
 
     [Theory]
@@ -43,8 +43,8 @@ public sealed class OwnPasswordTests(AccountsHost host) : IClassFixture<Accounts
     [Fact]
     public async Task Each_sign_in_gets_its_own_session_of_128_bits()
     {
-        await host.ProgramAsync(user);
-        var program = await host.ProgramAsync(user);
+        await host.ApiClientAsync(user);
+        var program = await host.ApiClientAsync(user);
 
         var sessions = await program.GetAsync("/api/account/sessions").JsonAsync();
 

@@ -17,18 +17,18 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     {
         await host.ConfirmAddressAsync(userName, address);
         var earlier = await host.SignInAsync(userName);
-        var (page, code) = await host.ForgetAsync(userName.ToUpperInvariant(), address);
-        var (secondPage, secondCode) = await host.ForgetAsync(userName, address);
+        var (page, code) = await host.RequestRecoveryCodeAsync(userName.ToUpperInvariant(), address);
+        var (secondPage, secondCode) = await host.RequestRecoveryCodeAsync(userName, address);
 
-        await page.ChooseAsync(("code", code), "ngắn");
+        await page.ChoosePasswordAsync(("code", code), "ngắn");
         page.Errors.ShouldNotBeNull().ShouldContain("ít nhất 12 ký tự");
-        await page.ChooseAsync(("code", $"{code[..4]} {code[4..]}"));
+        await page.ChoosePasswordAsync(("code", $"{code[..4]} {code[4..]}"));
 
         page.Address.ShouldNotStartWith("/sign-in");
         (await host.OpenAsync("/work", earlier)).Address.ShouldStartWith("/sign-in");
         await SignInAsync(userName, "demo").ProblemAsync(401, "wrong-password");
-        await SignInAsync(userName, Chosen).JsonAsync();
-        await secondPage.ChooseAsync(("code", secondCode), "một câu khác hẳn câu trước");
+        await SignInAsync(userName, ChangedPassword).JsonAsync();
+        await secondPage.ChoosePasswordAsync(("code", secondCode), "một câu khác hẳn câu trước");
         secondPage.Errors.ShouldNotBeNull().ShouldContain("Mã không đúng");
     }
 
@@ -36,7 +36,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     public async Task The_page_says_the_same_with_an_address_without_one_and_without_an_account()
     {
         await host.ConfirmAddressAsync("bithu.thon4", "bon@example.org");
-        var (known, _) = await host.ForgetAsync("bithu.thon4", "bon@example.org");
+        var (known, _) = await host.RequestRecoveryCodeAsync("bithu.thon4", "bon@example.org");
 
         foreach (var userName in (string[])["bithu.thon5", "khong.co.ai"])
         {
@@ -52,11 +52,11 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     public async Task A_code_expires()
     {
         await host.ConfirmAddressAsync("bithu.thon6", "sau@example.org");
-        var (page, code) = await host.ForgetAsync("bithu.thon6", "sau@example.org");
+        var (page, code) = await host.RequestRecoveryCodeAsync("bithu.thon6", "sau@example.org");
         var now = host.Time.GetUtcNow();
 
         host.Time.AdjustTime(now.AddMinutes(CodeMessage.Minutes));
-        await page.ChooseAsync(("code", code));
+        await page.ChoosePasswordAsync(("code", code));
         host.Time.AdjustTime(now);
 
         page.Errors.ShouldNotBeNull().ShouldContain("đã quá 10 phút");
@@ -66,11 +66,11 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
     public async Task After_ten_tries_the_right_code_is_refused_too()
     {
         await host.ConfirmAddressAsync(SecretaryOf(21), "bay@example.org");
-        var (page, code) = await host.ForgetAsync(SecretaryOf(21), "bay@example.org");
+        var (page, code) = await host.RequestRecoveryCodeAsync(SecretaryOf(21), "bay@example.org");
 
         for (var tries = 0; tries < SignInThrottle.MostCodes; tries++)
-            await page.ChooseAsync(("code", "1"));
-        await page.ChooseAsync(("code", code));
+            await page.ChoosePasswordAsync(("code", "1"));
+        await page.ChoosePasswordAsync(("code", code));
 
         page.Errors.ShouldNotBeNull().ShouldContain("Đã thử nhiều lần");
     }
@@ -103,7 +103,7 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
         var forgotten = await host.OpenAsync("/sign-in/forgotten");
         await forgotten.SendAsync(("userName", SecretaryOf(22)));
         forgotten.Find("[name=ticket]")!.SetAttribute("value", page.ValueOf("ticket"));
-        await forgotten.ChooseAsync(("code", code));
+        await forgotten.ChoosePasswordAsync(("code", code));
 
         forgotten.Errors.ShouldNotBeNull().ShouldContain("Mã không đúng");
     }
@@ -114,13 +114,13 @@ public sealed class PasswordRecoveryTests(ReachableHost host)
         var user = SecretaryOf(23);
         await host.ConfirmAddressAsync(user, "chin@example.org");
         var phone = await Phone.SetUpAsync(await host.SignInAsync(user), host.Time.GetUtcNow());
-        var (page, code) = await host.ForgetAsync(user, "chin@example.org");
+        var (page, code) = await host.RequestRecoveryCodeAsync(user, "chin@example.org");
 
-        await page.ChooseAsync(("code", code));
+        await page.ChoosePasswordAsync(("code", code));
 
         page.Address.ShouldBe("/sign-in?done=recovered");
-        await SignInAsync(user, Chosen).ProblemAsync(401, "code-needed");
-        await SignInAsync(user, Chosen, phone.RecoveryCodes[0]).JsonAsync();
+        await SignInAsync(user, ChangedPassword).ProblemAsync(401, "code-needed");
+        await SignInAsync(user, ChangedPassword, phone.RecoveryCodes[0]).JsonAsync();
         (await host.AccountAsync(user)).Unconfirmed.ShouldBeNull();
     }
 

@@ -21,7 +21,7 @@ public class ProviderHost : AHost, IAsyncLifetime
 
     public OidcPeer Provider { get; }
 
-    internal KeptLog Log { get; } = new();
+    internal RecordingLogger Log { get; } = new();
 
     protected override IReadOnlyDictionary<string, string?> Settings => Provider.Settings;
 

@@ -13,7 +13,7 @@ namespace Procedures.Api.Tests.Access;
 /// <summary>A demo with a mail server and a gateway. Its real time stands still.</summary>
 public sealed class ReachableHost : AHost, IAsyncLifetime
 {
-    public const string Chosen = "một câu dài mà tôi nhớ";
+    public const string ChangedPassword = "một câu dài mà tôi nhớ";
 
     private readonly int gatewayPort = Repository.FreePort();
 
@@ -81,7 +81,7 @@ public sealed class ReachableHost : AHost, IAsyncLifetime
     }
 
     /// <returns>the page that asks for the code, and the code</returns>
-    internal async Task<(Screen Page, string Code)> ForgetAsync(
+    internal async Task<(Screen Page, string Code)> RequestRecoveryCodeAsync(
         string userName,
         string address,
         PortalSession? browser = null
@@ -108,9 +108,9 @@ internal static class TypedForms
         return page.PressAsync(page.Find("button.main").ShouldNotBeNull());
     }
 
-    public static Task ChooseAsync(
+    public static Task ChoosePasswordAsync(
         this Screen page,
         (string Name, string Value) proof,
-        string password = ReachableHost.Chosen
+        string password = ReachableHost.ChangedPassword
     ) => page.SendAsync(proof, ("new", password), ("again", password));
 }

@@ -21,7 +21,7 @@ namespace Procedures.Api.Tests.Access;
 [Collection<WithReachableHost>]
 public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
 {
-    private const string Keeper = WaysIn.Insider;
+    private const string Keeper = AccessAttempts.Insider;
     private const string Head = "chunhiem.trungtam";
     private const string Secret = "Nội dung kín qz8";
     private const string Address = "kiemtra@example.org";
@@ -75,7 +75,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         await host.Get<AccountStore>().SaveAsync(locked with { SecondFactor = new("", 0, []) });
         var owner = new ActingUser(locked.Person, locked.Name, Administrator: false);
         var recovered = await host.Get<UserCommands>()
-            .DoAsync(owner, new RecoverPassword(locked.Person, locked.Stamp, Chosen));
+            .DoAsync(owner, new RecoverPassword(locked.Person, locked.Stamp, ChangedPassword));
 
         recovered.Account!.Unconfirmed.ShouldNotBeNull().SeenBy.ShouldBe(locked.Unconfirmed!.SeenBy);
     }
@@ -85,11 +85,11 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     {
         var firstCode = await CodeAsync(await RegainAccessAsync("slip"));
         host.Time.Advance(TimeSpan.FromSeconds(11));
-        var owner = await host.SignInAsync(Keeper, Chosen);
+        var owner = await host.SignInAsync(Keeper, ChangedPassword);
         (await CodeAsync(owner)).ShouldBeNull();
 
         var page = await host.OpenAsync("/account/password", owner);
-        await page.ChooseAsync(("old", Chosen), "câu này chỉ mình tôi biết");
+        await page.ChoosePasswordAsync(("old", ChangedPassword), "câu này chỉ mình tôi biết");
 
         await ConfirmAsync(Head, firstCode).ProblemAsync(422, "invalid");
         (await ConfirmAsync(Head, page.TextOf("#confirmation-code"))).StatusCode.ShouldBe(HttpStatusCode.NoContent);
@@ -109,7 +109,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
             await GiveSlipAsync();
         else
             await host.Get<UserCommands>()
-                .DoAsync(owner, new ChangePassword(before.Person, Chosen, "câu này chỉ mình tôi biết"));
+                .DoAsync(owner, new ChangePassword(before.Person, ChangedPassword, "câu này chỉ mình tôi biết"));
 
         (await host.AccountAsync(Keeper)).Sub.ShouldBeNull();
     }
@@ -119,7 +119,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     {
         var head = await host.AccountAsync(Head);
         var administrator = await host.AccountAsync("quantri");
-        var request = await AskForSlipAsync().WaitsAsync(host);
+        var request = await AskForSlipAsync().ShouldAwaitApprovalAsync(host);
         var accounts = host.Get<AccountStore>();
         await accounts.SaveAsync(before with { Unconfirmed = new(null) });
         await OpenCaseAsync(await host.AsAsync(Keeper)).ProblemAsync(403, "unconfirmed");
@@ -148,14 +148,14 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
             var address = way == "code by mail" ? Address : "+84900000009";
             await host.Get<AccountStore>().SaveAsync(before with { RecoveryAddress = address });
             var stranger = await PortalSession.OpenAsync(host, "/sign-in");
-            var (forgotten, code) = await host.ForgetAsync(Keeper, address, stranger);
-            await forgotten.ChooseAsync(("code", code));
+            var (forgotten, code) = await host.RequestRecoveryCodeAsync(Keeper, address, stranger);
+            await forgotten.ChoosePasswordAsync(("code", code));
             return stranger;
         }
         var password =
             way == "slip" ? await GiveSlipAsync() : await HandOutAsync(way == "slips in bulk" ? "slip" : "mail");
         var browser = await host.SignInAsync(Keeper, password);
-        await (await host.OpenAsync("/account/password", browser)).ChooseAsync(("old", password));
+        await (await host.OpenAsync("/account/password", browser)).ChoosePasswordAsync(("old", password));
         return browser;
     }
 

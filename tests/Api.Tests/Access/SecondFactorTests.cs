@@ -21,11 +21,11 @@ public abstract class SecondFactorTests(AccountsHost host)
     [Fact]
     public async Task A_code_works_once_and_only_within_half_a_minute_of_its_time()
     {
-        var earlier = await host.ProgramAsync(user);
+        var earlier = await host.ApiClientAsync(user);
         var phone = await SetUpAsync();
         await earlier.GetAsync("/api/me").ProblemAsync(401, "signed-out");
         await host.TrySignInAsync(user).ProblemAsync(401, "code-needed");
-        host.Pass(TimeSpan.FromMinutes(5));
+        host.AdvanceTime(TimeSpan.FromMinutes(5));
         await host.TrySignInAsync(user, "wrong", await phone.CodeAsync(host.Now)).ProblemAsync(401, "wrong-password");
 
         foreach (var seconds in new[] { -60, 60 })
@@ -33,7 +33,7 @@ public abstract class SecondFactorTests(AccountsHost host)
         foreach (var seconds in new[] { -30, 0, 30 })
         {
             var code = await phone.CodeAsync(host.Now.AddSeconds(seconds));
-            await host.ProgramAsync(user, code: code.Insert(3, " "));
+            await host.ApiClientAsync(user, code: code.Insert(3, " "));
             await ShouldRefuseAsync(code);
         }
     }
@@ -67,7 +67,7 @@ public abstract class SecondFactorTests(AccountsHost host)
         var code = ("code", (await SetUpAsync()).RecoveryCodes[0]);
         var browser = await PortalSession.OpenAsync(host, "/sign-in");
         var proof = await GivePasswordAsync(browser);
-        host.Pass(PasswordProofs.Lifetime);
+        host.AdvanceTime(PasswordProofs.Lifetime);
 
         (await PostSignInAsync(browser, proof, code).PageAsync()).Errors().ShouldContain("hết hạn");
         (await PostSignInAsync(browser, ("proof", "no proof!"), code).PageAsync()).Errors().ShouldContain("hết hạn");
@@ -104,7 +104,7 @@ public abstract class SecondFactorTests(AccountsHost host)
         await Phone.PostAsync(browser, ("password", "wrong"), ("act", "remove"));
         await host.TrySignInAsync(user).ProblemAsync(401, "code-needed");
         await Phone.PostAsync(browser, ("password", "demo"), ("act", "remove"));
-        await host.ProgramAsync(user);
+        await host.ApiClientAsync(user);
         var changes = (await host.SignInActsAsync(user)).Where(act =>
             act is "second-factor-set" or "second-factor-removed"
         );
@@ -117,17 +117,17 @@ public abstract class SecondFactorTests(AccountsHost host)
         const string NewPassword = "Sáng sớm tưới vườn cải 24";
         var clerk = host.UserWith("clerk");
         var phone = await Phone.SetUpAsync(await PortalSession.SignInAsync(host, clerk), host.Now);
-        var owner = await host.ProgramAsync(clerk, code: phone.RecoveryCodes[0]);
+        var owner = await host.ApiClientAsync(clerk, code: phone.RecoveryCodes[0]);
         await owner.PostAsJsonAsync("/api/account/password", new { old = "demo", @new = NewPassword }).JsonAsync();
         await host.TrySignInAsync(clerk, NewPassword).ProblemAsync(401, "code-needed");
 
-        var administrator = await host.ProgramAsync(host.UserWith("administrator"));
+        var administrator = await host.ApiClientAsync(host.UserWith("administrator"));
         var person = (await host.AccountAsync(clerk)).Person.Value;
         var given = (
             await administrator.PostAsJsonAsync($"/api/users/{person}/one-time-password", new { }).ApprovedAsync(host)
         ).Single();
 
-        await host.ProgramAsync(clerk, given.Text("oneTimePassword"));
+        await host.ApiClientAsync(clerk, given.Text("oneTimePassword"));
         (await host.SignInActsAsync(clerk))[^2..].ShouldBe(["second-factor-removed", "signed-in"]);
     }
 

@@ -48,11 +48,11 @@ public abstract class SessionTests(AccountsHost host)
     public async Task A_session_ends_eight_hours_after_its_last_request()
     {
         var browser = (await PortalSession.SignInAsync(host, user)).Client;
-        host.Pass(TimeSpan.FromHours(3));
+        host.AdvanceTime(TimeSpan.FromHours(3));
         await ShouldBeSignedInAsync(browser);
-        host.Pass(new TimeSpan(7, 59, 0));
+        host.AdvanceTime(new TimeSpan(7, 59, 0));
         await ShouldBeSignedInAsync(browser);
-        host.Pass(TimeSpan.FromHours(8));
+        host.AdvanceTime(TimeSpan.FromHours(8));
         await ShouldBeSignedOutAsync(browser);
     }
 
@@ -62,35 +62,35 @@ public abstract class SessionTests(AccountsHost host)
         var browser = await PortalSession.SignInAsync(host, user);
         for (var visit = 0; visit < 3; visit++)
         {
-            host.Pass(TimeSpan.FromHours(7));
+            host.AdvanceTime(TimeSpan.FromHours(7));
             await browser.PostAsync("/account", await browser.GetAsync("/account"), "sign-out-everywhere");
             await ShouldBeSignedInAsync(browser.Client);
         }
-        host.Pass(TimeSpan.FromHours(3));
+        host.AdvanceTime(TimeSpan.FromHours(3));
         await ShouldBeSignedOutAsync(browser.Client);
 
-        await host.ProgramAsync(host.UserWith("administrator"));
+        await host.ApiClientAsync(host.UserWith("administrator"));
         (await host.Factory.Services.GetRequiredService<SessionStore>().OfAccountAsync(user)).ShouldBeEmpty();
     }
 
     [Fact]
     public async Task A_token_cannot_prolong_itself()
     {
-        var program = await host.ProgramAsync(user);
-        host.Pass(TimeSpan.FromHours(7));
+        var program = await host.ApiClientAsync(user);
+        host.AdvanceTime(TimeSpan.FromHours(7));
         var answer = await program.PostAsync("/api/account/sign-out-everywhere", null).JsonAsync();
         answer.GetProperty("expiresIn").GetInt32().ShouldBe(3600);
-        var renewed = host.ProgramWith(answer.Text("accessToken"));
+        var renewed = host.ApiClientWith(answer.Text("accessToken"));
         await ShouldBeSignedInAsync(renewed);
         await ShouldBeSignedOutAsync(program);
-        host.Pass(TimeSpan.FromHours(1));
+        host.AdvanceTime(TimeSpan.FromHours(1));
         await ShouldBeSignedOutAsync(renewed);
     }
 
     [Fact]
     public async Task A_session_cannot_guess_the_password_by_trying_to_change_it()
     {
-        var program = await host.ProgramAsync(user);
+        var program = await host.ApiClientAsync(user);
         for (var guess = 0; guess < SignInThrottle.MaxFromOnePlace; guess++)
             await ChangeAsync("wrong").ProblemAsync(422, "invalid");
         await ChangeAsync("demo").ProblemAsync(429, "locked");
@@ -108,14 +108,14 @@ public abstract class SessionTests(AccountsHost host)
             "Mozilla/5.0 (Linux; Android 14) Chrome/130.0 Safari/537.36"
         );
         await phone.SignInAsync(user);
-        var program = await host.ProgramAsync(user);
+        var program = await host.ApiClientAsync(user);
 
         var sessions = await program.GetAsync(OwnSessions).JsonAsync();
         sessions.Items().Select(session => session.Text("kind")).ShouldBe(["token", "password"]);
         sessions.GetProperty("lastSignIn").Text("origin").ShouldBe("Chrome, Android");
 
         var endPhone = $"{OwnSessions}/{sessions.Items()[1].Text("id")}/end";
-        var administrator = await host.ProgramAsync(host.UserWith("administrator"));
+        var administrator = await host.ApiClientAsync(host.UserWith("administrator"));
         await administrator.PostAsync(endPhone, null).ProblemAsync(404, "not-found");
         await ShouldBeSignedInAsync(phone.Client);
         (await program.PostAsync(endPhone, null)).StatusCode.ShouldBe(HttpStatusCode.NoContent);
@@ -132,20 +132,20 @@ public abstract class SessionTests(AccountsHost host)
         var withoutSession = host
             .Factory.Services.GetRequiredService<AccessTokens>()
             .Issue(user, account.Name, account.Stamp);
-        await ShouldBeSignedInAsync(host.ProgramWith(withoutSession));
+        await ShouldBeSignedInAsync(host.ApiClientWith(withoutSession));
 
         var answer = await host
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = user, password = "demo" })
             .JsonAsync();
         answer.GetProperty("expiresIn").GetInt32().ShouldBe(28800);
-        host.Pass(new TimeSpan(7, 59, 0));
-        await ShouldBeSignedInAsync(host.ProgramWith(answer.Text("accessToken")));
+        host.AdvanceTime(new TimeSpan(7, 59, 0));
+        await ShouldBeSignedInAsync(host.ApiClientWith(answer.Text("accessToken")));
     }
 
     [Fact]
     public async Task Sign_ins_failures_and_lock_outs_are_in_the_audit_log_only_under_the_sign_in_filter()
     {
-        await host.ProgramAsync(user);
+        await host.ApiClientAsync(user);
         for (var guess = 0; guess < 20; guess++)
             await host.TrySignInAsync(user, "wrong");
 
@@ -165,7 +165,7 @@ public abstract class SessionTests(AccountsHost host)
                 .Range(1, 20)
                 .Select(number => log.RecordFailureAsync(SignInAudit.Failed, account, new("", $"192.0.2.{number}")))
         );
-        await host.ProgramAsync(user);
+        await host.ApiClientAsync(user);
         await host.TrySignInAsync(user, "wrong");
 
         var failures = Enumerable.Repeat("sign-in-failed", SignInLog.MostFailuresOfAccount);

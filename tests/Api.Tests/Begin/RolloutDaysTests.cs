@@ -80,7 +80,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     {
         await using var host = await TimersHost.StartAsync();
         var receivedOn = new DateOnly(2025, 11, 24);
-        var running = await host.ReceivedAsync(receivedOn);
+        var running = await host.OpenCeremonyAsync(receivedOn);
         await ChangeAsync(host, InCommune("other", RolloutStates.Off));
 
         await host.MoveToAsync("2026-01-21T08:00");

@@ -174,7 +174,7 @@ public sealed class StaffingTests : IAsyncLifetime
         var password = slip.QuerySelector("code")!.TextContent;
         var screen = await SignInAsync(slip.QuerySelector("dd strong")!.TextContent, password);
         await screen.OpenAsync("/account/password");
-        await screen.ChooseAsync(("old", password));
+        await screen.ChoosePasswordAsync(("old", password));
         return screen;
     }
 

@@ -226,7 +226,7 @@ public sealed class CadreTests(WalkedOffice office) : AtACommittee(office)
             )
             .JsonAsync();
         await RecordAsync(sitting, Roll(7), Items(InBlock(ordinary[0])));
-        (await FatesAsync(sitting)).Length.ShouldBe(1);
+        (await ItemResultsAsync(sitting)).Length.ShouldBe(1);
         return await PageAsync(Secretary, $"/work-items/{item}");
     }
 

@@ -18,7 +18,7 @@ namespace Procedures.Api.Tests.Campaigns;
 internal sealed class ACampaign(TimersHost host, CaseId id)
 {
     public const int Cells = 26,
-        Small = 1;
+        TooSmallCells = 1;
 
     public CaseId Id => id;
 
@@ -103,7 +103,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
     public Task<CaseState> StateAsync() => host.StateAsync(id);
 
     /// <summary>The congress of a cell.</summary>
-    public async Task<CaseState> OfAsync(OrganisationId cell) =>
+    public async Task<CaseState> CongressOfAsync(OrganisationId cell) =>
         await host.StateAsync(
             (await host.CasesAsync(CampaignProcedures.Congress)).Single(row => row.Organisation == cell).Id
         );
@@ -114,7 +114,7 @@ internal sealed class ACampaign(TimersHost host, CaseId id)
 
     public async Task<RunResult> TryAsync(OrganisationId cell, string step, string outcome, object data)
     {
-        var @case = await OfAsync(cell);
+        var @case = await CongressOfAsync(cell);
         return await CompleteAsync(
             @case,
             step,

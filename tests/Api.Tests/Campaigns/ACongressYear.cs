@@ -60,7 +60,7 @@ internal sealed class ACongressYear
     }
 
     /// <summary>The congress of a cell.</summary>
-    public async Task<CaseState> OfAsync(OrganisationId cell) =>
+    public async Task<CaseState> CongressOfAsync(OrganisationId cell) =>
         await host.StateAsync((await host.CasesAsync(Cell)).Single(row => row.Organisation == cell).Id);
 
     /// <summary>How many cells have come to a milestone, and how many are late for it.</summary>
@@ -75,7 +75,7 @@ internal sealed class ACongressYear
     }
 
     /// <summary>Official members of a cell by id.</summary>
-    public static int[] OfficialsOf(OrganisationId cell) =>
+    public static int[] FullMembersOf(OrganisationId cell) =>
         [
             .. TimersHost
                 .Demo.Members()
@@ -87,15 +87,15 @@ internal sealed class ACongressYear
         ];
 
     public async Task ScheduleAsync(OrganisationId cell, string plannedOn, bool pilot = false) =>
-        await DoAsync((await OfAsync(cell)).Id, "schedule", new { plannedOn, pilot });
+        await DoAsync((await CongressOfAsync(cell)).Id, "schedule", new { plannedOn, pilot });
 
     /// <summary>Completes the cell's steps with example values until the given step is open.</summary>
     /// <param name="typed">Values that replace the examples at some steps.</param>
-    public async Task BringAsync(OrganisationId cell, string until, params (string Step, object Typed)[] typed)
+    public async Task AdvanceToAsync(OrganisationId cell, string until, params (string Step, object Typed)[] typed)
     {
         for (var steps = 0; steps < 40; steps++)
         {
-            var @case = await OfAsync(cell);
+            var @case = await CongressOfAsync(cell);
             if (@case.WorkItems.Values.Single().Step is var step && step == until)
                 return;
             await DoAsync(@case.Id, step, typed.FirstOrDefault(input => input.Step == step).Typed);
@@ -113,7 +113,7 @@ internal sealed class ACongressYear
     /// <summary>The same sheet is sent from two desks at once.</summary>
     public async Task<RunResult[]> TwiceAsync(CaseId id, string step)
     {
-        var work = await forms.WorkAsync(id, step);
+        var work = await forms.BuildCommandAsync(id, step);
         return await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(() => host.Runner.RunAsync(id, work))));
     }
 }

@@ -39,7 +39,7 @@ internal sealed class ByExample(TimersHost host)
 
     /// <summary>Submits the step, but leaves any confirmation by a second person pending.</summary>
     public async Task<RunResult> EnterAsync(CaseId id, string step, object? typed = null, string? outcome = null) =>
-        await host.Runner.RunAsync(id, await WorkAsync(id, step, typed, outcome));
+        await host.Runner.RunAsync(id, await BuildCommandAsync(id, step, typed, outcome));
 
     private Task<RunResult> ConfirmAsync(CaseId id, WorkItem pendingTask) =>
         host.Runner.RunAsync(
@@ -58,7 +58,12 @@ internal sealed class ByExample(TimersHost host)
             }
         );
 
-    public async Task<CompleteWorkItem> WorkAsync(CaseId id, string step, object? typed = null, string? outcome = null)
+    public async Task<CompleteWorkItem> BuildCommandAsync(
+        CaseId id,
+        string step,
+        object? typed = null,
+        string? outcome = null
+    )
     {
         var @case = await host.StateAsync(id);
         var item = @case.WorkItems.Values.Single(task => task.Step == step);
@@ -84,7 +89,7 @@ internal sealed class ByExample(TimersHost host)
     }
 
     /// <summary>Completes open tasks one by one until the given step is open.</summary>
-    public async Task BringAsync(CaseId id, string until)
+    public async Task AdvanceToAsync(CaseId id, string until)
     {
         for (var steps = 0; steps < 40; steps++)
         {

@@ -30,15 +30,15 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         var (host, campaign) = await SharedLaunchAsync();
 
         var opened = await host.CasesAsync(CampaignProcedures.Congress);
-        opened.Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
+        opened.Length.ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells);
         opened.Select(row => row.Organisation).ShouldBeUnique();
-        var cell = await campaign.OfAsync(DemoProvince.MainCell);
+        var cell = await campaign.CongressOfAsync(DemoProvince.MainCell);
         cell.Parent!.Name.ShouldBe("Đại hội chi bộ 2026");
         cell.WorkItems.Values.Single().Prefill!.Value.GetProperty("termName").GetString().ShouldBe("2026–2031");
 
         var board = await campaign.BoardAsync();
         (board.State, board.Total.Scope, board.Total.Excluded, board.Total.Done).ShouldBe(
-            ("running", ACampaign.Cells - ACampaign.Small, ACampaign.Small, 0)
+            ("running", ACampaign.Cells - ACampaign.TooSmallCells, ACampaign.TooSmallCells, 0)
         );
         board.Reasons.Single().Words.ShouldBe("Dưới 3 đảng viên chính thức");
         (await campaign.ListAsync("excluded.small")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
@@ -55,7 +55,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             .Count(result => result is RunResult.Done)
             .ShouldBe(1);
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => host.Get<CampaignLauncher>().RunAsync())));
-        (await host.CasesAsync(CampaignProcedures.Congress)).Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
+        (await host.CasesAsync(CampaignProcedures.Congress)).Length.ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells);
         before.WorkItems.Values.Single().Part.ShouldBe("launch");
         (await campaign.StateAsync()).WorkItems.Values.Single().Part.ShouldBe("adjust");
     }
@@ -111,7 +111,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             await host.Get<CampaignPreview>().OfAsync(campaign.Province, key, Language.Vietnamese)
         ).ShouldNotBeNull();
         (preview.ToOpen, preview.Units.Sum(unit => unit.Count), preview.Trouble).ShouldBe(
-            (ACampaign.Cells - ACampaign.Small - 1, ACampaign.Cells - ACampaign.Small - 1, null)
+            (ACampaign.Cells - ACampaign.TooSmallCells - 1, ACampaign.Cells - ACampaign.TooSmallCells - 1, null)
         );
         preview.Excluded.ShouldBe([new ReasonView("small", "Dưới 3 đảng viên chính thức", 1)]);
         preview.OpenAlready.First.ShouldBe([$"Chi bộ thôn 1: {number}"]);
@@ -236,7 +236,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             .ShouldBe([
                 "Chi bộ thôn 1 đã hoàn thành ngày 05/01/2026, không đưa ra khỏi phạm vi được.",
                 "Chi bộ thôn 2 không có trong phạm vi của đợt.",
-                $"Chi bộ Trường Tiểu học Mẫu 01 đang có hồ sơ {(await campaign.OfAsync(DemoProvince.SectionalCell)).Number}; đồng chí dùng hồ sơ đó.",
+                $"Chi bộ Trường Tiểu học Mẫu 01 đang có hồ sơ {(await campaign.CongressOfAsync(DemoProvince.SectionalCell)).Number}; đồng chí dùng hồ sơ đó.",
             ]);
 
         (
@@ -250,8 +250,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
 
         var board = await campaign.BoardAsync();
         board.ScopeWords.ShouldBe("Phạm vi lúc phát động 25, thêm 1, bớt 2, nay 24");
-        (await campaign.OfAsync(DemoProvince.TinyCell)).Status.ShouldBe(CaseStatus.Running);
-        var removedCase = await campaign.OfAsync(DemoProvince.SectionalCell);
+        (await campaign.CongressOfAsync(DemoProvince.TinyCell)).Status.ShouldBe(CaseStatus.Running);
+        var removedCase = await campaign.CongressOfAsync(DemoProvince.SectionalCell);
         (removedCase.Status, removedCase.Outcome).ShouldBe((CaseStatus.Withdrawn, "out-of-scope"));
         (await campaign.ListAsync("removed"))
             .Select(row => row.Words)
@@ -264,7 +264,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        var first = await campaign.OfAsync(DemoProvince.MainCell);
+        var first = await campaign.CongressOfAsync(DemoProvince.MainCell);
         var withdraw = new Withdraw("Không họp được", host.Clock.Today)
         {
             By = TimersHost.As(Roles.CellSecretary, DemoProvince.MainCell),
@@ -324,7 +324,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await MoveAsync(host, "2026-08-31T08:00");
         (await host.Get<CampaignMonitor>().RunAsync()).ShouldBe(1);
         (await campaign.StateAsync()).Visits[CampaignProcedures.Step].Outcome.ShouldBe("incomplete");
-        (await campaign.OfAsync(DemoProvince.MainCell)).Status.ShouldBe(CaseStatus.Running);
+        (await campaign.CongressOfAsync(DemoProvince.MainCell)).Status.ShouldBe(CaseStatus.Running);
     }
 
     [Fact]
@@ -388,7 +388,9 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             return [.. lists];
         }
         var withOneCampaign = await ReadAsync();
-        withOneCampaign.Select(list => list.Items.Single().Scope).ShouldBe([ACampaign.Cells - ACampaign.Small, 4, 1]);
+        withOneCampaign
+            .Select(list => list.Items.Single().Scope)
+            .ShouldBe([ACampaign.Cells - ACampaign.TooSmallCells, 4, 1]);
         foreach (var (viewer, list) in viewers.Zip(withOneCampaign))
             list.Items.Single().Scope.ShouldBe((await campaign.BoardAsync(viewer)).Total.Scope);
 
@@ -540,7 +542,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             .Select(row => row.Organisation)
             .Distinct()
             .Count()
-            .ShouldBe(ACampaign.Cells - ACampaign.Small);
+            .ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells);
         (await campaign.ListAsync("all", unit: DemoProvince.MainCommittee))
             .Select(row => row.Organisation.Id)
             .ShouldContain(DemoProvince.DelegatedCell.Value);
@@ -590,7 +592,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         cases
             .Select(row => int.Parse(row.Number.Split('/')[1], CultureInfo.InvariantCulture))
             .Order()
-            .ShouldBe(Enumerable.Range(1, ACampaign.Cells - ACampaign.Small));
+            .ShouldBe(Enumerable.Range(1, ACampaign.Cells - ACampaign.TooSmallCells));
         (await campaign.ListAsync("excluded")).Select(row => row.Organisation.Id).ShouldContain(last.Value);
         await VerifyAsync(host);
     }
@@ -648,7 +650,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             .Select(row => row.Organisation)
             .ShouldBe([.. early.Select(index => cells[index]), .. cells.Where((_, index) => !early.Contains(index))]);
         cases.Select(row => row.OpenedAt.Milliseconds).ShouldBeInOrder();
-        (await campaign.BoardAsync()).Total.Excluded.ShouldBe(ACampaign.Small + early.Length);
+        (await campaign.BoardAsync()).Total.Excluded.ShouldBe(ACampaign.TooSmallCells + early.Length);
         await VerifyAsync(host);
     }
 
@@ -677,7 +679,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             watch.Arm(int.MaxValue);
             var cases = await host.CasesAsync(CampaignProcedures.Congress);
             cases.Select(row => row.Organisation).ShouldBeUnique();
-            cases.Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
+            cases.Length.ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells);
             await VerifyAsync(host);
             return;
         }
@@ -694,7 +696,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
 
         await host.Get<CampaignLauncher>().CarryOutAsync(asReadBefore, default);
 
-        (await campaign.BoardAsync()).Opened.ShouldBe(ACampaign.Cells - ACampaign.Small);
+        (await campaign.BoardAsync()).Opened.ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells);
         await VerifyAsync(host);
     }
 
@@ -712,7 +714,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         (await launcher.RunAsync()).ShouldBe(5);
         (await launcher.RunAsync()).ShouldBe(0);
         var board = await campaign.BoardAsync();
-        (board.State, board.Opened, board.ToOpen).ShouldBe(("stopped", 5, ACampaign.Cells - ACampaign.Small));
+        (board.State, board.Opened, board.ToOpen).ShouldBe(("stopped", 5, ACampaign.Cells - ACampaign.TooSmallCells));
         (
             await commands.StopAsync(
                 campaign.As(Roles.CellSecretary, DemoProvince.MainCell),
@@ -722,7 +724,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             )
         ).ShouldBe(Refusal.NotAllowed);
         await commands.StopAsync(campaign.Province, campaign.Id, null, stop: false);
-        (await launcher.RunAsync()).ShouldBe(ACampaign.Cells - ACampaign.Small - 5);
+        (await launcher.RunAsync()).ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells - 5);
         (await campaign.BoardAsync()).State.ShouldBe("running");
     }
 
@@ -747,7 +749,7 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         (await campaign.BoardAsync())
             .Milestones.Single(milestone => milestone.Id == "held")
             .Due.ShouldBe(new DateOnly(2026, 7, 15));
-        (await campaign.OfAsync(DemoProvince.MainCell))
+        (await campaign.CongressOfAsync(DemoProvince.MainCell))
             .Parent!.Progress!.Milestones[1]
             .Due.ShouldBe(new DateOnly(2026, 7, 15));
         (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.Campaign).ShouldBeGreaterThan(3);

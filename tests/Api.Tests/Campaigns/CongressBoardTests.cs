@@ -32,7 +32,7 @@ public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<Shar
             .ShouldBe(["Đảng viên chính thức", "Hạn nhiệm kỳ", "Ngày dự kiến", "Điểm", "Phụ trách"]);
         board.Save.ShouldBe("Lưu lịch");
         (await ShownAsync(DemoProvince.MainCell))[..2]
-            .ShouldBe([$"{ACongressYear.OfficialsOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
+            .ShouldBe([$"{ACongressYear.FullMembersOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
 
         var sheet = (
             await CampaignTableInput.SheetAsync(

@@ -26,7 +26,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     {
         var (_, year) = await SharedYearAsync();
         await year.ScheduleAsync(DemoProvince.GrassrootsCell, "2027-04-17", pilot: true);
-        var nonPilotCase = await year.OfAsync(DemoProvince.AbsentSecretaryCell);
+        var nonPilotCase = await year.CongressOfAsync(DemoProvince.AbsentSecretaryCell);
         ByExample
             .Errors(await year.TryAsync(nonPilotCase.Id, "schedule", new { plannedOn = "2027-04-10" }))
             .ShouldBe([
@@ -39,7 +39,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     public async Task A_campaign_prefills_the_term_and_the_deadline_in_the_form_of_a_cell()
     {
         var (host, year) = await SharedYearAsync();
-        var @case = await year.OfAsync(DemoProvince.MainCell);
+        var @case = await year.CongressOfAsync(DemoProvince.MainCell);
         var item = @case.WorkItems.Values.Single();
         var prefill = (await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, TimersHost.Officer)).Prefill;
         (Of("termName"), Of("termUntil"), Of("termEnd"), Of("heldBy")).ShouldBe(
@@ -55,13 +55,13 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-05-15");
-        await year.BringAsync(DemoProvince.MainCell, "congress");
-        await year.DoAsync((await year.OfAsync(DemoProvince.MainCell)).Id, "congress");
+        await year.AdvanceToAsync(DemoProvince.MainCell, "congress");
+        await year.DoAsync((await year.CongressOfAsync(DemoProvince.MainCell)).Id, "congress");
         await host.MoveToAsync("2027-05-15T19:00");
 
-        var members = ACongressYear.OfficialsOf(DemoProvince.MainCell);
+        var members = ACongressYear.FullMembersOf(DemoProvince.MainCell);
         await year.DoAsync(
-            (await year.OfAsync(DemoProvince.MainCell)).Id,
+            (await year.CongressOfAsync(DemoProvince.MainCell)).Id,
             "congress",
             new
             {
@@ -88,19 +88,19 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
     {
         var (host, year) = await SharedYearAsync();
         await year.ScheduleAsync(DemoProvince.DelegatedCell, "2027-05-15");
-        await year.BringAsync(DemoProvince.DelegatedCell, "approval");
-        var id = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
+        await year.AdvanceToAsync(DemoProvince.DelegatedCell, "approval");
+        var id = (await year.CongressOfAsync(DemoProvince.DelegatedCell)).Id;
         (
             await host.Runner.RunAsync(
                 id,
-                (await new ByExample(host).WorkAsync(id, "approval", outcome: "return")) with
+                (await new ByExample(host).BuildCommandAsync(id, "approval", outcome: "return")) with
                 {
                     ReturnTo = "submission",
                 }
             )
         ).ShouldBeOfType<RunResult.Done>();
         (await year.Campaign.BoardAsync()).Total.Results[1].ShouldBe(1);
-        await year.BringAsync(DemoProvince.DelegatedCell, "congress");
+        await year.AdvanceToAsync(DemoProvince.DelegatedCell, "congress");
         (await year.Campaign.BoardAsync()).Total.Results[1].ShouldBe(0);
     }
 
@@ -112,16 +112,16 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
         {
             await year.ScheduleAsync(cell, "2027-05-15");
-            await year.BringAsync(cell, "congress");
-            await year.DoAsync((await year.OfAsync(cell)).Id, "congress");
+            await year.AdvanceToAsync(cell, "congress");
+            await year.DoAsync((await year.CongressOfAsync(cell)).Id, "congress");
         }
         var former = LeadersOf(await host.Get<ReferenceDataCache>().RefreshAsync(), host);
         await host.MoveToAsync("2027-05-15T19:00");
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
-            await year.BringAsync(cell, "result-report");
+            await year.AdvanceToAsync(cell, "result-report");
         await host.MoveToAsync("2027-05-24T08:00");
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
-            await year.BringAsync(cell, "ratification-vote");
+            await year.AdvanceToAsync(cell, "ratification-vote");
         (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBe(
             new DateOnly(2027, 5, 15),
             "they lead, and wait for the ratification"
@@ -153,7 +153,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
 
         // one is annulled
         await host.MoveToAsync("2027-06-07T08:00");
-        var main = (await year.OfAsync(DemoProvince.MainCell)).Id;
+        var main = (await year.CongressOfAsync(DemoProvince.MainCell)).Id;
         await year.DoAsync(main, "ratification-vote", new { @for = 4, against = 5 });
         await year.DoAsync(main, "annulment", new { way = "again" });
         board = await year.Campaign.BoardAsync();
@@ -169,14 +169,14 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         board.Total.Structure[2].ShouldBe(inDelegated);
         LeadersOf(await host.Get<ReferenceDataCache>().RefreshAsync(), host)
             .ShouldBe(former, "those before lead until the next election");
-        (await year.OfAsync(DemoProvince.MainCell))
+        (await year.CongressOfAsync(DemoProvince.MainCell))
             .Deadlines.Values.Single(deadline => deadline.Of == "congress.again")
             .Due.ShouldBe(new DateOnly(2027, 7, 19));
 
         // the other is ratified five working days after its limit of 14 June
         await host.MoveToAsync("2027-06-21T08:00");
         (await year.LateAsync("ratified")).ShouldBe(1);
-        var ratifiedCase = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
+        var ratifiedCase = (await year.CongressOfAsync(DemoProvince.DelegatedCell)).Id;
         await year.DoAsync(ratifiedCase, "ratification-vote");
         ByExample
             .Errors(await year.TryAsync(ratifiedCase, "ratification", new { signedOn = "2027-06-21" }))
@@ -196,11 +196,11 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-06-12");
-        await year.BringAsync(DemoProvince.MainCell, "congress");
-        await year.DoAsync((await year.OfAsync(DemoProvince.MainCell)).Id, "congress");
+        await year.AdvanceToAsync(DemoProvince.MainCell, "congress");
+        await year.DoAsync((await year.CongressOfAsync(DemoProvince.MainCell)).Id, "congress");
         await host.MoveToAsync("2027-07-03T19:00");
         await year.DoAsync(
-            (await year.OfAsync(DemoProvince.MainCell)).Id,
+            (await year.CongressOfAsync(DemoProvince.MainCell)).Id,
             "congress",
             new { meetingDate = "2027-07-03" }
         );
@@ -253,7 +253,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         var (host, year) = await SharedYearAsync();
         (await year.Campaign.ListAsync("excluded")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
         await year.DoAsync(
-            (await year.OfAsync(DemoProvince.OneAccountCell)).Id,
+            (await year.CongressOfAsync(DemoProvince.OneAccountCell)).Id,
             "schedule",
             new { ground = "not-eligible" },
             "not-held"
@@ -273,11 +273,11 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-05-15");
-        await year.BringAsync(DemoProvince.MainCell, "congress");
-        var id = (await year.OfAsync(DemoProvince.MainCell)).Id;
+        await year.AdvanceToAsync(DemoProvince.MainCell, "congress");
+        var id = (await year.CongressOfAsync(DemoProvince.MainCell)).Id;
         await year.DoAsync(id, "congress");
         await host.MoveToAsync("2027-05-15T19:00");
-        await year.BringAsync(DemoProvince.MainCell, "elect-secretary");
+        await year.AdvanceToAsync(DemoProvince.MainCell, "elect-secretary");
 
         var merged = new RaiseInterrupt("merged", "Sáp nhập với Chi bộ thôn 3", host.Clock.Today)
         {
@@ -300,11 +300,11 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-05-15");
-        await year.BringAsync(DemoProvince.MainCell, "congress");
-        var id = (await year.OfAsync(DemoProvince.MainCell)).Id;
+        await year.AdvanceToAsync(DemoProvince.MainCell, "congress");
+        var id = (await year.CongressOfAsync(DemoProvince.MainCell)).Id;
         await year.DoAsync(id, "congress");
         await host.MoveToAsync("2027-05-15T19:00");
-        await year.BringAsync(DemoProvince.MainCell, "elect-committee");
+        await year.AdvanceToAsync(DemoProvince.MainCell, "elect-committee");
         var both = await year.TwiceAsync(id, "elect-committee");
         both.OfType<RunResult.Done>().Count().ShouldBe(1);
         both.OfType<RunResult.Refused>()
@@ -320,7 +320,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
         var (host, year) = await SharedYearAsync();
         var cell = elects ? DemoProvince.CellOfNine : DemoProvince.CellOfEight;
         await year.ScheduleAsync(cell, "2027-05-15");
-        var @case = await year.OfAsync(cell);
+        var @case = await year.CongressOfAsync(cell);
         var item = @case.WorkItems.Values.Single();
         var prefill = (
             await host.Get<CaseDryRun>()
@@ -347,7 +347,7 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
 
     /// <summary>How many women the cell has elected to its committee.</summary>
     private static async Task<int> WomenAsync(ACongressYear year, OrganisationId cell) =>
-        (await year.OfAsync(cell))
+        (await year.CongressOfAsync(cell))
             .Visits["elect-committee"]
             .Record!.Value.GetProperty("elected")
             .EnumerateArray()

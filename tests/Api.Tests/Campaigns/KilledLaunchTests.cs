@@ -32,9 +32,9 @@ public abstract class KilledLaunchTests
             CampaignProcedures.CongressJson(),
             CampaignProcedures.CampaignJson()
         );
-        (await last.CountAsync($"select count(*) {Cases}")).ShouldBe(ACampaign.Cells - ACampaign.Small);
+        (await last.CountAsync($"select count(*) {Cases}")).ShouldBe(ACampaign.Cells - ACampaign.TooSmallCells);
         (await last.CountAsync($"select count(distinct organisation) {Cases}")).ShouldBe(
-            ACampaign.Cells - ACampaign.Small
+            ACampaign.Cells - ACampaign.TooSmallCells
         );
         await last.VerifyAsync("after the last launch");
     }

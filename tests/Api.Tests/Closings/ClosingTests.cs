@@ -48,7 +48,7 @@ public abstract class ClosingTests(AHost host)
         var closing = await host.DoAsync(Province, "/api/closings", new { reason = "lapsed", cases });
 
         closing.Id("count").ShouldBe(1);
-        closing.Left().ShouldBe([(moved, "changed-meanwhile")]);
+        closing.SkippedCases().ShouldBe([(moved, "changed-meanwhile")]);
         (await host.CaseAsync(idle)).Text("outcome").ShouldBe("lapsed");
     }
 
@@ -65,8 +65,8 @@ public abstract class ClosingTests(AHost host)
         var undone = await host.UndoAsync(closing);
 
         preview.Ids().ShouldBe([reopenable]);
-        preview.Left().ShouldBe([(replaced, "already-open")]);
-        undone.Left().ShouldBe(preview.Left());
+        preview.SkippedCases().ShouldBe([(replaced, "already-open")]);
+        undone.SkippedCases().ShouldBe(preview.SkippedCases());
         (await host.CaseAsync(reopenable)).Text("state").ShouldBe("running");
         await host.TryAsync(Province, UndoOf(closing), new { }).ProblemAsync(409, "already-open");
     }

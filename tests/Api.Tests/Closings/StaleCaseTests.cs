@@ -37,7 +37,9 @@ public sealed class StaleCaseTests(StaleCaseTests.Host host) : IClassFixture<Sta
         stale.ShouldContain(idle);
         stale.ShouldNotContain(worked);
         (await host.PreviewAsync("procedure=thematic-meeting")).Ids().ShouldBeEmpty("The quarter is not over.");
-        (await host.PreviewAsync("procedure=cell-meeting&idleDays=0")).Left().ShouldBe([(convened, "cannot-close")]);
+        (await host.PreviewAsync("procedure=cell-meeting&idleDays=0"))
+            .SkippedCases()
+            .ShouldBe([(convened, "cannot-close")]);
         (
             await host.CountAsync(
                 "select count(*) from cases where procedure = 'cell-meeting' and organisation = 21 and period = '2026-01'"

@@ -30,7 +30,7 @@ internal static class TheClosings
         [.. list.Items(name).Select(row => row.Text("id"))];
 
     /// <summary>The code of each case that was left out, by its id.</summary>
-    public static (string Id, string Code)[] Left(this JsonElement answer) =>
+    public static (string Id, string Code)[] SkippedCases(this JsonElement answer) =>
         [.. answer.Items("left").Select(left => (left.Text("id"), left.Text("code")))];
 
     /// <summary>Lets launches, campaigns and timers follow an act.</summary>

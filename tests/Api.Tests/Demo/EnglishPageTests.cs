@@ -60,7 +60,7 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
             var opened = new List<(string Route, string Address)>();
             while (waiting.TryDequeue(out var address))
             {
-                if (routes.FirstOrDefault(served => served.Takes(address)) is not { } route)
+                if (routes.FirstOrDefault(served => served.Matches(address)) is not { } route)
                 {
                     faults.Add($"no route takes {address}");
                     continue;

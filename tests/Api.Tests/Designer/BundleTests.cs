@@ -38,7 +38,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
             .ShouldBe(["rule/sla.whole", "template/whole", "template/_whole", "scenario/usual"], ignoreOrder: true);
         items.ShouldAllBe(item => !Is(item, "exists"));
         await ImportAsync(items).JsonAsync();
-        await target.SaveAsync(await target.DrawingAsync(id), publish: true).SavedAsync();
+        await target.SaveAsync(await target.DefinitionAsync(id), publish: true).SavedAsync();
         (await PassesAsync()).ShouldBeTrue();
 
         var overrides = await OverridesAsync();
@@ -67,7 +67,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     {
         await ExportAsync("together");
         await EnterAsync(target, Rule("sla.together", days: 9), Template("together", "<p>Của xã</p>"));
-        await target.SaveAsync(Editing.SmallDrawing(id, name: id), publish: true).SavedAsync();
+        await target.SaveAsync(Editing.SmallDefinition(id, name: id), publish: true).SavedAsync();
         string[] replaced = ["rule/sla.together", "template/together"];
         var path = $"/api/designer/procedures/{id}";
 
@@ -259,7 +259,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
         await ExportAsync("elsa");
         definition["procedureBundle"] = bundle;
         await target.PostAsJsonAsync("/elsa/api/workflow-definitions/import", definition).JsonAsync();
-        (await target.DrawingAsync(id)).ContainsKey("procedureBundle").ShouldBeFalse();
+        (await target.DefinitionAsync(id)).ContainsKey("procedureBundle").ShouldBeFalse();
     }
 
     private async Task ExportAsync(string procedure)
@@ -274,7 +274,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
             Template($"_{id}", "<p>Lưu văn phòng</p>"),
             Template($"unused-{id}", "<p>Mẫu khác</p>")
         );
-        definition = Editing.SmallDrawing(id);
+        definition = Editing.SmallDefinition(id);
         definition.Step("decide")["deadline"]!["rule"] = $"sla.{id}";
         definition["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
             $$"""[{ "code": "GN", "vi": "Giấy nghỉ", "en": "Leave", "of": ["decide"], "template": "{{id}}" }]"""
@@ -327,7 +327,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
 
     private async Task<bool> PassesAsync()
     {
-        var body = new { definition = await target.DrawingAsync(id) };
+        var body = new { definition = await target.DefinitionAsync(id) };
         var run = await target.PostAsJsonAsync($"/api/procedures/{id}/scenarios/run", body).JsonAsync();
         return Is(run.Items().ShouldHaveSingleItem(), "passed");
     }

@@ -16,7 +16,7 @@ public sealed class DefinitionListTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         for (var i = 1; i <= 3; i++)
-            await administrator.SaveAsync(Editing.SmallDrawing($"paged-{i}", $"Rà thử lần {i}")).SavedAsync();
+            await administrator.SaveAsync(Editing.SmallDefinition($"paged-{i}", $"Rà thử lần {i}")).SavedAsync();
         var page = await administrator
             .GetAsync("/elsa/api/workflow-definitions?versionOptions=Latest&Page=1&PageSize=2&SearchTerm=ra%20THU")
             .JsonAsync();
@@ -71,7 +71,7 @@ public sealed class DefinitionListTests(AHost host)
     public async Task Publishing_keeps_one_version_in_force_and_retracting_none()
     {
         var administrator = await host.AdministratorAsync();
-        var draft = await administrator.SaveAsync(Editing.SmallDrawing("in-force", "Đơn đang dùng")).SavedAsync();
+        var draft = await administrator.SaveAsync(Editing.SmallDefinition("in-force", "Đơn đang dùng")).SavedAsync();
         var first = await administrator.SaveAsync(draft, publish: true).SavedAsync();
         first["description"] = "Bản hai";
         await administrator.SaveAsync(first, publish: true).SavedAsync();
@@ -110,7 +110,7 @@ public sealed class DefinitionListTests(AHost host)
             .GetProperty("version")
             .GetInt32()
             .ShouldBe(3);
-        ((string?)(await administrator.DrawingAsync("in-force"))["description"]).ShouldBeNull();
+        ((string?)(await administrator.DefinitionAsync("in-force"))["description"]).ShouldBeNull();
     }
 
     [Fact]
@@ -141,8 +141,8 @@ public sealed class DefinitionListTests(AHost host)
     public async Task An_import_writes_over_a_draft_only_when_that_was_confirmed()
     {
         var administrator = await host.AdministratorAsync();
-        await administrator.SaveAsync(Editing.SmallDrawing("imported-over")).SavedAsync();
-        var file = Editing.SmallDrawing("imported-over");
+        await administrator.SaveAsync(Editing.SmallDefinition("imported-over")).SavedAsync();
+        var file = Editing.SmallDefinition("imported-over");
         file["description"] = "Từ tệp";
         (
             await administrator
@@ -166,7 +166,7 @@ public sealed class DefinitionListTests(AHost host)
     public async Task An_import_reports_end_and_join_steps_that_behave_differently_from_Elsa()
     {
         var administrator = await host.AdministratorAsync();
-        var file = Editing.SmallDrawing("with-end");
+        var file = Editing.SmallDefinition("with-end");
         file["root"]!["activities"]!
             .AsArray()
             .Add(JsonNode.Parse("""{ "id": "stop", "type": "Elsa.End", "metadata": { "displayText": "Dừng" } }"""));
@@ -215,7 +215,7 @@ public sealed class DefinitionListTests(AHost host)
         var textEncoding = Encoding.GetEncoding(encoding);
         using var file = new ByteArrayContent([
             .. textEncoding.GetPreamble(),
-            .. textEncoding.GetBytes(Editing.SmallDrawing("marked-" + encoding.ToLowerInvariant()).ToJsonString()),
+            .. textEncoding.GetBytes(Editing.SmallDefinition("marked-" + encoding.ToLowerInvariant()).ToJsonString()),
         ]);
         (await administrator.PostAsync("/elsa/api/workflow-definitions/import", file).JsonAsync())
             .Text("name")
@@ -269,25 +269,25 @@ public sealed class DefinitionListTests(AHost host)
         await ImportAsync("{ \"name\": \"a\", \"name\": \"b\" }").RefusedAsync("not-json");
         await ImportAsync(new string('[', 5000)).RefusedAsync("not-json");
 
-        var large = Editing.SmallDrawing("large");
+        var large = Editing.SmallDefinition("large");
         large["description"] = new string('x', 20 * 1024 * 1024);
         (await ImportAsync(large.ToJsonString()).RefusedAsync("too-large")).ShouldContain("20 MB");
 
-        var long5000 = Editing.SmallDrawing("long");
+        var long5000 = Editing.SmallDefinition("long");
         for (var i = 0; i < 5000; i++)
             long5000["root"]!["activities"]!
                 .AsArray()
                 .Add(new JsonObject { ["id"] = $"s{i}", ["type"] = "Procedures.Task" });
         (await ImportAsync(long5000.ToJsonString()).RefusedAsync("too-many-steps")).ShouldContain("5005");
 
-        var old = Editing.SmallDrawing("old");
+        var old = Editing.SmallDefinition("old");
         old["toolVersion"] = "2.14.1.0";
         await ImportAsync(old.ToJsonString()).RefusedAsync("unknown-format");
         (await ImportAsync("""{ "name": "a", "activities": [] }""").RefusedAsync("not-a-flowchart")).ShouldContain(
             "Elsa 2"
         );
 
-        var script = Editing.SmallDrawing("scripted");
+        var script = Editing.SmallDefinition("scripted");
         script.Step("decide")["instructions"] = JsonNode.Parse(
             """{ "expression": { "type": "JavaScript", "value": "getVariable('x')" } }"""
         );
@@ -303,7 +303,7 @@ public sealed class DefinitionListTests(AHost host)
         var administrator = await host.AdministratorAsync();
         using var withInvalidFile = new MultipartFormDataContent
         {
-            { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" },
+            { Body(Editing.SmallDefinition("file-one").ToJsonString()), "files", "mot.json" },
             { Body("{"), "files", "hai.json" },
         };
         await administrator
@@ -314,8 +314,8 @@ public sealed class DefinitionListTests(AHost host)
             .ProblemAsync(404, "not-found");
         using var both = new MultipartFormDataContent
         {
-            { Body(Editing.SmallDrawing("file-one").ToJsonString()), "files", "mot.json" },
-            { Body(Editing.SmallDrawing("file-two").ToJsonString()), "files", "hai.json" },
+            { Body(Editing.SmallDefinition("file-one").ToJsonString()), "files", "mot.json" },
+            { Body(Editing.SmallDefinition("file-two").ToJsonString()), "files", "hai.json" },
         };
         (await administrator.PostAsync("/elsa/api/workflow-definitions/import-files", both).JsonAsync())
             .GetProperty("count")
@@ -359,7 +359,7 @@ public sealed class DefinitionListTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         await administrator
-            .SaveAsync(await administrator.SaveAsync(Editing.SmallDrawing("deleted")).SavedAsync(), publish: true)
+            .SaveAsync(await administrator.SaveAsync(Editing.SmallDefinition("deleted")).SavedAsync(), publish: true)
             .SavedAsync();
         (await administrator.DeleteAsync("/elsa/api/workflow-definitions/deleted")).IsSuccessStatusCode.ShouldBeTrue();
         (await administrator.DeleteAsync("/elsa/api/workflow-definitions/deleted")).IsSuccessStatusCode.ShouldBeTrue();
@@ -372,7 +372,7 @@ public sealed class DefinitionListTests(AHost host)
     public async Task Bulk_actions_report_changed_unchanged_and_missing_procedures()
     {
         var administrator = await host.AdministratorAsync();
-        await administrator.SaveAsync(Editing.SmallDrawing("bulk")).SavedAsync();
+        await administrator.SaveAsync(Editing.SmallDefinition("bulk")).SavedAsync();
         async Task<JsonElement> PublishAsync() =>
             await administrator
                 .PostAsJsonAsync(

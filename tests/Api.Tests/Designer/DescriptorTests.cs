@@ -129,7 +129,7 @@ public sealed class DescriptorTests(AHost host)
     {
         foreach (var path in SystemPaths.All.Where(path => path.Path != "outcome"))
         {
-            var definition = Editing.SmallDrawing("paths");
+            var definition = Editing.SmallDefinition("paths");
             definition["customProperties"]!["procedure"]!["terms"]!["looked"] = path.Path;
             var document = WorkflowDocument.Parse(definition.ToJsonString());
             Checks

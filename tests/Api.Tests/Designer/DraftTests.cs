@@ -11,7 +11,7 @@ public sealed class DraftTests(AHost host)
     public async Task A_draft_is_saved_again_and_again_and_no_case_begins_with_it()
     {
         var administrator = await host.AdministratorAsync();
-        var first = await administrator.SaveAsync(Editing.SmallDrawing("saved-draft"));
+        var first = await administrator.SaveAsync(Editing.SmallDefinition("saved-draft"));
         var saved = await Task.FromResult(first).SavedAsync();
         ((int)saved["version"]!).ShouldBe(1);
         ((bool)saved["isPublished"]!).ShouldBeFalse();
@@ -21,7 +21,7 @@ public sealed class DraftTests(AHost host)
         saved["description"] = "Lần hai";
         var second = await administrator.SaveAsync(saved.DeepClone(), ifMatch: "\"1\"");
         second.Headers.ETag!.Tag.ShouldBe("\"2\"");
-        ((string?)(await administrator.DrawingAsync("saved-draft"))["description"]).ShouldBe("Lần hai");
+        ((string?)(await administrator.DefinitionAsync("saved-draft"))["description"]).ShouldBe("Lần hai");
         (await administrator.GetAsync("/api/procedures").JsonAsync())
             .Items()
             .ShouldNotContain(row => row.Text("id") == "saved-draft");
@@ -31,7 +31,7 @@ public sealed class DraftTests(AHost host)
     public async Task Saving_a_stale_draft_is_refused_and_the_newer_draft_is_kept()
     {
         var administrator = await host.AdministratorAsync();
-        var seen = await administrator.SaveAsync(Editing.SmallDrawing("two-browsers")).SavedAsync();
+        var seen = await administrator.SaveAsync(Editing.SmallDefinition("two-browsers")).SavedAsync();
         var mine = seen.DeepClone();
         var theirs = seen.DeepClone();
         mine["description"] = "Của tôi";
@@ -40,14 +40,14 @@ public sealed class DraftTests(AHost host)
         (await administrator.SaveAsync(mine, ifMatch: "\"1\"").RefusedAsync("stale-draft")).ShouldContain(
             "Người khác vừa lưu"
         );
-        ((string?)(await administrator.DrawingAsync("two-browsers"))["description"]).ShouldBe("Của người khác");
+        ((string?)(await administrator.DefinitionAsync("two-browsers"))["description"]).ShouldBe("Của người khác");
     }
 
     [Fact]
     public async Task Without_a_revision_saving_an_outdated_version_is_refused()
     {
         var administrator = await host.AdministratorAsync();
-        var draft = await administrator.SaveAsync(Editing.SmallDrawing("by-version-id")).SavedAsync();
+        var draft = await administrator.SaveAsync(Editing.SmallDefinition("by-version-id")).SavedAsync();
         var published = await administrator.SaveAsync(draft.DeepClone(), publish: true).SavedAsync();
         var next = published.DeepClone();
         next["description"] = "Bản sau";
@@ -61,7 +61,7 @@ public sealed class DraftTests(AHost host)
     public async Task A_repeated_save_or_publication_takes_effect_once()
     {
         var administrator = await host.AdministratorAsync();
-        var created = await administrator.SaveAsync(Editing.SmallDrawing("twice")).SavedAsync();
+        var created = await administrator.SaveAsync(Editing.SmallDefinition("twice")).SavedAsync();
         created["description"] = "Sửa";
         var once = await administrator.SaveAsync(created.DeepClone(), ifMatch: "\"1\"");
         var again = await administrator.SaveAsync(created.DeepClone(), ifMatch: "\"1\"");
@@ -80,7 +80,7 @@ public sealed class DraftTests(AHost host)
     public async Task Unknown_properties_are_preserved()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing("unknown-properties");
+        var definition = Editing.SmallDefinition("unknown-properties");
         definition["customProperties"]!["ofSomebodyElse"] = new JsonObject
         {
             ["b"] = 1,
@@ -88,7 +88,7 @@ public sealed class DraftTests(AHost host)
         };
         definition.Step("decide")["theirs"] = JsonNode.Parse("""{ "z": null, "y": [ { "x": 1.50 } ] }""");
         await administrator.SaveAsync(definition.DeepClone()).SavedAsync();
-        var read = await administrator.DrawingAsync("unknown-properties");
+        var read = await administrator.DefinitionAsync("unknown-properties");
         read["customProperties"]!["ofSomebodyElse"]!.ToJsonString().ShouldBe("""{"b":1,"a":[2,"ba"]}""");
         read.Step("decide")["theirs"]!.ToJsonString().ShouldBe("""{"z":null,"y":[{"x":1.50}]}""");
     }
@@ -97,7 +97,7 @@ public sealed class DraftTests(AHost host)
     public async Task An_unknown_step_kind_is_shown_as_a_placeholder_and_restored()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing("placeholder");
+        var definition = Editing.SmallDefinition("placeholder");
         definition["root"]!["activities"]!
             .AsArray()
             .Add(
@@ -109,7 +109,7 @@ public sealed class DraftTests(AHost host)
         ((string?)shown["type"]).ShouldBe("Elsa.NotFoundActivity");
         ((string?)shown["missingTypeName"]).ShouldBe("Acme.SendSms");
 
-        var edited = await administrator.DrawingAsync("placeholder");
+        var edited = await administrator.DefinitionAsync("placeholder");
         edited["description"] = "Đổi chỗ khác";
         edited.Step("sms")["metadata"]!["designer"] = JsonNode.Parse("""{ "position": { "x": 7, "y": 8 } }""");
         var again = await administrator.SaveAsync(edited).SavedAsync();
@@ -129,12 +129,12 @@ public sealed class DraftTests(AHost host)
                 new StringContent("{ \"model\": [1, 2", System.Text.Encoding.UTF8, "application/json")
             )
             .RefusedAsync("not-json");
-        var sequence = Editing.SmallDrawing("sequence");
+        var sequence = Editing.SmallDefinition("sequence");
         sequence["root"]!["type"] = "Elsa.Sequence";
         (await administrator.SaveAsync(sequence).RefusedAsync("not-a-flowchart")).ShouldContain("Flowchart");
-        await administrator.SaveAsync(Editing.SmallDrawing("Không Phải Mã")).RefusedAsync("bad-id");
+        await administrator.SaveAsync(Editing.SmallDefinition("Không Phải Mã")).RefusedAsync("bad-id");
         await administrator
-            .SaveAsync(Editing.SmallDrawing("long-name", new string('x', 201)))
+            .SaveAsync(Editing.SmallDefinition("long-name", new string('x', 201)))
             .RefusedAsync("name-missing");
     }
 
@@ -143,7 +143,7 @@ public sealed class DraftTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         const string name = "<script>alert(1)</script> & Quy trình siêudàikhôngdấucách";
-        var definition = Editing.SmallDrawing("markup");
+        var definition = Editing.SmallDefinition("markup");
         definition["name"] = name;
         ((string?)(await administrator.SaveAsync(definition).SavedAsync())["name"]).ShouldBe(name);
     }
@@ -152,7 +152,7 @@ public sealed class DraftTests(AHost host)
     public async Task A_new_procedure_without_an_id_gets_one_from_its_name()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing("x", "Chuyển sinh hoạt Đảng");
+        var definition = Editing.SmallDefinition("x", "Chuyển sinh hoạt Đảng");
         definition["definitionId"] = null;
         var created = await administrator.SaveAsync(definition.DeepClone()).SavedAsync();
         ((string?)created["definitionId"]).ShouldBe("chuyen-sinh-hoat-dang");
@@ -169,12 +169,12 @@ public sealed class DraftTests(AHost host)
     public async Task Publishing_with_an_error_is_refused_and_the_draft_is_kept()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing("with-an-error");
+        var definition = Editing.SmallDefinition("with-an-error");
         definition["root"]!["connections"]!.AsArray().RemoveAt(3);
         (await administrator.SaveAsync(definition, publish: true).RefusedAsync("definition-has-errors")).ShouldContain(
             "Không đồng ý"
         );
-        ((string?)(await administrator.DrawingAsync("with-an-error"))["state"]).ShouldBe("draft");
+        ((string?)(await administrator.DefinitionAsync("with-an-error"))["state"]).ShouldBe("draft");
     }
 
     [Fact]

@@ -10,7 +10,7 @@ internal static class Editing
     public static Task<HttpClient> AdministratorAsync(this AHost host) => host.AsAsync(host.UserWith("administrator"));
 
     /// <summary>Two steps and two ends: an intake of the cell's secretary and an approval of the committee's.</summary>
-    public static JsonObject SmallDrawing(string id, string name = "Xét đơn nghỉ") =>
+    public static JsonObject SmallDefinition(string id, string name = "Xét đơn nghỉ") =>
         JsonNode
             .Parse(
                 $$"""
@@ -58,7 +58,11 @@ internal static class Editing
     public static async Task<JsonObject> SavedAsync(this Task<HttpResponseMessage> answer) =>
         JsonNode.Parse((await answer.JsonAsync()).GetProperty("workflowDefinition").GetRawText())!.AsObject();
 
-    public static async Task<JsonObject> DrawingAsync(this HttpClient client, string id, string options = "Latest") =>
+    public static async Task<JsonObject> DefinitionAsync(
+        this HttpClient client,
+        string id,
+        string options = "Latest"
+    ) =>
         JsonNode
             .Parse(
                 (

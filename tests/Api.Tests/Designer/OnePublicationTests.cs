@@ -121,7 +121,7 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
     [Fact]
     public async Task The_preview_names_a_new_step_only_for_the_cases_that_have_passed_it()
     {
-        await PublishAsync(Editing.SmallDrawing("passed"));
+        await PublishAsync(Editing.SmallDefinition("passed"));
         await RequestAsync("passed");
         await OpenAsync("passed");
         var model = await EditedAsync("passed", workflow =>
@@ -148,7 +148,7 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
 
     private static JsonObject WithPaper(string id, string? html)
     {
-        var workflow = Editing.SmallDrawing(id, name: id);
+        var workflow = Editing.SmallDefinition(id, name: id);
         workflow["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
             """[{ "code": "GN", "vi": "Giấy nghỉ", "en": "Leave", "of": ["request"], "template": "paper" }]"""
         );

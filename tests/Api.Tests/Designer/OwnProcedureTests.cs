@@ -13,7 +13,7 @@ public sealed class OwnProcedureTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         var definition = pattern is null
-            ? Editing.SmallDrawing(id)
+            ? Editing.SmallDefinition(id)
             : JsonNode
                 .Parse(
                     (await administrator.GetAsync("/api/designer/patterns").JsonAsync())

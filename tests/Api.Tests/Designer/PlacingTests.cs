@@ -37,13 +37,13 @@ public sealed class PlacingTests(AHost host)
     public async Task A_workflow_gets_a_default_layout_only_if_no_step_has_a_position()
     {
         var administrator = await host.AdministratorAsync();
-        var stored = await administrator.SaveAsync(Editing.SmallDrawing("unplaced")).SavedAsync();
+        var stored = await administrator.SaveAsync(Editing.SmallDefinition("unplaced")).SavedAsync();
         double Y(string step) => (double)stored.Step(step)["metadata"]!["designer"]!["position"]!["y"]!;
         Y("start").ShouldBe(0);
         Y("request").ShouldBeGreaterThan(Y("start"));
         Y("decide").ShouldBeGreaterThan(Y("request"));
 
-        var placed = Editing.SmallDrawing("placed");
+        var placed = Editing.SmallDefinition("placed");
         placed.Step("decide")["metadata"]!["designer"] = new JsonObject
         {
             ["position"] = new JsonObject { ["x"] = 40, ["y"] = 900 },

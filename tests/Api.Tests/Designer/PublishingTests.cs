@@ -19,7 +19,7 @@ public abstract class PublishingTests(AHost host)
     private async Task<JsonObject> PublishedAsync(string procedure, string rule = "sla.admission.sponsor-statements")
     {
         (id, administrator) = (procedure, await host.AdministratorAsync());
-        var workflow = Editing.SmallDrawing(id);
+        var workflow = Editing.SmallDefinition(id);
         workflow.Step("decide")["deadline"]!["rule"] = rule;
         return await administrator.SaveAsync(workflow, publish: true).SavedAsync();
     }
@@ -311,7 +311,7 @@ public abstract class PublishingTests(AHost host)
             .GetProperty("version")
             .GetInt32()
             .ShouldBe(1);
-        var draft = await administrator.DrawingAsync(id);
+        var draft = await administrator.DefinitionAsync(id);
         ((string?)draft["state"], (string?)draft.Step("decide")["deadline"]!["rule"]).ShouldBe(
             ("draft", "sla.admission.cell-comment")
         );

@@ -12,13 +12,13 @@ public sealed class RehearsalTests(AHost host)
     public async Task A_dead_end_blocks_every_way_of_publishing_until_it_is_fixed()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = WithWait(Editing.SmallDrawing("stuck"), required: false);
+        var definition = WithWait(Editing.SmallDefinition("stuck"), required: false);
 
         (await administrator.SaveAsync(definition, publish: true).RefusedAsync("dead-end")).ShouldContain("Ngày về");
         await administrator
             .PostAsJsonAsync("/elsa/api/workflow-definitions/stuck/publish", new { })
             .RefusedAsync("dead-end");
-        var draft = await administrator.DrawingAsync("stuck");
+        var draft = await administrator.DefinitionAsync("stuck");
         await PublishAsync(draft).ProblemAsync(422, "dead-end");
 
         var finding = (await RehearseAsync("stuck", new { })).Items("findings").ShouldHaveSingleItem();
@@ -34,7 +34,7 @@ public sealed class RehearsalTests(AHost host)
     public async Task Cases_that_would_get_stuck_cannot_move_but_the_draft_is_published_without_them()
     {
         var administrator = await host.AdministratorAsync();
-        var first = await administrator.SaveAsync(Editing.SmallDrawing("moved"), publish: true).SavedAsync();
+        var first = await administrator.SaveAsync(Editing.SmallDefinition("moved"), publish: true).SavedAsync();
         var move = new { version = (string)first["id"]!, step = "decide" };
         await BringCaseToDecisionAsync("moved");
         var draft = await administrator.SaveAsync(WithWait(first, required: true)).SavedAsync();
@@ -50,7 +50,7 @@ public sealed class RehearsalTests(AHost host)
     [Fact]
     public async Task A_branch_that_skips_steps_publishes_and_its_case_lists_the_steps_in_order()
     {
-        var definition = Editing.SmallDrawing("skipping");
+        var definition = Editing.SmallDefinition("skipping");
         foreach (var id in "report paper check".Split(' '))
         {
             var task =
@@ -72,7 +72,7 @@ public sealed class RehearsalTests(AHost host)
     [Fact]
     public async Task A_gap_in_a_paper_is_shown_and_only_warns()
     {
-        var definition = WithReturnDay(Editing.SmallDrawing("gap"), required: false);
+        var definition = WithReturnDay(Editing.SmallDefinition("gap"), required: false);
         var paper = """
             { "id": "paper", "type": "Procedures.Document", "who": [ { "role": "cell-secretary", "of": "cell" } ],
               "document": { "vi": "Giấy nghỉ", "wording": { "pattern": "letter", "text": "{request.reason} đến {request.back}" } } }

@@ -132,7 +132,7 @@ public sealed class ScenarioReviewTests(AHost host)
     public async Task Two_versions_are_compared_in_both_directions_and_not_with_another_procedure()
     {
         await ChangeAsync("compared", definition => InsertBefore(definition, "decide"));
-        var first = (await administrator.DrawingAsync(id, "Published"))["id"];
+        var first = (await administrator.DefinitionAsync(id, "Published"))["id"];
         (await administrator.GetStringAsync($"{Designer}/versions/{draft["id"]}/changes?since={first}")).ShouldContain(
             "Thêm bước"
         );
@@ -149,7 +149,7 @@ public sealed class ScenarioReviewTests(AHost host)
     {
         id = procedure;
         administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing(id);
+        var definition = Editing.SmallDefinition(id);
         definition.Step("decide")["deadline"] = Days(2);
         await administrator.SaveAsync(definition, publish: true).SavedAsync();
         (
@@ -164,7 +164,7 @@ public sealed class ScenarioReviewTests(AHost host)
 
     private async Task DraftAsync(Action<JsonObject> edit)
     {
-        var definition = await administrator.DrawingAsync(id);
+        var definition = await administrator.DefinitionAsync(id);
         edit(definition);
         draft = await administrator.SaveAsync(definition).SavedAsync();
     }

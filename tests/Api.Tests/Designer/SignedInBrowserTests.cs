@@ -18,7 +18,7 @@ public sealed class SignedInBrowserTests(AHost host)
 
         using var save = new HttpRequestMessage(HttpMethod.Post, "/elsa/api/workflow-definitions")
         {
-            Content = JsonContent.Create(new { model = Editing.SmallDrawing("by-cookie"), publish = false }),
+            Content = JsonContent.Create(new { model = Editing.SmallDefinition("by-cookie"), publish = false }),
         };
         save.Headers.Add("RequestVerificationToken", await browser.TokenAsync());
         (await browser.Client.SendAsync(save)).StatusCode.ShouldBe(HttpStatusCode.OK);
@@ -42,7 +42,7 @@ public sealed class SignedInBrowserTests(AHost host)
         var client = host.Factory.CreateClient(new() { AllowAutoRedirect = false });
         client.DefaultRequestHeaders.Add("Cookie", "session=expired");
         await client.GetAsync("/elsa/api/descriptors/activities").ProblemAsync(401, "signed-out");
-        await client.SaveAsync(Editing.SmallDrawing("expired")).ProblemAsync(401, "signed-out");
+        await client.SaveAsync(Editing.SmallDefinition("expired")).ProblemAsync(401, "signed-out");
     }
 
     [Fact]

@@ -55,7 +55,7 @@ public sealed class StudioTests(AHost host)
     public async Task Values_wrapped_by_the_JSON_editor_are_stored_unwrapped()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing("wrapped-inputs");
+        var definition = Editing.SmallDefinition("wrapped-inputs");
         var expected = definition.Step("decide").DeepClone().AsObject();
         var typed = definition.Step("decide");
         typed["who"] = Wrapped(expected["who"]!.ToJsonString());
@@ -84,7 +84,7 @@ public sealed class StudioTests(AHost host)
     public async Task Outcomes_are_returned_as_ports_but_the_ports_are_not_stored()
     {
         var administrator = await host.AdministratorAsync();
-        var saved = await administrator.SaveAsync(Editing.SmallDrawing("told-ports")).SavedAsync();
+        var saved = await administrator.SaveAsync(Editing.SmallDefinition("told-ports")).SavedAsync();
         ((string?)saved.Step("decide")["ports"]!["expression"]!["value"]).ShouldBe("""["agree","refuse","overdue"]""");
         saved.Step("granted").ContainsKey("ports").ShouldBeFalse();
         saved["description"] = "Lưu lại";
@@ -107,7 +107,7 @@ public sealed class StudioTests(AHost host)
     public async Task A_draft_can_still_be_edited_after_its_publication_is_refused()
     {
         var administrator = await host.AdministratorAsync();
-        var published = await administrator.SaveAsync(Editing.SmallDrawing("edited-on"), publish: true).SavedAsync();
+        var published = await administrator.SaveAsync(Editing.SmallDefinition("edited-on"), publish: true).SavedAsync();
         published["root"]!["connections"]!.AsArray().RemoveAt(3);
         var refused = await administrator.SaveAsync(
             published.DeepClone(),

@@ -25,7 +25,7 @@ internal sealed class Carrier(Desk desk)
     public Turn At(CaseId id) => new(desk, new Dice(0), id);
 
     /// <summary>Works until the case is as wanted. False: it ended, or nobody could go on.</summary>
-    public async Task<bool> BringAsync(CaseId id, Func<Turn, bool> hasArrived, bool mayWait = false)
+    public async Task<bool> AdvanceUntilAsync(CaseId id, Func<Turn, bool> hasArrived, bool mayWait = false)
     {
         for (var round = 0; round < MaxRounds && !hasArrived(At(id)); round++)
         {
@@ -42,7 +42,7 @@ internal sealed class Carrier(Desk desk)
         {
             var open = desk.Cases.Open.Count();
             foreach (var id in cases)
-                await BringAsync(id, turn => turn.Case.IsClosed);
+                await AdvanceUntilAsync(id, turn => turn.Case.IsClosed);
             if (desk.Cases.Open.Count() == open && !await WaitAsync(cases))
                 return;
         }
@@ -65,7 +65,7 @@ internal sealed class Carrier(Desk desk)
     {
         if (item.InWriting is not null)
             return await SittingActs.AnswerAsync(turn, int.MaxValue, WrittenRound.Agree);
-        if (turn.Drawing.Step(item.Step) is AskSystemStep)
+        if (turn.Definition.Step(item.Step) is AskSystemStep)
             return await OtherSystem.AnswerAsync(turn);
         if (await StepForm.OpenAsync(turn, item, turn.Staff.HolderOf(item)) is not { } form)
             return new(HttpStatusCode.NotFound, "");
@@ -73,7 +73,7 @@ internal sealed class Carrier(Desk desk)
         if (PressesTwice && item.Pending is null && await PressTwiceAsync(turn, item, form))
             return new(HttpStatusCode.OK, "");
         // the office of papers issues them together, in one commit for all
-        var isPaper = turn.Drawing.Step(item.Step).Issues is not null && item.Together is null && !PressesTwice;
+        var isPaper = turn.Definition.Step(item.Step).Issues is not null && item.Together is null && !PressesTwice;
         return isPaper && await PaperActs.IssueThroughSignerAsync(turn, item, form) is { IsDone: true } issued
             ? issued
             : await form.SendAsync();
@@ -110,7 +110,7 @@ internal sealed class Carrier(Desk desk)
         var hasWorked = false;
         foreach (var child in desk.Cases.Open.Where(open => open.Parent?.Case == id).ToArray())
         {
-            await BringAsync(child.Id, turn => turn.Case.IsClosed);
+            await AdvanceUntilAsync(child.Id, turn => turn.Case.IsClosed);
             hasWorked |= desk.Cases[child.Id].Version > child.Version;
         }
         if (hasWorked)

@@ -11,7 +11,7 @@ public sealed class WaitingOffice : IAsyncLifetime
 {
     private readonly TemporaryFolder folder = new();
 
-    internal Waiting[] Rows { get; private set; } = [];
+    internal WaitingCaseRow[] Rows { get; private set; } = [];
 
     internal Instant Now { get; private set; }
 
@@ -108,7 +108,7 @@ public sealed class DisturbanceTests(WaitingOffice waiting, PostgresServer postg
             await postgres.NewDatabaseAsync()
         );
         var id = waiting.Rows[0].Case;
-        var version = (await new CaseBook(office).ReadAsync(id)).State.Version;
+        var version = (await new TrackedCases(office).ReadAsync(id)).State.Version;
 
         office.Line!.LoseNextCommit();
         var results = await office

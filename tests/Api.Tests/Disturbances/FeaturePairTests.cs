@@ -148,7 +148,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
                 retiresOn = "2044-06-01",
             }
         );
-        await shared.BringAsync(appointment, "decision");
+        await shared.AdvanceToAsync(appointment, "decision");
 
         var lastDay = $"{Today.AddYears(5).AddDays(-1):O}";
         (await ValueAsync(appointment, "lastDay")).GetString().ShouldBe(lastDay);
@@ -204,7 +204,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         var sitting = await shared.OpenAsync("vanthu.xa01", "committee-sitting", Commune);
 
         await shared.SendAsync(sitting, new { body = "standing-committee", plannedOn = Today.AddDays(1) });
-        await shared.BringAsync(sitting, "sit");
+        await shared.AdvanceToAsync(sitting, "sit");
 
         var deadline = (await shared.FormAsync(sitting)).View.GetProperty("deadline");
         deadline.Text("due").ShouldBe($"{Today.AddDays(1):O}");
@@ -217,7 +217,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         var feed = await FeedOfAsync(await shared.UserAsync("vanthu.xa01"));
         var sitting = await shared.OpenAsync("vanthu.xa01", "committee-sitting", Commune);
         await shared.SendAsync(sitting, new { body = "standing-committee", plannedOn = Today.AddDays(14) });
-        await shared.BringAsync(sitting, "sit");
+        await shared.AdvanceToAsync(sitting, "sit");
         await shared.SendAsync(sitting, new { plannedOn = Today.AddDays(14) });
         var convened = await EventAsync(feed, $"meeting.{sitting.Case.Id}");
 
@@ -244,7 +244,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
             4,
             new { name = "Lịch Văn Mẫu", birthDate = "1996-03-10" }
         );
-        await shared.BringAsync(admission, "cell-comment");
+        await shared.AdvanceToAsync(admission, "cell-comment");
         var feed = await FeedOfAsync(await shared.UserAsync("bithu.thon1"));
         var before = await EventAsync(feed, $"work.{admission.Case.Id}");
 
@@ -281,7 +281,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         var (id, person, officer) = await SuggestedCommendationAsync();
         (await SuggestionsOfAsync(officer)).ShouldContain(id);
 
-        (await shared.NoteAsync($"/api/members/{person}/end", new { state = "deceased" })).ShouldBeDone();
+        (await shared.EditRegisterAsync($"/api/members/{person}/end", new { state = "deceased" })).ShouldBeDone();
 
         (await SuggestionsOfAsync(officer)).ShouldNotContain(id);
     }
@@ -316,7 +316,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     public async Task A_launch_of_a_retired_procedure_ends_and_says_why_nobody_got_a_case()
     {
         var campaign = await shared.OpenAsync("chuyenvien.tinh", "screening-campaign", organisation: 1);
-        await shared.BringAsync(campaign, "screenings");
+        await shared.AdvanceToAsync(campaign, "screenings");
         (
             await campaign.AdministerAsync("/api/designer/procedures/screening/stop", new { reason = Turn.Reason })
         ).ShouldBeDone();
@@ -358,7 +358,7 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
             organisation: 17,
             new { name, birthDate = "1996-03-10" }
         );
-        await shared.BringAsync(admission, until);
+        await shared.AdvanceToAsync(admission, until);
         return admission;
     }
 

@@ -132,7 +132,7 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
     public async Task Membership_cannot_start_before_admission_or_before_the_cell_was_founded()
     {
         var cell = (
-            await shared.NoteAsync(
+            await shared.EditRegisterAsync(
                 "/api/organisations",
                 new
                 {
@@ -144,12 +144,15 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
             )
         ).ShouldBeDone().GetProperty("organisation");
 
-        var tooEarly = await shared.NoteAsync("/api/members", Newcomer(cell: 22, from: "2025-08-01"));
-        var intoNoCell = await shared.NoteAsync("/api/members/237/move", new { to = cell, from = "2025-09-01" });
+        var tooEarly = await shared.EditRegisterAsync("/api/members", Newcomer(cell: 22, from: "2025-08-01"));
+        var intoNoCell = await shared.EditRegisterAsync(
+            "/api/members/237/move",
+            new { to = cell, from = "2025-09-01" }
+        );
 
         tooEarly.Body.ShouldContain("vào Đảng ngày 03/01/2026");
         intoNoCell.Body.ShouldContain("thành lập ngày 02/01/2026");
-        (await shared.NoteAsync("/api/members", Newcomer(cell: 22, from: "2026-01-03"))).ShouldBeDone();
+        (await shared.EditRegisterAsync("/api/members", Newcomer(cell: 22, from: "2026-01-03"))).ShouldBeDone();
 
         static object Newcomer(int cell, string from) =>
             new
@@ -202,8 +205,8 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
         ];
 
     private async Task EndAsync(int member, string state) =>
-        (await shared.NoteAsync($"/api/members/{member}/end", new { state })).ShouldBeDone();
+        (await shared.EditRegisterAsync($"/api/members/{member}/end", new { state })).ShouldBeDone();
 
     private async Task UndoAsync(int member) =>
-        (await shared.NoteAsync($"/api/members/{member}/undo-end", new { })).ShouldBeDone();
+        (await shared.EditRegisterAsync($"/api/members/{member}/undo-end", new { })).ShouldBeDone();
 }

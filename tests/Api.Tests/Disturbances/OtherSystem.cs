@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Disturbances;
 internal static class OtherSystem
 {
     public static Task ConnectAsync(Office office) =>
-        office.Get<DefinitionStore>().ImportAsync(ConnectedHost.Drawing, publish: true);
+        office.Get<DefinitionStore>().ImportAsync(ConnectedHost.WorkflowJson, publish: true);
 
     /// <summary>The tests of service accounts check its token and its signature. Here only the answer counts.</summary>
     public static async Task<Reply> AnswerAsync(Turn turn)

@@ -41,9 +41,11 @@ public sealed class SharedOffice : IAsyncLifetime
         return At(new(Guid.Parse(opened.ShouldBeDone().Text("id"))));
     }
 
-    internal async Task BringAsync(Turn turn, string step) =>
+    internal async Task AdvanceToAsync(Turn turn, string step) =>
         (
-            await carrier.BringAsync(turn.Case.Id, now => now.Case.Tokens.Values.Any(token => token.Node == step))
+            await carrier.AdvanceUntilAsync(turn.Case.Id, now =>
+                now.Case.Tokens.Values.Any(token => token.Node == step)
+            )
         ).ShouldBeTrue(carrier.Desk.LastRefusal);
 
     /// <summary>The open form with its examples, and with these values in place of some.</summary>
@@ -66,7 +68,7 @@ public sealed class SharedOffice : IAsyncLifetime
         Ways.Screen.Words((await Office.OpenPageAsync(person, address, _ => { })).Main);
 
     /// <summary>The provincial officer notes something in the register.</summary>
-    internal Task<Reply> NoteAsync(string path, object fields)
+    internal Task<Reply> EditRegisterAsync(string path, object fields)
     {
         var body = JsonSerializer.SerializeToNode(fields)!.AsObject();
         body.TryAdd("from", $"{Office.Today:O}");

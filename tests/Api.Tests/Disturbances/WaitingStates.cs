@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Disturbances;
 
 /// <summary>A row of the table: a case in which something waits.</summary>
 /// <param name="Beside">a case that has to be carried on with it, such as its sitting</param>
-internal sealed record Waiting(string Name, CaseId Case, CaseId? Beside = null);
+internal sealed record WaitingCaseRow(string Name, CaseId Case, CaseId? Beside = null);
 
 /// <summary>
 /// Brings one case into each state in which something can wait. It looks for the states in the workflows, smallest
@@ -27,7 +27,7 @@ internal sealed class WaitingStates(Carrier carrier)
             .Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(candidate => candidate.Nodes.Count)
             .ThenBy(candidate => candidate.Id, StringComparer.Ordinal);
 
-    public async Task<Waiting[]> PrepareAsync()
+    public async Task<WaitingCaseRow[]> PrepareAsync()
     {
         await OtherSystem.ConnectAsync(desk.Office);
         var kinds = Definitions
@@ -37,7 +37,7 @@ internal sealed class WaitingStates(Carrier carrier)
         kinds.Length.ShouldBe(StepKinds.All.Length, "a kind of step is in no drawing, so the table has no row for it");
 
         // Some kinds come only after days. They go first, so that no time passes for the others.
-        var rows = new List<Waiting>();
+        var rows = new List<WaitingCaseRow>();
         foreach (var kind in kinds.Where(node => node.Holds).OrderBy(node => !ComesAfterDays(node)))
             rows.Add(
                 new(
@@ -80,9 +80,9 @@ internal sealed class WaitingStates(Carrier carrier)
         {
             if (await OpeningActs.OpenAsync(new Turn(desk, new Dice(++openings)), definition) is not { } id)
                 continue;
-            var hasArrived = await carrier.BringAsync(
+            var hasArrived = await carrier.AdvanceUntilAsync(
                 id,
-                turn => turn.Case.Tokens.Values.Any(token => isWanted(turn.Drawing[token.Node])),
+                turn => turn.Case.Tokens.Values.Any(token => isWanted(turn.Definition[token.Node])),
                 mayWait
             );
             if (hasArrived && (isSuitable is null || await isSuitable(carrier.At(id))))
@@ -96,7 +96,7 @@ internal sealed class WaitingStates(Carrier carrier)
         throw new InvalidOperationException($"No case came to the step.\n{string.Join('\n', tries)}");
     }
 
-    private async Task<Waiting> HalfEnteredAsync()
+    private async Task<WaitingCaseRow> HalfEnteredAsync()
     {
         var turn = carrier.At(await AtStepAsync(node => node is Vote));
         var form = (await StepForm.OpenAsync(turn, ItemOf(turn), turn.Handler))!;
@@ -106,7 +106,7 @@ internal sealed class WaitingStates(Carrier carrier)
         return new("a half-entered sheet", turn.Case.Id);
     }
 
-    private async Task<Waiting> PendingAsync() =>
+    private async Task<WaitingCaseRow> PendingAsync() =>
         new(
             "a pending confirmation",
             await AtStepAsync(
@@ -116,7 +116,7 @@ internal sealed class WaitingStates(Carrier carrier)
             )
         );
 
-    private async Task<Waiting> InWritingAsync()
+    private async Task<WaitingCaseRow> InWritingAsync()
     {
         var id = await AtStepAsync(
             node => node is Vote,
@@ -127,7 +127,7 @@ internal sealed class WaitingStates(Carrier carrier)
     }
 
     /// <summary>The sitting is opened by the committee for which the vote waits.</summary>
-    private async Task<Waiting> OnAgendaAsync()
+    private async Task<WaitingCaseRow> OnAgendaAsync()
     {
         CaseId sitting = default;
         var vote = await AtStepAsync(node => node is Vote, isSuitable: PlaceAsync);
@@ -157,7 +157,7 @@ internal sealed class WaitingStates(Carrier carrier)
         }
     }
 
-    private async Task<Waiting> SupplementAsync() =>
+    private async Task<WaitingCaseRow> SupplementAsync() =>
         new(
             "a supplement",
             await AtStepAsync(
@@ -165,7 +165,7 @@ internal sealed class WaitingStates(Carrier carrier)
                 isSuitable: async turn =>
                 {
                     var supplementOutcome = turn
-                        .Drawing.Step(ItemOf(turn).Step)
+                        .Definition.Step(ItemOf(turn).Step)
                         .Outcomes.FirstOrDefault(outcome => outcome.Supplement);
                     return supplementOutcome is not null
                         && (await carrier.SendAsync(turn, ItemOf(turn), supplementOutcome.Id)).IsDone;
@@ -173,7 +173,7 @@ internal sealed class WaitingStates(Carrier carrier)
             )
         );
 
-    private async Task<Waiting> SubCaseAsync()
+    private async Task<WaitingCaseRow> SubCaseAsync()
     {
         var parent = await AtStepAsync(
             node => node is SubCases,
@@ -184,7 +184,7 @@ internal sealed class WaitingStates(Carrier carrier)
         CaseState? ChildOf(CaseId id) => desk.Cases.Open.FirstOrDefault(open => open.Parent?.Case == id);
     }
 
-    private async Task<Waiting> ApprovalAsync()
+    private async Task<WaitingCaseRow> ApprovalAsync()
     {
         return new("a paper's approval", await AtStepAsync(node => node is DocumentStep, isSuitable: SubmitAsync));
 
@@ -202,7 +202,7 @@ internal sealed class WaitingStates(Carrier carrier)
     }
 
     /// <summary>A count has a second person, so its author only proposes the correction.</summary>
-    private async Task<Waiting> ProposedCorrectionAsync()
+    private async Task<WaitingCaseRow> ProposedCorrectionAsync()
     {
         return new("a proposed correction", await AtStepAsync(node => node is Vote, isSuitable: ProposeAsync));
 
@@ -210,7 +210,7 @@ internal sealed class WaitingStates(Carrier carrier)
         {
             var step = ItemOf(turn).Step;
             if (
-                !await carrier.BringAsync(turn.Case.Id, after => after.Case.Visits.ContainsKey(step))
+                !await carrier.AdvanceUntilAsync(turn.Case.Id, after => after.Case.Visits.ContainsKey(step))
                 || turn.Case.IsClosed
             )
                 return false;

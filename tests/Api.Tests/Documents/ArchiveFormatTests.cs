@@ -43,9 +43,12 @@ public sealed class ArchiveFormatTests
             papers => papers.Key,
             papers => FileOf(papers.MaxBy(paper => paper.Html.Length)!.Html, papers.Key)
         );
-        files[HalfYearPapers.Template] = FileOf(ToldPapers.Press.Print(HalfYearPapers.Template, new { }), "Số liệu");
+        files[HalfYearPapers.Template] = FileOf(
+            ScenarioPapers.Templates.Print(HalfYearPapers.Template, new { }),
+            "Số liệu"
+        );
 
-        ToldPapers.Files.Shipped.Templates.Keys.Where(name => name[0] != '_').ShouldBeSubsetOf(files.Keys);
+        ScenarioPapers.Files.Shipped.Templates.Keys.Where(name => name[0] != '_').ShouldBeSubsetOf(files.Keys);
         (await FaultsInAsync(files)).ShouldBeEmpty();
     }
 
@@ -56,7 +59,7 @@ public sealed class ArchiveFormatTests
         await using var host = new AHost();
         await host.InitializeAsync();
         var meeting = await host.MeetingAsync(21);
-        await host.SendAsync(meeting, Held()).JsonAsync();
+        await host.SendAsync(meeting, MeetingForm()).JsonAsync();
         var correction = new { data = new { conclusion = Letters }, reason = "Ghi thiếu" };
         await host.DoAsync(SecretaryOf(21), $"/api/cases/{meeting}/correct/meeting", correction);
 

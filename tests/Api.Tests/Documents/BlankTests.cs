@@ -11,7 +11,9 @@ public sealed class BlankTests
         "meeting-1",
         "1-1",
         Entry: 1,
-        ToldPapers.All.SelectMany(definition => definition.Papers).First(paper => paper.Template == "meeting-minutes"),
+        ScenarioPapers
+            .All.SelectMany(definition => definition.Papers)
+            .First(paper => paper.Template == "meeting-minutes"),
         Number: null,
         Date: default,
         Issuer: default,
@@ -78,7 +80,7 @@ public sealed class BlankTests
 
     private static FilledPaper Print(string template, params (string Id, string Words)[] written)
     {
-        var engine = new TemplateEngine(ToldPapers.Press.Texts.With("trial", template));
+        var engine = new TemplateEngine(ScenarioPapers.Templates.Texts.With("trial", template));
         var printed = engine.PrintMarked("trial", Known).Html.ShouldNotBeNull();
         return new(printed, Minutes, written.ToDictionary());
     }

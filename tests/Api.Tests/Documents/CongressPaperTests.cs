@@ -5,13 +5,13 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Papers of a congress, printed from the scenarios that come with its workflow.</summary>
 public sealed class CongressPaperTests
 {
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Afterwards = new(() =>
-        ToldPapers.Of("branch-congress/scenarios/21-who-leads-afterwards.json")
+    private static readonly Lazy<IReadOnlyList<ScenarioPapers.ScenarioPaper>> Afterwards = new(() =>
+        ScenarioPapers.Of("branch-congress/scenarios/21-who-leads-afterwards.json")
     );
 
     [Fact]
     public void The_decision_to_ratify_leaves_out_people_who_are_not_ratified() =>
-        ToldPapers
+        ScenarioPapers
             .Of("branch-congress/scenarios/16-not-ratified.json")
             .Last(paper => paper.Code == "QĐ-CY")
             .Html.ShouldContain("đến ngày 15/05/2032, trừ người không được chuẩn y nêu dưới danh sách:");
@@ -30,7 +30,7 @@ public sealed class CongressPaperTests
     [Fact]
     public void A_secretary_who_is_elected_again_is_not_new()
     {
-        var report = ToldPapers
+        var report = ScenarioPapers
             .Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json")
             .First(paper => paper.Template == "result-report")
             .Html;
@@ -41,7 +41,7 @@ public sealed class CongressPaperTests
 
     [Theory, InlineData("NQ-ĐH"), InlineData("TTr-CY"), InlineData("QĐ-CY")]
     public void The_papers_of_a_congress_state_the_same_term(string code) =>
-        ToldPapers
+        ScenarioPapers
             .Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json")
             .First(paper => paper.Code == code)
             .Html.ShouldContain("nhiệm kỳ 2027–2032, từ ngày 15/05/2027 đến ngày 15/05/2032");
@@ -50,8 +50,8 @@ public sealed class CongressPaperTests
     public void Somebody_of_the_new_committee_other_than_the_chair_certifies_the_resolution()
     {
         var resolutions = Directory
-            .GetFiles(Path.Combine(ToldPapers.Folder, "branch-congress", "scenarios"), "?1-*")
-            .SelectMany(ToldPapers.Of)
+            .GetFiles(Path.Combine(ScenarioPapers.Folder, "branch-congress", "scenarios"), "?1-*")
+            .SelectMany(ScenarioPapers.Of)
             .Where(paper => paper.Code == "NQ-ĐH");
 
         var certified = resolutions

@@ -14,7 +14,7 @@ public sealed class CorrectedListTests
     public async Task A_list_that_is_corrected_in_one_case_says_so_in_the_others()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var commune = DemoProvince.Commune;
         var members = rating.WithoutPosts(commune)[..2];
         await rating.MoveToAsync("2026-11-22T19:00");
@@ -22,7 +22,7 @@ public sealed class CorrectedListTests
             await rating.ReportAsync(member.Id, points: 80, grade: "good");
         await rating.MoveToAsync("2026-12-10T08:00");
         foreach (var member in members)
-            await rating.Forms.BringAsync(rating.Of(member.Id), "decision");
+            await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "decision");
         var sheet = await rating.SheetAsync("decision-paper", Roles.Clerk, commune);
         sheet.Type("f.number", "07-QĐ/ĐU");
         sheet.Type("f.signedOn", host.Clock.Today.Print());

@@ -305,7 +305,7 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
     private async Task<string> CorrectedMinutesAsync(int cell)
     {
         var meeting = await host.MeetingAsync(cell);
-        var form = Held();
+        var form = MeetingForm();
         form["conclusion"] = Wrong + string.Concat(Enumerable.Repeat("\nViệc khác.", 12));
         await host.SendAsync(meeting, form).JsonAsync();
         var correction = new { data = new { conclusion = Right }, reason = "Ghi nhầm" };

@@ -9,7 +9,7 @@ public sealed class DayAfterPaperTests
     public void The_day_of_a_step_that_follows_a_numbered_paper_has_a_lower_limit()
     {
         var unlimited =
-            from definition in ToldPapers.All
+            from definition in ScenarioPapers.All
             from line in definition.Lines
             where definition.Nodes[line.From] is DocumentStep
             let next = definition.Nodes[line.To] as HumanStep

@@ -43,7 +43,7 @@ public sealed class DisciplinePaperTests
         params string[] papers
     )
     {
-        var issuers = ToldPapers
+        var issuers = ScenarioPapers
             .Of(scenario)
             .ToLookup(paper => $"{paper.Step} {paper.Code}", paper => paper.Issuer.Value);
         foreach (var paper in papers)
@@ -60,7 +60,7 @@ public sealed class DisciplinePaperTests
         string share
     )
     {
-        var papers = ToldPapers.Of(
+        var papers = ScenarioPapers.Of(
             "member-discipline",
             """ "clock": "2026-09-07", "subject": { "official": 5 }, "scene": { "officials": 21 } """,
             $$"""
@@ -80,7 +80,7 @@ public sealed class DisciplinePaperTests
     [Fact]
     public void A_decision_of_the_inspection_commission_has_its_letterhead_and_a_number_of_its_book()
     {
-        var papers = ToldPapers.Of(
+        var papers = ScenarioPapers.Of(
             "member-discipline",
             """ "clock": "2026-09-07", "subject": { "official": 5 } """,
             """
@@ -97,8 +97,8 @@ public sealed class DisciplinePaperTests
 
     [Fact]
     public void A_removal_names_the_offices_that_it_ends() =>
-        ToldPapers
-            .ToTheEnd(Path.Combine(ToldPapers.Folder, "member-discipline/scenarios/03-may-only-propose.json"))
+        ScenarioPapers
+            .ToTheEnd(Path.Combine(ScenarioPapers.Folder, "member-discipline/scenarios/03-may-only-propose.json"))
             .ShouldContain(paper =>
                 paper.Html.Contains("<strong>cách chức Chi ủy viên Chi bộ Mẫu 01</strong>", StringComparison.Ordinal)
             );
@@ -106,7 +106,7 @@ public sealed class DisciplinePaperTests
     [Fact]
     public void A_decision_states_the_verified_facts_and_a_hearing_names_whose_statement_it_records()
     {
-        var papers = ToldPapers.Of(
+        var papers = ScenarioPapers.Of(
             "member-discipline",
             """ "clock": "2026-09-07", "subject": { "official": 5 } """,
             """
@@ -134,10 +134,10 @@ public sealed class DisciplinePaperTests
     [Fact]
     public void A_secretary_who_is_replaced_on_the_day_of_their_own_paper_stays_its_signer()
     {
-        var province = ToldPapers.After("member-discipline/scenarios/01-added-up-to-a-warning.json");
+        var province = ScenarioPapers.ProvinceAfter("member-discipline/scenarios/01-added-up-to-a-warning.json");
         var @case = province.Cases[0];
         var paper = SimulatedPapers
-            .Of(province, ToldPapers.Citations)
+            .Of(province, ScenarioPapers.Citations)
             .First(printed => printed.Paper.Definition.Code == "KL-8")
             .Paper;
         var issuingEntry = @case.Entries.Single(entry => entry.Number == paper.Entry);
@@ -154,9 +154,9 @@ public sealed class DisciplinePaperTests
     [Fact]
     public void The_correction_of_a_restricted_paper_is_marked_like_the_paper()
     {
-        var province = ToldPapers.After("member-discipline/scenarios/10-expelled.json");
+        var province = ScenarioPapers.ProvinceAfter("member-discipline/scenarios/10-expelled.json");
         var (_, decision, writer) = SimulatedPapers
-            .Of(province, ToldPapers.Citations)
+            .Of(province, ScenarioPapers.Citations)
             .Last(printed => printed.Paper.Definition.Code == "KL-8");
         var amendment = new PaperAmendment(decision.Number!, "200", "20", "Gõ nhầm");
         var correction = decision with { Correction = new(decision, amendment.Reason, Step: null, amendment) };
@@ -168,7 +168,7 @@ public sealed class DisciplinePaperTests
             CorrectionSheet.Print(
                 correction,
                 writer.Build(),
-                ToldPapers.Press,
+                ScenarioPapers.Templates,
                 definition: null!,
                 context: null!,
                 revision
@@ -182,7 +182,7 @@ public sealed class DisciplinePaperTests
         "Giả định: cấp ủy không quyết định cách chức, khai trừ cấp ủy viên cùng cấp"
     )]
     public void A_decision_uses_the_competence_rule_for_the_person_concerned(string scenario, string basis) =>
-        ToldPapers
+        ScenarioPapers
             .Of($"member-discipline/scenarios/{scenario}.json")
             .Where(paper => paper.Code == "KL-8")
             .SelectMany(paper => paper.Assumed)

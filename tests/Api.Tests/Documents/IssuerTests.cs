@@ -24,7 +24,7 @@ public sealed class IssuerTests
     [Theory, InlineData("member-rating"), InlineData("member-discipline"), InlineData("organisation-discipline")]
     public void The_papers_of_the_examples_agree_with_their_issuers(string procedure)
     {
-        var papers = ToldPapers.ToTheEnd(Path.Combine(Examples, $"{procedure}.json"));
+        var papers = ScenarioPapers.ToTheEnd(Path.Combine(Examples, $"{procedure}.json"));
 
         papers.SelectMany(FaultsIn).Distinct().ShouldBeEmpty();
     }
@@ -44,7 +44,7 @@ public sealed class IssuerTests
     [InlineData("T/M ĐẢNG ỦY", "T/M ỦY BAN KIỂM TRA", "signature")]
     public void A_part_that_names_another_issuer_is_found(string right, string wrong, string part)
     {
-        var decision = ToldPapers
+        var decision = ScenarioPapers
             .ToTheEnd(Path.Combine(Examples, "member-rating.json"))
             .First(paper => paper.Code == "QĐ-XL" && paper.Html.Contains("T/M ĐẢNG ỦY", StringComparison.Ordinal));
 
@@ -56,7 +56,7 @@ public sealed class IssuerTests
     [Fact]
     public void The_papers_of_a_congress_share_one_run_of_numbers()
     {
-        var numbers = ToldPapers
+        var numbers = ScenarioPapers
             .Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json")
             .Select(paper => Regex.Match(paper.Html, @"Số (\d+-\w+/ĐH)<"))
             .Where(number => number.Success)
@@ -72,19 +72,19 @@ public sealed class IssuerTests
     [Fact]
     public void A_paper_of_an_edition_without_a_revision_keeps_its_body()
     {
-        var province = ToldPapers.After("training-course/scenarios/27-certificates.json");
-        var decision = SimulatedPapers.Of(province, ToldPapers.Citations, province.Cases[0]).First().Paper;
+        var province = ScenarioPapers.ProvinceAfter("training-course/scenarios/27-certificates.json");
+        var decision = SimulatedPapers.Of(province, ScenarioPapers.Citations, province.Cases[0]).First().Paper;
         var state = PaperPrinter.AsOf(province.Cases[0].Entries, decision.Entry);
 
         MergeFieldRevisions.Of(Shipped.None).ShouldBe(MergeFieldRevision.First);
-        MergeFieldRevisions.Of(ToldPapers.Files.Shipped).ShouldBe(Enum.GetValues<MergeFieldRevision>().Max());
+        MergeFieldRevisions.Of(ScenarioPapers.Files.Shipped).ShouldBe(Enum.GetValues<MergeFieldRevision>().Max());
         new PaperSigner(decision, state, province.Organisations).Behalf.ShouldBe("T/M ĐẢNG ỦY");
         new PaperSigner(decision, state, province.Organisations) { IsOfFirstRevision = true }.Behalf.ShouldBe(
             "T/M BAN THƯỜNG VỤ"
         );
     }
 
-    private static IEnumerable<string> FaultsIn(ToldPapers.Told paper)
+    private static IEnumerable<string> FaultsIn(ScenarioPapers.ScenarioPaper paper)
     {
         var page = new HtmlParser().ParseDocument(paper.Html);
         // the ballot of an election has room for a stamp instead
@@ -111,7 +111,7 @@ public sealed class IssuerTests
     private sealed record Issuer(string Symbol, params string[] Bodies);
 
     /// <summary>Null if the paper's organisation has no such body.</summary>
-    private static Issuer? IssuerNamed(string name, ToldPapers.Told paper)
+    private static Issuer? IssuerNamed(string name, ScenarioPapers.ScenarioPaper paper)
     {
         var committeeName = CommitteeNames.Of(paper.Tree.NameOf(paper.Issuer)).ToUpperInvariant();
         var isProvince = paper.Issuer == paper.Tree.Root;
@@ -137,7 +137,8 @@ public sealed class IssuerTests
             .Where(behalf => behalf.Success)
             .Select(behalf => behalf.Groups[1].Value);
 
-    private static bool HasCommittee(ToldPapers.Told paper) => !paper.Tree.Committee(paper.Issuer, paper.Date).IsEmpty;
+    private static bool HasCommittee(ScenarioPapers.ScenarioPaper paper) =>
+        !paper.Tree.Committee(paper.Issuer, paper.Date).IsEmpty;
 
     /// <summary>A congress elects one, and other cells have theirs.</summary>
     private static bool NamesOwnCommittee(IDocument page) =>

@@ -11,18 +11,18 @@ public sealed class PaperPartTests
 {
     private const string Winter = """ "clock": "2026-01-05", "scene": {} """;
 
-    private static string TextOf(IEnumerable<ToldPapers.Told> papers, string template)
+    private static string TextOf(IEnumerable<ScenarioPapers.ScenarioPaper> papers, string template)
     {
         var html = papers.Last(paper => paper.Template == template).Html;
         return new HtmlParser().ParseDocument(html.Replace("<br>", " ")).Body!.TextContent;
     }
 
-    private static IReadOnlyList<ToldPapers.Told> Admission(string steps) =>
-        ToldPapers.Of("admission", Winter, $$"""{ "do": "open" }, {{steps}}""");
+    private static IReadOnlyList<ScenarioPapers.ScenarioPaper> Admission(string steps) =>
+        ScenarioPapers.Of("admission", Winter, $$"""{ "do": "open" }, {{steps}}""");
 
     /// <summary>The meeting of January, announced for the third at half past seven in the evening.</summary>
-    private static IReadOnlyList<ToldPapers.Told> Meeting(string heldOn, string more = "") =>
-        ToldPapers.Of(
+    private static IReadOnlyList<ScenarioPapers.ScenarioPaper> Meeting(string heldOn, string more = "") =>
+        ScenarioPapers.Of(
             "cell-meeting",
             """ "clock": "2026-12-23", "scene": {} """,
             $$"""
@@ -171,7 +171,7 @@ public sealed class PaperPartTests
 
     /// <summary>Every paper of the shipped workflows, with the text of its template.</summary>
     private static IEnumerable<(Definition Definition, PrintedPaper Paper, string Text)> Uses() =>
-        from definition in ToldPapers.All
+        from definition in ScenarioPapers.All
         from paper in definition.Papers
-        select (definition, paper, ToldPapers.Press.TextOf(paper.Template));
+        select (definition, paper, ScenarioPapers.Templates.TextOf(paper.Template));
 }

@@ -13,7 +13,7 @@ public sealed class PaperTests
         """ "clock": "2026-01-05", "scene": { "sectional": true }, "subject": { "joinDate": "2025-04-01" } """;
 
     /// <summary>Scenarios that between them issue every paper of both procedures.</summary>
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> AllPapers = new(() =>
+    private static readonly Lazy<IReadOnlyList<ScenarioPapers.ScenarioPaper>> AllPapers = new(() =>
         [
             .. AdmissionPapers(
                 """{ "do": "go", "to": "admitted" }, { "at": "2027-12-31" }, { "do": "go", "to": "recognised" }""",
@@ -47,7 +47,7 @@ public sealed class PaperTests
             .. AdmissionPapers(
                 """{ "do": "go", "to": "ceremony" }, { "do": "move", "organisation": "other-commune" }"""
             ),
-            .. ToldPapers.Of("admission/scenarios/04-ceremony-over-tet.json"),
+            .. ScenarioPapers.Of("admission/scenarios/04-ceremony-over-tet.json"),
             .. RecognitionPapers(
                 """{ "at": "2026-04-02", "do": "go", "to": "dossier-appraisal" }, { "do": "complete", "step": "dossier-appraisal", "outcome": "redo-procedure", "comment": "Họp khi chưa hết 12 tháng." }"""
             ),
@@ -57,19 +57,19 @@ public sealed class PaperTests
                 { "do": "go", "to": "struck-off", "with": { "dossier-appraisal": { "proposal": "remove" }, "removal-decision-vote": { "grounds": "Không đủ tư cách" } } }
                 """
             ),
-            .. ToldPapers.Of("recognition/scenarios/16-three-missed-rounds.json"),
+            .. ScenarioPapers.Of("recognition/scenarios/16-three-missed-rounds.json"),
         ]
     );
 
-    private static IReadOnlyList<ToldPapers.Told> AdmissionPapers(string steps, string given = Winter) =>
-        ToldPapers.Of("admission", given, """{ "do": "open" }, """ + steps);
+    private static IReadOnlyList<ScenarioPapers.ScenarioPaper> AdmissionPapers(string steps, string given = Winter) =>
+        ScenarioPapers.Of("admission", given, """{ "do": "open" }, """ + steps);
 
-    private static IReadOnlyList<ToldPapers.Told> RecognitionPapers(string steps) =>
-        ToldPapers.Of("recognition", Probationer, """{ "at": "2026-01-06" }, """ + steps);
+    private static IReadOnlyList<ScenarioPapers.ScenarioPaper> RecognitionPapers(string steps) =>
+        ScenarioPapers.Of("recognition", Probationer, """{ "at": "2026-01-06" }, """ + steps);
 
     public static TheoryData<string, string> DefinedPapers() =>
         [
-            .. ToldPapers.Definitions.SelectMany(definition =>
+            .. ScenarioPapers.Definitions.SelectMany(definition =>
                 definition.Papers.Select(paper => (definition.Id, paper.Code)).Distinct()
             ),
         ];
@@ -290,7 +290,7 @@ public sealed class PaperTests
             .ShouldBeOfType<Dictionary<string, object?>>()
             .ShouldBe(new Dictionary<string, object?> { ["good"] = "3", ["not-completed"] = "1" }, ignoreOrder: true);
         words["for"].ShouldBe("14", "a field of the form goes before it");
-        ToldPapers
+        ScenarioPapers
             .Comments(
                 "admission",
                 """ "clock": "2026-01-05", "scene": { "sectional": true } """,
@@ -299,6 +299,6 @@ public sealed class PaperTests
             .ShouldContainKeyAndValue("dossier-appraisal", "Thiếu chữ ký.");
     }
 
-    private static string HtmlOf(string code, IReadOnlyList<ToldPapers.Told> papers) =>
+    private static string HtmlOf(string code, IReadOnlyList<ScenarioPapers.ScenarioPaper> papers) =>
         papers.Last(paper => paper.Code == code).Html;
 }

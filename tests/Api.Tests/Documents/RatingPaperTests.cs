@@ -13,8 +13,8 @@ public sealed class RatingPaperTests
         "tests/Examples/papers/member-rating.json"
     );
 
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Member = new(() =>
-        ToldPapers.Of("member-rating/scenarios/01-typed-three-days-later.json")
+    private static readonly Lazy<IReadOnlyList<ScenarioPapers.ScenarioPaper>> Member = new(() =>
+        ScenarioPapers.Of("member-rating/scenarios/01-typed-three-days-later.json")
     );
 
     [Theory]
@@ -50,13 +50,13 @@ public sealed class RatingPaperTests
     [InlineData("QĐ-XL", "Số 01-QĐ/CB", "Chi bộ Mẫu 01 ngày 05/01/2026 (có mặt 20/20 đồng chí)", "<td>20/20</td>")]
     [InlineData("TB-XL", "<strong>Hoàn thành xuất sắc nhiệm vụ</strong>", "khiếu nại lên Đảng ủy xã Mẫu 01 đến")]
     public void A_cell_that_decides_by_itself_prints_its_own_ballot(string code, params string[] words) =>
-        ShouldPrint([ToldPapers.ToTheEnd(ByTheCell).First(paper => paper.Code == code)], code, words);
+        ShouldPrint([ScenarioPapers.ToTheEnd(ByTheCell).First(paper => paper.Code == code)], code, words);
 
     [Fact]
     public void The_cell_on_the_list_of_its_members_is_not_counted_as_one_of_them()
     {
         var member = Member.Value.Last(paper => paper.Code == "BTH");
-        var cell = ToldPapers
+        var cell = ScenarioPapers
             .Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json")
             .First(paper => paper.Code == "BTH");
 
@@ -69,9 +69,9 @@ public sealed class RatingPaperTests
     [Fact]
     public void A_member_is_not_on_the_list_of_another_issuer_with_the_same_number_and_day()
     {
-        var province = ToldPapers.After("member-rating/scenarios/01-typed-three-days-later.json");
+        var province = ScenarioPapers.ProvinceAfter("member-rating/scenarios/01-typed-three-days-later.json");
         var rated = province.Cases.Single(@case => @case.Definition.Id == "member-rating");
-        var papers = SimulatedPapers.Of(province, ToldPapers.Citations, rated).Select(printed => printed.Paper);
+        var papers = SimulatedPapers.Of(province, ScenarioPapers.Citations, rated).Select(printed => printed.Paper);
         var own = papers.Single(paper => paper.Definition.Code == "BC-XL");
         var ofAnotherCell = own with { Issuer = new(own.Issuer.Value + 1) };
 
@@ -83,8 +83,8 @@ public sealed class RatingPaperTests
     public void A_member_for_whom_no_grade_was_reached_is_listed_as_not_graded()
     {
         var tables = Directory
-            .GetFiles(Path.Combine(ToldPapers.Folder, "member-rating", "scenarios"))
-            .SelectMany(ToldPapers.ToTheEnd)
+            .GetFiles(Path.Combine(ScenarioPapers.Folder, "member-rating", "scenarios"))
+            .SelectMany(ScenarioPapers.ToTheEnd)
             .Where(paper => paper.Code == "BTH");
 
         tables.ShouldContain(table => table.Html.Contains("<td>Chưa xếp loại</td>"));
@@ -93,7 +93,7 @@ public sealed class RatingPaperTests
     [Fact]
     public void The_guidance_of_a_campaign_names_its_days_and_is_signed_by_the_board_of_its_number() =>
         ShouldPrint(
-            ToldPapers.Of("rating-campaign/scenarios/17-milestones.json"),
+            ScenarioPapers.Of("rating-campaign/scenarios/17-milestones.json"),
             "HD-XL",
             "<strong>BAN TỔ CHỨC</strong>",
             "-HD/BTCTU",
@@ -108,7 +108,7 @@ public sealed class RatingPaperTests
     [Fact]
     public void A_box_of_a_grade_that_is_not_open_is_grey_with_a_reason_that_names_no_sanction()
     {
-        var ballot = ToldPapers
+        var ballot = ScenarioPapers
             .Of("member-rating/scenarios/07-disciplined-in-the-year.json")
             .First(paper => paper.Code == "PXL");
         ballot.Html.ShouldContain("""<td class="shut"></td><td class="shut"></td><td class="shut"></td><td></td>""");
@@ -121,7 +121,7 @@ public sealed class RatingPaperTests
     public void The_report_of_the_cell_says_that_a_residence_was_asked_and_has_not_answered() =>
         ShouldPrint(
             [
-                .. ToldPapers
+                .. ScenarioPapers
                     .Of("member-rating/scenarios/09-opinion-of-the-residence.json")
                     .Where(paper => paper.Code == "BC-XL"),
             ],
@@ -132,7 +132,7 @@ public sealed class RatingPaperTests
     [Fact]
     public void An_upheld_complaint_gives_a_new_rating_that_names_the_old_one() =>
         ShouldPrint(
-            ToldPapers.Of("rating-complaint/scenarios/11-from-good-to-excellent.json"),
+            ScenarioPapers.Of("rating-complaint/scenarios/11-from-good-to-excellent.json"),
             "M03",
             "từ <strong>Hoàn thành tốt nhiệm vụ</strong> thành <strong>Hoàn thành xuất sắc nhiệm vụ</strong>",
             "thay kết quả đã ghi trong quyết định số 12-QĐ/ĐU, ngày 11/12/2026."
@@ -142,9 +142,9 @@ public sealed class RatingPaperTests
     public void A_decision_cites_the_text_that_holds_for_its_rating_year_whenever_it_is_signed()
     {
         // the first was signed on 5 January 2027, when 227-QĐ/TW had replaced 366-QĐ/TW
-        var signed = ToldPapers
+        var signed = ScenarioPapers
             .Of("member-rating/scenarios/14-seventy-eight-points.json")
-            .Concat(ToldPapers.Of("member-rating/scenarios/19-the-year-after.json"))
+            .Concat(ScenarioPapers.Of("member-rating/scenarios/19-the-year-after.json"))
             .Where(paper => paper.Code == "QĐ-XL")
             .ToArray();
         signed
@@ -160,7 +160,7 @@ public sealed class RatingPaperTests
     [Fact]
     public void An_organisation_is_notified_of_its_grade_and_that_of_its_committee() =>
         ShouldPrint(
-            ToldPapers.Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json"),
+            ScenarioPapers.Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json"),
             "TB-XL",
             "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>; tập thể lãnh đạo được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>."
         );
@@ -168,7 +168,7 @@ public sealed class RatingPaperTests
     [Fact]
     public void An_exemplary_cell_is_commended_as_an_organisation() =>
         ShouldPrint(
-            ToldPapers.Of("organisation-commendation/scenarios/18-exemplary-cell.json"),
+            ScenarioPapers.Of("organisation-commendation/scenarios/18-exemplary-cell.json"),
             "QĐ-KT",
             "<td>Giấy khen</td>",
             "<td>Năm năm liền, năm 2026</td>"
@@ -184,13 +184,17 @@ public sealed class RatingPaperTests
     ]
     public void Every_paper_of_the_scenario_is_printed(string scenario)
     {
-        var papers = ToldPapers.Of(scenario);
+        var papers = ScenarioPapers.Of(scenario);
         papers.ShouldNotBeEmpty();
         foreach (var paper in papers)
             ShouldBeComplete(paper);
     }
 
-    private static void ShouldPrint(IReadOnlyList<ToldPapers.Told> papers, string code, params string[] words)
+    private static void ShouldPrint(
+        IReadOnlyList<ScenarioPapers.ScenarioPaper> papers,
+        string code,
+        params string[] words
+    )
     {
         var paper = papers.Last(candidate => candidate.Code == code);
         ShouldBeComplete(paper);
@@ -198,7 +202,7 @@ public sealed class RatingPaperTests
             paper.Html.ShouldContain(word);
     }
 
-    private static void ShouldBeComplete(ToldPapers.Told paper)
+    private static void ShouldBeComplete(ScenarioPapers.ScenarioPaper paper)
     {
         paper.Html.ShouldNotContain("{{");
         Regex.IsMatch(paper.Html, @"#\d").ShouldBeFalse("a member is named, not numbered: " + paper.Html);

@@ -27,14 +27,14 @@ public sealed class ShippedTemplateTests
         ("“Như trên” without an addressee", new(@"Như trên(?<!Kính (gửi|trình):[\s\S]*)")),
     ];
 
-    private static readonly IReadOnlyDictionary<string, string> Texts = ToldPapers.Files.Shipped.Templates;
+    private static readonly IReadOnlyDictionary<string, string> Texts = ScenarioPapers.Files.Shipped.Templates;
 
     /// <summary>The values that no case needs to have, so a check page may ask for them. A case must know every other merge field.</summary>
     private static readonly Regex MayBeAsked = new(
         @"(^|\.)(place|time|begins|ends|taker|nativePlace|birthDate|minutesKeptAt|papersTo)$"
     );
 
-    internal static readonly Lazy<ILookup<string, ToldPapers.Told>> Printed = new(PrintAll);
+    internal static readonly Lazy<ILookup<string, ScenarioPapers.ScenarioPaper>> Printed = new(PrintAll);
 
     /// <summary>Parts are read within their templates. The half-year report belongs to no case.</summary>
     public static TheoryData<string> Templates =>
@@ -49,8 +49,8 @@ public sealed class ShippedTemplateTests
     ]
     public void A_clerk_finds_no_fault_in_the_papers_of_a_procedures_first_scenario(string procedure)
     {
-        var scenario = Directory.GetFiles(Path.Combine(ToldPapers.Folder, procedure, "scenarios")).Order().First();
-        var papers = ToldPapers.ToTheEnd(scenario).ToList();
+        var scenario = Directory.GetFiles(Path.Combine(ScenarioPapers.Folder, procedure, "scenarios")).Order().First();
+        var papers = ScenarioPapers.ToTheEnd(scenario).ToList();
         papers.ShouldNotBeEmpty();
 
         var faults = papers.SelectMany(paper => FaultsIn(FilledIn(paper)));
@@ -117,14 +117,14 @@ public sealed class ShippedTemplateTests
         pages.Where(page => alone.IsMatch(page)).ShouldBeEmpty();
     }
 
-    private static ILookup<string, ToldPapers.Told> PrintAll()
+    private static ILookup<string, ScenarioPapers.ScenarioPaper> PrintAll()
     {
         var papers = Directory
-            .GetDirectories(ToldPapers.Folder, "scenarios", SearchOption.AllDirectories)
+            .GetDirectories(ScenarioPapers.Folder, "scenarios", SearchOption.AllDirectories)
             .Append(Path.Combine(Repository.Root, "tests", "Examples", "papers"))
             .SelectMany(Directory.GetFiles)
             .Order()
-            .SelectMany(ToldPapers.ToTheEnd)
+            .SelectMany(ScenarioPapers.ToTheEnd)
             .DistinctBy(paper => (paper.Template, paper.Html))
             .ToList();
 
@@ -134,16 +134,16 @@ public sealed class ShippedTemplateTests
             numberedPaper with
             {
                 Template = TemplateTexts.Plain,
-                Html = ToldPapers.Press.Print(null, numberedPaper.Writer.Build()),
+                Html = ScenarioPapers.Templates.Print(null, numberedPaper.Writer.Build()),
             }
         );
         return papers.ToLookup(paper => paper.Template);
     }
 
     /// <summary>Prints a paper as it is after a clerk has filled in what its check page may ask for.</summary>
-    private static string FilledIn(ToldPapers.Told paper)
+    private static string FilledIn(ScenarioPapers.ScenarioPaper paper)
     {
-        var printed = ToldPapers.Press.PrintMarked(paper.Template, paper.Writer.Build());
+        var printed = ScenarioPapers.Templates.PrintMarked(paper.Template, paper.Writer.Build());
         var blanks = BlankMarks
             .In(printed)
             .Where(place => place.IsBlank && paper.HasCheckPage)

@@ -30,7 +30,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         foreach (var name in (string[])["meeting-minutes", "vote-minutes", "paper"])
         {
             var html = $"""{data.Shipped.Templates[name]}<p class="free-note">{Standard}</p>""";
-            var entry = await administrator.AskedAsync($"template/{name}", "2025-01-01", ("html", html));
+            var entry = await administrator.OverrideRequestAsync($"template/{name}", "2025-01-01", ("html", html));
             await administrator.PostAsJsonAsync($"/api/rules/template/{name}", entry).DoneAsync(host);
         }
     }
@@ -77,7 +77,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         const string Words = "<b>Đảng viên</b> nhất trí {{case.number}}.";
         var (meeting, item) = await MeetingAsync(24);
         await SaveAsync(24, item, new { passages = Passage(OfMinutes, $"{Words}\r\n\r\nDòng hai.") });
-        var held = new Dictionary<string, object?>(Held()) { ["numbered"] = true, ["paper"] = "resolution" };
+        var held = new Dictionary<string, object?>(MeetingForm()) { ["numbered"] = true, ["paper"] = "resolution" };
         await host.SendAsync(meeting, held).JsonAsync();
         await host.DoAsync(SecretaryOf(24), $"{item}/take-back", new { });
 
@@ -104,7 +104,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         async Task<HttpResponseMessage> CompleteAsync(object passages)
         {
             var data = ACase.Examples(await host.GetAsync(SecretaryOf(25), item));
-            foreach (var (name, value) in Held())
+            foreach (var (name, value) in MeetingForm())
                 data[name] = JsonSerializer.SerializeToNode(value);
             return await host.TryAsync(SecretaryOf(25), $"{item}/complete", new { data, passages });
         }
@@ -337,7 +337,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     {
         var (_, item) = await MeetingAsync(23);
         var data = ACase.Examples(await host.GetAsync(SecretaryOf(23), item));
-        foreach (var (name, value) in Held())
+        foreach (var (name, value) in MeetingForm())
             data[name] = JsonSerializer.SerializeToNode(value);
         await SaveAsync(23, item, new { data });
         var preview = await host.GetAsync(SecretaryOf(23), $"{item}/preview");

@@ -15,7 +15,7 @@ public sealed class TypedLineTests
     {
         var words = new Dictionary<string, object> { ["remark"] = "first <b>\r\nsecond" };
 
-        var html = ToldPapers.Press.With("remark", template).Print("remark", words);
+        var html = ScenarioPapers.Templates.With("remark", template).Print("remark", words);
 
         html.ShouldContain("first &lt;b&gt; <br>second");
         using var file = new MemoryStream();

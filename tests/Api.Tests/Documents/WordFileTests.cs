@@ -10,8 +10,8 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Printed papers as Word files.</summary>
 public sealed class WordFileTests
 {
-    private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Admission = new(() =>
-        ToldPapers.Of(
+    private static readonly Lazy<IReadOnlyList<ScenarioPapers.ScenarioPaper>> Admission = new(() =>
+        ScenarioPapers.Of(
             "admission",
             """ "clock": "2026-01-05" """,
             """{ "do": "open" }, { "do": "go", "to": "decision-received" }"""

@@ -23,7 +23,7 @@ public sealed class DescriptionTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         var secret = (string)
-            (await administrator.DrawingAsync("admission")).Step("political-review")["metadata"]!["displayText"]!;
+            (await administrator.DefinitionAsync("admission")).Step("political-review")["metadata"]!["displayText"]!;
         (await TextAsync(administrator, "admission/pdf?draft=true")).ShouldContain(secret);
 
         var text = await TextAsync(await SecretaryAsync(), "admission/pdf");
@@ -45,7 +45,9 @@ public sealed class DescriptionTests(AHost host)
     public async Task A_draft_says_what_changed_and_only_an_administrator_reads_it()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = await administrator.SaveAsync(Editing.SmallDrawing("described"), publish: true).SavedAsync();
+        var definition = await administrator
+            .SaveAsync(Editing.SmallDefinition("described"), publish: true)
+            .SavedAsync();
         definition.Step("decide")["metadata"]!["displayText"] = "Xét <b>lại</b> & ký";
         await administrator.SaveAsync(definition).SavedAsync();
 
@@ -64,7 +66,7 @@ public sealed class DescriptionTests(AHost host)
     public async Task A_draft_without_lines_is_described()
     {
         var administrator = await host.AdministratorAsync();
-        var definition = Editing.SmallDrawing("loose");
+        var definition = Editing.SmallDefinition("loose");
         definition["root"]!["connections"]!.AsArray().Clear();
         definition.Step("decide").Remove("who");
         await administrator.SaveAsync(definition).SavedAsync();
@@ -95,7 +97,7 @@ public sealed class DescriptionTests(AHost host)
             .ShouldBeEmpty(id);
         var pdf = await TextAsync(administrator, $"{id}/pdf?draft=true");
         pdf.ShouldNotContain("□", customMessage: id);
-        var steps = (await administrator.DrawingAsync(id))["root"]!["activities"]!.AsArray();
+        var steps = (await administrator.DefinitionAsync(id))["root"]!["activities"]!.AsArray();
         foreach (var step in steps.Where(step => (string?)step!["type"] != "Elsa.Start"))
         {
             var inBox = $". {step!["metadata"]!["displayText"]}";

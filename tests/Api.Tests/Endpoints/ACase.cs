@@ -80,17 +80,17 @@ internal static class ACase
     public static string FirstItem(JsonElement @case) => @case.Items("openWorkItems")[0].Text("id");
 
     /// <summary>Drives a new admission by examples until the step waits, and gives its work item as its first assignee sees it.</summary>
-    public static async Task<(string UserName, HttpClient Client, JsonElement Item)> UntilAsync(
+    public static async Task<(string UserName, HttpClient Client, JsonElement Item)> AdmissionAtAsync(
         this AHost host,
         string step,
         Func<JsonElement, string?>? outcomeOf = null
     ) =>
-        await host.GoOnAsync((await host.OpenAdmissionAsync()).Text("id"), step, outcomeOf)
+        await host.AdvanceAsync((await host.OpenAdmissionAsync()).Text("id"), step, outcomeOf)
         ?? throw new InvalidOperationException($"{step} was never reached.");
 
     /// <summary>Completes tasks with example values until the step is open. Null if the case ends first.</summary>
     /// <param name="sent">Called for each submitted form.</param>
-    public static async Task<(string UserName, HttpClient Client, JsonElement Item)?> GoOnAsync(
+    public static async Task<(string UserName, HttpClient Client, JsonElement Item)?> AdvanceAsync(
         this AHost host,
         string @case,
         string? step = null,

@@ -21,7 +21,7 @@ public class AHost : IAsyncLifetime
     protected virtual IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?>();
 
     /// <summary>Whether launches and emails run in the background. Only tests of that need it.</summary>
-    protected virtual bool Ticks => false;
+    protected virtual bool RunsBackgroundWork => false;
 
     protected virtual void AddServices(IServiceCollection services) { }
 
@@ -37,7 +37,7 @@ public class AHost : IAsyncLifetime
         await PrepareDatabaseAsync(settings);
         factory = new ProgramFactory(settings, services =>
         {
-            if (!Ticks)
+            if (!RunsBackgroundWork)
                 services.RemoveTickingWork();
             AddServices(services);
         });
@@ -127,7 +127,7 @@ internal static class Answers
         var response = await answer;
         var text = await response.Content.ReadAsStringAsync();
         ((int)response.StatusCode).ShouldBe(status, text);
-        response.Content.Headers.ContentType?.MediaType.ShouldBe("application/problem+json");
+        response.Content.Headers.ContentType.ShouldNotBeNull().MediaType.ShouldBe("application/problem+json");
         var problem = JsonDocument.Parse(text).RootElement;
         problem.GetProperty("code").GetString().ShouldBe(code);
         problem.GetProperty("title").GetString().ShouldNotBeNullOrEmpty();

@@ -29,7 +29,7 @@ public sealed class ContentTests(AHost host)
         var id = (await host.OpenAdmissionAsync()).Text("id");
         var sent = new List<(string Step, string Field)>();
         (
-            await host.GoOnAsync(id, sent: (item, data) =>
+            await host.AdvanceAsync(id, sent: (item, data) =>
                 sent.AddRange(data.Select(field => (item.GetProperty("step").Text("id"), field.Key)))
             )
         ).ShouldBeNull();
@@ -59,14 +59,14 @@ public sealed class ContentTests(AHost host)
     public async Task An_identity_number_is_shown_only_to_its_author_and_to_assignees()
     {
         const string Number = "052096001234";
-        var (_, secretary, opening) = await host.UntilAsync("open-dossier");
+        var (_, secretary, opening) = await host.AdmissionAtAsync("open-dossier");
         var id = opening.GetProperty("case").Text("id");
         var data = ACase.Examples(opening);
         data["idNumber"] = Number;
         await secretary.CompleteAsync(opening, data, "accept").JsonAsync();
         (await PageAsync(host.Secretary, $"/cases/{id}?tab=content")).ShouldContain(Number);
 
-        var (leader, _, _) = (await host.GoOnAsync(id, "certify-cv"))!.Value;
+        var (leader, _, _) = (await host.AdvanceAsync(id, "certify-cv"))!.Value;
         (await PageAsync(leader, $"/cases/{id}?tab=content")).ShouldContain(Number);
         // the administrator can see the case but has no task in it
         var onlooker = await host.AsAsync("quantri");
@@ -89,7 +89,7 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task A_decision_asks_a_leader_for_no_paper_that_it_makes_itself_or_that_others_have_checked()
     {
-        var (_, leader, certify) = await host.UntilAsync("certify-cv");
+        var (_, leader, certify) = await host.AdmissionAtAsync("certify-cv");
         // the date of a decision defaults to today
         certify
             .GetProperty("form")
@@ -98,7 +98,9 @@ public sealed class ContentTests(AHost host)
             .Text("value")
             .ShouldBe("2026-01-05");
 
-        var (_, head, submit) = (await host.GoOnAsync(certify.GetProperty("case").Text("id"), "submit-to-body"))!.Value;
+        var (_, head, submit) = (
+            await host.AdvanceAsync(certify.GetProperty("case").Text("id"), "submit-to-body")
+        )!.Value;
         submit.Items("dossier").ShouldBeEmpty();
         var sent = await head.CompleteAsync(submit, ACase.Examples(submit), "submit").JsonAsync();
         sent.GetProperty("case")
@@ -111,11 +113,11 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task A_key_fact_of_a_secret_step_is_shown_only_to_people_with_access()
     {
-        var (_, reviewerClient, review) = await host.UntilAsync("political-review", item =>
+        var (_, reviewerClient, review) = await host.AdmissionAtAsync("political-review", item =>
             item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
         );
         await reviewerClient.CompleteAsync(review, ACase.Examples(review), "eligible").JsonAsync();
-        var (leader, _, item) = (await host.GoOnAsync(review.GetProperty("case").Text("id"), "certify-cv"))!.Value;
+        var (leader, _, item) = (await host.AdvanceAsync(review.GetProperty("case").Text("id"), "certify-cv"))!.Value;
         var page = await PageAsync(leader, $"/work-items/{item.Text("id")}");
         page.ShouldContain("class=\"key\"");
         foreach (var trace in new[] { "tiêu chuẩn chính trị", "Có vấn đề chính trị", "xem xét thêm" })
@@ -125,7 +127,7 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task An_outsider_is_not_offered_to_correct_a_step_whose_outcome_is_secret()
     {
-        var (_, _, review) = await host.UntilAsync("political-review", item =>
+        var (_, _, review) = await host.AdmissionAtAsync("political-review", item =>
             item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
         );
         var outsider = await host.AsAsync("chuyenvien.tinh");
@@ -140,7 +142,7 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task A_form_that_came_back_shows_what_was_corrected()
     {
-        var (_, client, item) = await host.UntilAsync("cv");
+        var (_, client, item) = await host.AdmissionAtAsync("cv");
         var data = ACase.Examples(item);
         data["family"] = JsonSerializer.SerializeToNode(
             new object[]
@@ -161,7 +163,7 @@ public sealed class ContentTests(AHost host)
         );
         await client.CompleteAsync(item, data, "complete").JsonAsync();
         var id = item.GetProperty("case").Text("id");
-        var (_, secretary, certify) = (await host.GoOnAsync(id, "certify-cv"))!.Value;
+        var (_, secretary, certify) = (await host.AdvanceAsync(id, "certify-cv"))!.Value;
         await secretary
             .PostAsJsonAsync(
                 $"/api/work-items/{certify.Text("id")}/complete",
@@ -175,7 +177,7 @@ public sealed class ContentTests(AHost host)
                 }
             )
             .JsonAsync();
-        var (_, again, second) = (await host.GoOnAsync(id, "cv"))!.Value;
+        var (_, again, second) = (await host.AdvanceAsync(id, "cv"))!.Value;
         data["family"]![0]!["birthYear"] = 1967;
         await again.CompleteAsync(second, (System.Text.Json.Nodes.JsonObject)data.DeepClone(), "complete").JsonAsync();
 
@@ -204,7 +206,7 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task A_political_review_and_what_led_to_it_are_shown_only_to_people_with_access()
     {
-        var (reviewer, reviewerClient, review) = await host.UntilAsync("political-review", item =>
+        var (reviewer, reviewerClient, review) = await host.AdmissionAtAsync("political-review", item =>
             item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
         );
         var id = review.GetProperty("case").Text("id");
@@ -257,7 +259,7 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task The_page_for_certifying_a_CV_shows_the_key_facts_and_earlier_opinions()
     {
-        var (leader, _, item) = await host.UntilAsync("certify-cv");
+        var (leader, _, item) = await host.AdmissionAtAsync("certify-cv");
         var page = await PageAsync(leader, $"/work-items/{item.Text("id")}");
         page.ShouldContain(
             $"<h1>Chứng nhận lý lịch của {item.GetProperty("case").GetProperty("subject").Text("name")}?</h1>"
@@ -292,7 +294,7 @@ public sealed class ContentTests(AHost host)
     [Fact]
     public async Task A_finished_step_shows_what_was_sent_and_by_whom()
     {
-        var (officer, client, item) = await host.UntilAsync("verification-results");
+        var (officer, client, item) = await host.AdmissionAtAsync("verification-results");
         var data = ACase.Examples(item);
         data["conclusion"] = "Ba nơi đều trả lời rõ.";
         await client.CompleteAsync(item, data, "clear").JsonAsync();

@@ -10,7 +10,7 @@ public sealed class LateBaseTests(AHost host)
     public async Task A_departure_recorded_after_the_meeting_is_flagged_beside_the_vote_without_changing_it()
     {
         JsonElement? counted = null;
-        var (_, client, item) = await host.UntilAsync("cell-resolution", work =>
+        var (_, client, item) = await host.AdmissionAtAsync("cell-resolution", work =>
         {
             if (work.TryGetProperty("vote", out var vote) && vote.ValueKind == JsonValueKind.Object)
                 counted ??= vote.GetProperty("counted").Clone();

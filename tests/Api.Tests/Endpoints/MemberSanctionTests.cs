@@ -15,7 +15,7 @@ public sealed class MemberSanctionTests(AHost host)
     [Fact]
     public async Task Secretaries_see_sanctions_in_force_and_only_the_inspection_commission_sees_lapsed_ones()
     {
-        var member = Noted.Members(DemoProvince.MainCell, 1)[0];
+        var member = SeededRecords.Members(DemoProvince.MainCell, 1)[0];
         await AddAsync(member, new(2024, 3, 1), new(2025, 3, 1), new { grade = "reprimand" });
         await AddAsync(member, new(2025, 6, 10), new(2026, 6, 10), new { grade = "warning", decisionNo = "31-QĐ/ĐU" });
 
@@ -41,7 +41,7 @@ public sealed class MemberSanctionTests(AHost host)
     public async Task The_statistics_do_not_reveal_a_single_sanction_in_a_commune()
     {
         await AddAsync(
-            Noted.Members(DemoProvince.MainCell, 2)[1],
+            SeededRecords.Members(DemoProvince.MainCell, 2)[1],
             new(2025, 9, 12),
             new(2026, 9, 12),
             new { grade = "removal" }

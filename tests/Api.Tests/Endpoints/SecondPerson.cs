@@ -8,7 +8,7 @@ internal static class SecondPerson
     public const string OfProvince = "bithu.tinh";
 
     /// <summary>The act must wait. Answers with the address of its request.</summary>
-    public static async Task<string> WaitsAsync(this Task<HttpResponseMessage> act, AHost host)
+    public static async Task<string> ShouldAwaitApprovalAsync(this Task<HttpResponseMessage> act, AHost host)
     {
         await act.ProblemAsync(409, "awaits-approval");
         return await host.NewestRequestAsync();
@@ -23,7 +23,7 @@ internal static class SecondPerson
 
     /// <summary>The act must wait, and is then approved. Answers with the accounts that got a password.</summary>
     public static async Task<JsonElement[]> ApprovedAsync(this Task<HttpResponseMessage> act, AHost host) =>
-        await host.ApproveAsync(await act.WaitsAsync(host));
+        await host.ApproveAsync(await act.ShouldAwaitApprovalAsync(host));
 
     /// <summary>For setting a scene: the act is done, with a second person if it needs one.</summary>
     public static async Task DoneAsync(this Task<HttpResponseMessage> act, AHost host)

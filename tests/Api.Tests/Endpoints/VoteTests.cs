@@ -13,7 +13,7 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
     private Task<(string UserName, HttpClient Client, JsonElement Item)> UntilAsync(
         string step,
         Func<JsonElement, string?>? outcomeOf = null
-    ) => host.UntilAsync(step, outcomeOf);
+    ) => host.AdmissionAtAsync(step, outcomeOf);
 
     private static JsonObject Sheet(JsonElement item, int @for, int against, int valid)
     {

@@ -29,7 +29,7 @@ internal sealed class Clerks : IAsyncDisposable
     }
 
     /// <summary>Every act that was answered with success: which host answered, and when the successful try was sent.</summary>
-    public ConcurrentQueue<(Party Host, long SentAt)> Acknowledged { get; } = [];
+    public ConcurrentQueue<(ClusterNode Host, long SentAt)> Acknowledged { get; } = [];
 
     public ConcurrentQueue<string> FinishedCases { get; } = [];
 
@@ -77,11 +77,11 @@ internal sealed class Clerks : IAsyncDisposable
         return answer;
     }
 
-    private async Task<(JsonElement Answer, (Party Host, long SentAt) Attempt)> UntilAnsweredAsync(
+    private async Task<(JsonElement Answer, (ClusterNode Host, long SentAt) Attempt)> UntilAnsweredAsync(
         Func<Officials, Task<HttpResponseMessage>> send
     )
     {
-        for (var host = Party.Host(Random.Shared.Next(1, 3)); !isAbandoned; host = host.Other)
+        for (var host = ClusterNode.Host(Random.Shared.Next(1, 3)); !isAbandoned; host = host.Other)
         {
             await Task.Delay(Pause);
             var sentAt = Stopwatch.GetTimestamp();

@@ -37,32 +37,32 @@ internal sealed class Cluster : IAsyncDisposable
         int[] machines = [1, 2, 3];
         foreach (var machine in machines)
             Directory.CreateDirectory(Recipe.DiskOf(machine));
-        foreach (var server in Party.Servers)
+        foreach (var server in ClusterNode.Servers)
             await File.WriteAllTextAsync(SettingsOf(server), Recipe.Patroni(server.Machine));
-        foreach (var host in Party.Hosts)
+        foreach (var host in ClusterNode.Hosts)
             await File.WriteAllTextAsync(HaproxySettingsOf(host), Recipe.Haproxy(host));
         if (Environment.UserName == "root")
             await Bash.RunAsync($"chown -R postgres: {folder.Path}");
 
         await Task.WhenAll(machines.Select(StartEtcdAsync));
-        foreach (var server in Party.Servers)
+        foreach (var server in ClusterNode.Servers)
             StartPatroni(server);
-        var primary = await UntilWholeAsync();
-        foreach (var host in Party.Hosts)
+        var primary = await UntilHealthyAsync();
+        foreach (var host in ClusterNode.Hosts)
             haproxy[host.Machine] = Run("/usr/sbin/haproxy", ["-f", HaproxySettingsOf(host)]);
         var psql = PostgresServer.AsPostgres("psql", "-h", Recipe.DiskOf(primary.Machine), "-U", "postgres");
         await Bash.RunAsync($"{string.Join(' ', psql)} -v ON_ERROR_STOP=1 <<'END'\n{Recipe.CreateUser}END", "/");
     }
 
     /// <summary>Switches the machine on.</summary>
-    public async Task StartAsync(Party server)
+    public async Task StartAsync(ClusterNode server)
     {
         await StartEtcdAsync(server.Machine);
         StartPatroni(server);
     }
 
     /// <summary>Stops its etcd, its Patroni and its PostgreSQL.</summary>
-    public Task<FrozenProcesses> FreezeAsync(Party server)
+    public Task<FrozenProcesses> FreezeAsync(ClusterNode server)
     {
         List<int> roots = [etcd[server.Machine].Id, patroni[server.Machine].Id];
         // PostgreSQL is no child of Patroni
@@ -71,7 +71,7 @@ internal sealed class Cluster : IAsyncDisposable
         return FrozenProcesses.FreezeAsync([.. roots]);
     }
 
-    public async Task KillAsync(Party server)
+    public async Task KillAsync(ClusterNode server)
     {
         await (await FreezeAsync(server)).KillAsync();
         await EndAsync(patroni, nameof(patroni), server.Machine);
@@ -79,21 +79,21 @@ internal sealed class Cluster : IAsyncDisposable
     }
 
     /// <summary>Waits until there is a primary with a synchronous standby, and returns the primary.</summary>
-    public async Task<Party> UntilWholeAsync()
+    public async Task<ClusterNode> UntilHealthyAsync()
     {
-        Party? primary = null;
+        ClusterNode? primary = null;
         await Eventually.TrueAsync(async () => (primary = await PrimaryWithStandbyAsync()) is not null);
         return primary!;
     }
 
     /// <summary>Whether this server is the primary, and waits for no standby.</summary>
-    public async Task<bool> WorksAloneAsync(Party server)
+    public async Task<bool> WorksAloneAsync(ClusterNode server)
     {
         const string isAlone = "select not pg_is_in_recovery() and current_setting('synchronous_standby_names') = ''";
         await Task.Delay(400);
         try
         {
-            return await AskAsync(server, isAlone) is true;
+            return await ScalarAsync(server, isAlone) is true;
         }
         catch (NpgsqlException)
         {
@@ -102,7 +102,7 @@ internal sealed class Cluster : IAsyncDisposable
     }
 
     /// <summary>Runs a statement directly on one server, bypassing the relays.</summary>
-    public async Task<object?> AskAsync(Party server, string sql)
+    public async Task<object?> ScalarAsync(ClusterNode server, string sql)
     {
         var settings = new NpgsqlConnectionStringBuilder(Recipe.Database())
         {
@@ -128,24 +128,25 @@ internal sealed class Cluster : IAsyncDisposable
         folder.Dispose();
     }
 
-    private async Task<Party?> PrimaryWithStandbyAsync()
+    private async Task<ClusterNode?> PrimaryWithStandbyAsync()
     {
         await Task.Delay(400);
-        foreach (var server in Party.Servers)
+        foreach (var server in ClusterNode.Servers)
             if (await HasSynchronousStandbyAsync(server) && await HasRoleAsync(server.Other, "synchronous"))
                 return server;
         return null;
     }
 
-    private async Task<bool> HasSynchronousStandbyAsync(Party server) =>
+    private async Task<bool> HasSynchronousStandbyAsync(ClusterNode server) =>
         await StatusAsync(server, "primary") is { } status
         && status.TryGetProperty("replication", out var standbys)
         && standbys.EnumerateArray().Any(standby => standby.Text("sync_state") == "sync");
 
-    private async Task<bool> HasRoleAsync(Party server, string role) => await StatusAsync(server, role) is not null;
+    private async Task<bool> HasRoleAsync(ClusterNode server, string role) =>
+        await StatusAsync(server, role) is not null;
 
     /// <summary>Null if its Patroni does not answer, or says that it has another role.</summary>
-    private Task<JsonElement?> StatusAsync(Party server, string role) =>
+    private Task<JsonElement?> StatusAsync(ClusterNode server, string role) =>
         GetAsync($"http://{network.AddressOf(server.Machine)}:8008/{role}");
 
     private async Task<JsonElement?> GetAsync(string address)
@@ -160,11 +161,12 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    private string SettingsOf(Party server) => Path.Combine(Recipe.DiskOf(server.Machine), "config.yml");
+    private string SettingsOf(ClusterNode server) => Path.Combine(Recipe.DiskOf(server.Machine), "config.yml");
 
-    private string HaproxySettingsOf(Party host) => Path.Combine(Recipe.DiskOf(host.Machine), "haproxy.cfg");
+    private string HaproxySettingsOf(ClusterNode host) => Path.Combine(Recipe.DiskOf(host.Machine), "haproxy.cfg");
 
-    private void StartPatroni(Party server) => patroni[server.Machine] = Run("/usr/bin/patroni", [SettingsOf(server)]);
+    private void StartPatroni(ClusterNode server) =>
+        patroni[server.Machine] = Run("/usr/bin/patroni", [SettingsOf(server)]);
 
     /// <summary>Patroni ends if it meets an etcd whose members have not agreed on a version yet.</summary>
     private Task StartEtcdAsync(int machine)

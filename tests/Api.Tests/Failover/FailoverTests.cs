@@ -23,7 +23,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
 
     private readonly Random random = new(Seed);
     private readonly Network network = new();
-    private readonly Dictionary<Party, AppProcess> hosts = [];
+    private readonly Dictionary<ClusterNode, AppProcess> hosts = [];
     private readonly Queue<string> heldReminders = [];
     private Cluster cluster = null!;
     private SmtpPeer mailServer = null!;
@@ -65,9 +65,9 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
         await cluster.SetUpAsync();
         var secretary = await PrepareOfficeAsync();
         string[] reminding = [.. heldReminders];
-        foreach (var host in Party.Hosts)
+        foreach (var host in ClusterNode.Hosts)
             await StartHostAsync(host, Repository.FreePort());
-        await using var clerks = new Clerks(Party.Hosts.Select(host => hosts[host].Url), secretary);
+        await using var clerks = new Clerks(ClusterNode.Hosts.Select(host => hosts[host].Url), secretary);
         await Eventually.TrueAsync(() => Task.FromResult(clerks.FinishedCases.Count > 3 || !clerks.Faults.IsEmpty));
         (await DoctorAsync()).ShouldContain("The standby confirms every commit");
 
@@ -79,7 +79,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
         await clerks.StopAsync();
         clerks.Faults.ShouldBeEmpty();
 
-        var primary = await cluster.UntilWholeAsync();
+        var primary = await cluster.UntilHealthyAsync();
         foreach (var @case in reminding)
             await Eventually.TrueAsync(() => IsRemindedAsync(primary, @case));
         await KillHostsAsync();
@@ -105,12 +105,12 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
 
     private async Task RoundAsync(Role role, Fault fault, Clerks clerks)
     {
-        var primary = await cluster.UntilWholeAsync();
+        var primary = await cluster.UntilHealthyAsync();
         var victim = role switch
         {
             Role.Primary => primary,
             Role.Standby => primary.Other,
-            Role.Host => Party.Host(random.Next(1, 3)),
+            Role.Host => ClusterNode.Host(random.Next(1, 3)),
         };
         // this reminder is waiting, or in a host's hands, when the fault comes
         await LetReminderFallDueAsync(primary);
@@ -127,7 +127,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
 
         var availableAt = Stopwatch.GetTimestamp();
         var reminder = await LetReminderFallDueAsync(primary);
-        foreach (var host in Party.Hosts.Where(host => host != victim))
+        foreach (var host in ClusterNode.Hosts.Where(host => host != victim))
             await UntilWorkingAsync(host, availableAt, clerks);
         var untilWork = Stopwatch.GetElapsedTime(availableAt);
         await Eventually.TrueAsync(() => IsRemindedAsync(primary, reminder));
@@ -148,7 +148,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     /// <returns>what ends the fault</returns>
-    private async Task<Func<Task>> CauseAsync(Fault fault, Party victim)
+    private async Task<Func<Task>> CauseAsync(Fault fault, ClusterNode victim)
     {
         if (fault == Fault.CutOff)
         {
@@ -174,7 +174,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
 
     private Task ThawAsync() => Interlocked.Exchange(ref frozen, null)?.ThawAsync() ?? Task.CompletedTask;
 
-    private static Task UntilWorkingAsync(Party host, long since, Clerks clerks) =>
+    private static Task UntilWorkingAsync(ClusterNode host, long since, Clerks clerks) =>
         Eventually.TrueAsync(() =>
             Task.FromResult(
                 !clerks.Faults.IsEmpty || clerks.Acknowledged.Any(act => act.Host == host && act.SentAt > since)
@@ -205,7 +205,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
         }
         var cases = string.Join(", ", heldReminders.Select(id => $"'{id}'"));
         var hold = $"update deadlines set claimed_until = {long.MaxValue} where case_id in ({cases})";
-        await cluster.AskAsync(await cluster.UntilWholeAsync(), hold);
+        await cluster.ScalarAsync(await cluster.UntilHealthyAsync(), hold);
         return new(user, cell, await officials.TokenAsync(user));
     }
 
@@ -219,30 +219,30 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
                 StringComparison.Ordinal
             );
 
-    private async Task<string> LetReminderFallDueAsync(Party primary)
+    private async Task<string> LetReminderFallDueAsync(ClusterNode primary)
     {
         var @case = heldReminders.Dequeue();
-        await cluster.AskAsync(primary, $"update deadlines set claimed_until = null where case_id = '{@case}'");
+        await cluster.ScalarAsync(primary, $"update deadlines set claimed_until = null where case_id = '{@case}'");
         return @case;
     }
 
-    private async Task<bool> IsRemindedAsync(Party primary, string @case)
+    private async Task<bool> IsRemindedAsync(ClusterNode primary, string @case)
     {
         await Task.Delay(400);
         var reminders = $"select count(*) from outbox where kind = 'reminder' and case_id = '{@case}'";
-        return await cluster.AskAsync(primary, reminders) is > 0L;
+        return await cluster.ScalarAsync(primary, reminders) is > 0L;
     }
 
     /// <summary>Reminders leave with the morning email, so a last host moves the clock on.</summary>
-    private async Task CheckOfficeAsync(Party primary, Secretary secretary, Clerks clerks)
+    private async Task CheckOfficeAsync(ClusterNode primary, Secretary secretary, Clerks clerks)
     {
-        await cluster.AskAsync(primary, "delete from settings where name = 'clock-offset'");
+        await cluster.ScalarAsync(primary, "delete from settings where name = 'clock-offset'");
         await using var office = await FaultHost.StartAsync(Settings(cluster.Recipe.Database(), ClockAt(days: 0)));
         await office.VerifyAsync("in the end");
         var ofClerks = $"from cases where procedure = '{SmallProcedures.Due}'";
         var finished =
             $"select array_agg(replace(id::text, '-', '')) {ofClerks} and status = 'finished' and version = 2";
-        ((string[])(await cluster.AskAsync(primary, finished))!).ShouldBe(clerks.FinishedCases, ignoreOrder: true);
+        ((string[])(await cluster.ScalarAsync(primary, finished))!).ShouldBe(clerks.FinishedCases, ignoreOrder: true);
         (await office.CountAsync($"select count(*) {ofClerks}")).ShouldBe(clerks.FinishedCases.Count);
 
         var reminders = $"""
@@ -258,7 +258,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
             await new Officials(office.Http).SendAsync(nextDay).JsonAsync();
         }
         var states = $"select string_agg(distinct concat(reminder.state, ' in ', morning.state), ', ') {reminders}";
-        (await office.CountAsync(sent)).ShouldBe(2 * Rounds, $"{await cluster.AskAsync(primary, states)}");
+        (await office.CountAsync(sent)).ShouldBe(2 * Rounds, $"{await cluster.ScalarAsync(primary, states)}");
     }
 
     private async Task<string> DoctorAsync() =>
@@ -271,10 +271,10 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
             )
         ).Said;
 
-    private async Task StartHostAsync(Party host, int port) =>
+    private async Task StartHostAsync(ClusterNode host, int port) =>
         hosts[host] = await AppProcess.StartAsync(Settings(cluster.Recipe.Database(host), clock: "now"), port);
 
-    private async Task KillHostAsync(Party host)
+    private async Task KillHostAsync(ClusterNode host)
     {
         hosts.Remove(host, out var process);
         await process!.KillAsync();

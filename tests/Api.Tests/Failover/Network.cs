@@ -18,13 +18,13 @@ internal sealed class Network : IAsyncDisposable
     private readonly string prefix = $"127.{Environment.ProcessId % 200 + 20}";
     private readonly CancellationTokenSource closing = new();
     private readonly ConcurrentBag<Task> relays = [];
-    private volatile Party? cutOff;
+    private volatile ClusterNode? cutOff;
 
     public Network()
     {
-        foreach (var server in Party.Servers)
+        foreach (var server in ClusterNode.Servers)
         {
-            foreach (var host in Party.Hosts)
+            foreach (var host in ClusterNode.Hosts)
             {
                 Relay(host, server, Postgres);
                 Relay(host, server, Patroni);
@@ -32,17 +32,17 @@ internal sealed class Network : IAsyncDisposable
             Relay(server.Other, server, Postgres);
             Relay(server.Other, server, Patroni);
             for (var machine = 1; machine <= 3; machine++)
-                Relay(server, Party.Server(machine), Etcd);
+                Relay(server, ClusterNode.Server(machine), Etcd);
         }
     }
 
     /// <summary>Where the programs of a machine listen.</summary>
     public string AddressOf(int machine) => $"{prefix}.0.{machine}";
 
-    public string AddressFor(Party caller, int machine) =>
+    public string AddressFor(ClusterNode caller, int machine) =>
         $"{prefix}.{(caller.IsHost ? 10 : 20) + caller.Machine}.{machine}";
 
-    public void CutOff(Party party) => cutOff = party;
+    public void CutOff(ClusterNode party) => cutOff = party;
 
     public void Reconnect() => cutOff = null;
 
@@ -53,7 +53,7 @@ internal sealed class Network : IAsyncDisposable
         closing.Dispose();
     }
 
-    private void Relay(Party caller, Party called, int port)
+    private void Relay(ClusterNode caller, ClusterNode called, int port)
     {
         var listener = new TcpListener(IPAddress.Parse(AddressFor(caller, called.Machine)), port);
         listener.Start();

@@ -31,17 +31,17 @@ internal sealed partial class Recipe(Network network, string folder)
                 return network.AddressOf;
             // only the other server calls this one by the address that it publishes
             var isPublished = line.Contains("connect_address:", StringComparison.Ordinal);
-            var caller = isPublished ? Party.Server(machine).Other : Party.Server(machine);
+            var caller = isPublished ? ClusterNode.Server(machine).Other : ClusterNode.Server(machine);
             return called => network.AddressFor(caller, called);
         }
     }
 
     /// <summary>The HAProxy of a host. It calls the servers over that host's lines.</summary>
-    public string Haproxy(Party host) =>
+    public string Haproxy(ClusterNode host) =>
         WithAddresses(OnMachineOf(host, Block("haproxy")), called => network.AddressFor(host, called));
 
     /// <summary>The connection string of a host, through its HAProxy.</summary>
-    public string Database(Party host) => OnMachineOf(host, ConnectionString);
+    public string Database(ClusterNode host) => OnMachineOf(host, ConnectionString);
 
     /// <summary>A connection string that bypasses HAProxy and the relays.</summary>
     public string Database() =>
@@ -66,7 +66,7 @@ internal sealed partial class Recipe(Network network, string folder)
         return PostgresFolder().Replace(text, DiskOf(machine));
     }
 
-    private string OnMachineOf(Party host, string text) =>
+    private string OnMachineOf(ClusterNode host, string text) =>
         text.Replace("127.0.0.1:", $"{network.AddressOf(host.Machine)}:", StringComparison.Ordinal);
 
     private string Block(string language) =>

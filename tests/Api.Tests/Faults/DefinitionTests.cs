@@ -65,7 +65,7 @@ public sealed class DefinitionTests(AHost host)
     [Fact]
     public async Task Circular_terms_are_not_published_and_a_stored_version_faults_only_its_own_case()
     {
-        var definition = Editing.SmallDrawing("cycle");
+        var definition = Editing.SmallDefinition("cycle");
         definition["id"] = "cycle-1";
         definition["version"] = 1;
         definition["customProperties"]!["procedure"]!["terms"] = JsonNode.Parse(

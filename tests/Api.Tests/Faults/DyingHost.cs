@@ -5,7 +5,7 @@ namespace Procedures.Api.Tests.Faults;
 /// <summary>Starts the host in a child process that kills itself where the test chooses.</summary>
 internal static class DyingHost
 {
-    /// <param name="words">The command at which it dies. See <see cref="KillAtCommand.Words"/>.</param>
+    /// <param name="words">The command at which it dies. See <see cref="KillAtCommand.KillPointVariable"/>.</param>
     /// <param name="answers">True: wait until it is ready. False: wait until it dies.</param>
     public static async Task<AppProcess> StartAsync(
         IReadOnlyDictionary<string, string?> database,
@@ -29,7 +29,7 @@ internal static class DyingHost
             environment: new Dictionary<string, string?>
             {
                 ["ASPNETCORE_HOSTINGSTARTUPASSEMBLIES"] = "Procedures.Api.Tests",
-                [KillAtCommand.Words] = words,
+                [KillAtCommand.KillPointVariable] = words,
             }
         );
     }

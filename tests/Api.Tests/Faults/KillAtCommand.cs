@@ -20,9 +20,9 @@ internal sealed class KillAtCommand : ICommandWatch
     /// <summary>
     /// An environment variable: an SQL fragment and the occurrence at which to die, such as "insert into cases:7".
     /// </summary>
-    public const string Words = "DIE_BEFORE_WORDS";
+    public const string KillPointVariable = "DIE_BEFORE_WORDS";
 
-    private readonly string[] words = Environment.GetEnvironmentVariable(Words)?.Split(':') ?? [];
+    private readonly string[] words = Environment.GetEnvironmentVariable(KillPointVariable)?.Split(':') ?? [];
     private string? killPoint;
     private int matches;
 

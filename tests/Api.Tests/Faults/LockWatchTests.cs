@@ -29,9 +29,9 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
     {
         await using var holder = await HoldingAsync(database + Frozen);
         await using var next = await OpenAsync(database + Frozen);
-        var queued = next.AskAsync($"begin; {Lock}");
+        var queued = next.ScalarAsync($"begin; {Lock}");
         await UntilWaitingAsync(database, 1);
-        var waiter = AskAsync(database, Lock);
+        var waiter = ScalarAsync(database, Lock);
         await UntilWaitingAsync(database, 2);
 
         await RunChecksAsync(LockWatch.SilentCheckLimit - 1);
@@ -39,7 +39,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         await RunChecksAsync(1);
 
         await waiter;
-        await Should.ThrowAsync<NpgsqlException>(holder.AskAsync("commit"));
+        await Should.ThrowAsync<NpgsqlException>(holder.ScalarAsync("commit"));
         await Record.ExceptionAsync(() => queued);
         await UntilAsync(database, 0, "application_name like '%@frozen'");
     }
@@ -50,9 +50,9 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
         await using var line = new SilentLine(database + Frozen);
         await using var holder = await OpenAsync(line.ConnectionString);
         line.FallSilentBefore("second half");
-        var batch = holder.AskAsync($"{Lock}; select 'second half'");
+        var batch = holder.ScalarAsync($"{Lock}; select 'second half'");
         await UntilAsync(database, 1, "state = 'active' and wait_event = 'ClientRead'");
-        var waiter = AskAsync(database, Lock);
+        var waiter = ScalarAsync(database, Lock);
         await UntilWaitingAsync(database, 1);
 
         await RunChecksAsync(LockWatch.SilentCheckLimit);
@@ -65,11 +65,11 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
     [Fact]
     public async Task A_copy_keeps_its_lock_while_rows_come_and_loses_it_when_they_stop()
     {
-        await AskAsync(database, "create table lines (words text)");
+        await ScalarAsync(database, "create table lines (words text)");
         await using var holder = await HoldingAsync(database + Frozen);
         var copy = await holder.BeginRawBinaryCopyAsync("copy lines from stdin (format binary)");
         await copy.WriteAsync("PGCOPY\n"u8.ToArray().Concat<byte>([255, 13, 10, 0, .. new byte[8]]).ToArray());
-        var waiter = AskAsync(database, Lock);
+        var waiter = ScalarAsync(database, Lock);
         await UntilWaitingAsync(database, 1);
 
         // a row of one field with 65,536 letters
@@ -99,19 +99,19 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
 
         await RunChecksAsync(2 * LockWatch.SilentCheckLimit);
 
-        await holder.AskAsync("commit");
+        await holder.ScalarAsync("commit");
     }
 
     [Fact]
     public async Task A_session_of_another_program_is_left_alone()
     {
         await using var holder = await HoldingAsync($"{database};Application Name=psql");
-        var waiter = AskAsync(database + Frozen, Lock);
+        var waiter = ScalarAsync(database + Frozen, Lock);
         await UntilWaitingAsync(database, 1);
 
         await RunChecksAsync(2 * LockWatch.SilentCheckLimit);
 
-        await holder.AskAsync("commit");
+        await holder.ScalarAsync("commit");
         await waiter;
     }
 
@@ -119,30 +119,30 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
     public async Task Long_work_keeps_its_lock_with_many_statements_and_with_one()
     {
         await using var gate = await OpenAsync(database);
-        await gate.AskAsync("select pg_advisory_lock(2)");
+        await gate.ScalarAsync("select pg_advisory_lock(2)");
         await using var holder = await HoldingAsync(database + Frozen);
-        var waiter = AskAsync(database, Lock);
+        var waiter = ScalarAsync(database, Lock);
         await UntilWaitingAsync(database, 1);
 
         for (var statement = 0; statement < 2 * LockWatch.SilentCheckLimit; statement++)
         {
-            await holder.AskAsync("select 1");
+            await holder.ScalarAsync("select 1");
             await RunChecksAsync(1);
         }
-        var longStatement = holder.AskAsync("select pg_advisory_xact_lock(2)");
+        var longStatement = holder.ScalarAsync("select pg_advisory_xact_lock(2)");
         await UntilWaitingAsync(database, 2);
         await RunChecksAsync(2 * LockWatch.SilentCheckLimit);
         await gate.CloseAsync();
 
         await longStatement;
-        await holder.AskAsync("commit");
+        await holder.ScalarAsync("commit");
         await waiter;
     }
 
     private static async Task<NpgsqlConnection> HoldingAsync(string connection)
     {
         var holder = await OpenAsync(connection);
-        await holder.AskAsync($"begin; {Lock}");
+        await holder.ScalarAsync($"begin; {Lock}");
         return holder;
     }
 

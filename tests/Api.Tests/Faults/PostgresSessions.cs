@@ -15,22 +15,22 @@ internal static class PostgresSessions
         return connection;
     }
 
-    public static async Task<object?> AskAsync(this NpgsqlConnection connection, string sql)
+    public static async Task<object?> ScalarAsync(this NpgsqlConnection connection, string sql)
     {
         await using var command = new NpgsqlCommand(sql, connection);
         return await command.ExecuteScalarAsync();
     }
 
-    public static async Task<object?> AskAsync(string database, string sql)
+    public static async Task<object?> ScalarAsync(string database, string sql)
     {
         await using var connection = await OpenAsync(database);
-        return await connection.AskAsync(sql);
+        return await connection.ScalarAsync(sql);
     }
 
     /// <summary>Waits until exactly so many sessions meet a condition on pg_stat_activity.</summary>
     public static Task UntilAsync(string database, long count, string condition) =>
         Eventually.TrueAsync(
-            async () => count.Equals(await AskAsync(database, $"select count(*) {Here} and {condition}")),
+            async () => count.Equals(await ScalarAsync(database, $"select count(*) {Here} and {condition}")),
             $"{count} with {condition}"
         );
 
@@ -38,8 +38,8 @@ internal static class PostgresSessions
         UntilAsync(database, count, "wait_event_type = 'Lock'");
 
     /// <summary>Ends the session that holds an advisory lock, as another host does when it stops responding.</summary>
-    public static Task EndTurnAsync(string database) =>
-        AskAsync(
+    public static Task EndLockSessionAsync(string database) =>
+        ScalarAsync(
             database,
             $"select pg_terminate_backend(pid, 60000) {Here} and pid in (select pid from pg_locks where locktype = 'advisory' and granted)"
         );

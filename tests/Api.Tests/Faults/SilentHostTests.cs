@@ -40,11 +40,11 @@ public sealed class SilentHostTests(PostgresServer postgres)
         await using (var first = await TimersHost.StartAsync(clock: null, postgres: database))
             await ShouldRunJobAsync(first);
         await using var holder = await OpenAsync(database);
-        await holder.AskAsync("begin; select * from qrtz_locks for update");
+        await holder.ScalarAsync("begin; select * from qrtz_locks for update");
 
         var starting = TimersHost.StartAsync(clock: null, postgres: $"{database};Command Timeout=3", join: true);
         await UntilAsync(database, 1, "state = 'idle in transaction (aborted)'");
-        await holder.AskAsync("commit");
+        await holder.ScalarAsync("commit");
 
         await using var host = await starting;
         await ShouldRunJobAsync(host);
@@ -62,7 +62,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
             where trigger_name = 'outbox' and trigger_state = 'WAITING' returning 1
             """;
 
-        await Eventually.TrueAsync(async () => await AskAsync(database, giveUp) is not null);
+        await Eventually.TrueAsync(async () => await ScalarAsync(database, giveUp) is not null);
 
         await ShouldRunJobAsync(host);
     }
@@ -90,7 +90,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
         var pause = new ActBeforeCommand("update outbox set state = 'accepted'");
         var database = await postgres.NewDatabaseAsync();
         await using var host = await TimersHost.StartAsync(smtp: server.Settings(), postgres: database, watch: pause);
-        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), mails);
+        await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today), mails);
         var outbox = host.Get<Outbox>();
         pause.Arm(1, async () =>
         {
@@ -132,7 +132,7 @@ public sealed class SilentHostTests(PostgresServer postgres)
 
     private async Task ShouldRunJobAsync(TimersHost host)
     {
-        var @case = await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {++applicants:000}");
+        var @case = await host.OpenCeremonyAsync(host.Clock.Today, $"Người xin vào Đảng {++applicants:000}");
         await host.QueueAsync(@case, 1);
         await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
     }

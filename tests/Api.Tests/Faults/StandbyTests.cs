@@ -48,7 +48,7 @@ public sealed class StandbyTests : IAsyncLifetime
         await standby.WhileStoppedAsync(async () =>
         {
             await officials.SendAsync(step).ProblemAsync(503, "outcome-unknown");
-            (await AskAsync(database, version)).ShouldBe(2, "the primary shows the step");
+            (await ScalarAsync(database, version)).ShouldBe(2, "the primary shows the step");
             await officials.SendAsync(step).ProblemAsync(503, "outcome-unknown");
             (await DoctorAsync(database)).ShouldMatch(Stalled);
         });
@@ -57,7 +57,7 @@ public sealed class StandbyTests : IAsyncLifetime
         await primary.CrashAsync();
         await standby.PromoteAsync();
         var promoted = $"{database};Host={await standby.HostAndPortAsync()}";
-        (await AskAsync(promoted, version)).ShouldBe(2);
+        (await ScalarAsync(promoted, version)).ShouldBe(2);
         await WaitForStandbyAsync(promoted, "former_primary");
         (await DoctorAsync(promoted)).ShouldMatch(Stalled);
     }
@@ -119,7 +119,7 @@ public sealed class StandbyTests : IAsyncLifetime
         var page = new HtmlParser().ParseDocument(await answer.Content.ReadAsStringAsync());
         page.QuerySelector("h1")!.TextContent.ShouldContain("Chưa rõ việc vừa gửi đã được ghi hay chưa");
         page.QuerySelector("input[name='f.residence']")!.GetAttribute("value").ShouldBe("Thôn Bình An");
-        var openSendings = await AskAsync(database, "select count(*) from idempotency where entry = 0");
+        var openSendings = await ScalarAsync(database, "select count(*) from idempotency where entry = 0");
         openSendings.ShouldBe(1L, "a reload does not act again");
     }
 
@@ -128,11 +128,13 @@ public sealed class StandbyTests : IAsyncLifetime
 
     private static async Task WaitForStandbyAsync(string database, string name)
     {
-        await AskAsync(database, $"alter system set synchronous_standby_names = '{name}'");
-        await AskAsync(database, "select pg_reload_conf()");
+        await ScalarAsync(database, $"alter system set synchronous_standby_names = '{name}'");
+        await ScalarAsync(database, "select pg_reload_conf()");
         // commits begin to wait a moment later, when the checkpointer has read the setting
-        await Eventually.TrueAsync(async () => name.Equals(await AskAsync(database, "show synchronous_standby_names")));
-        await AskAsync(database, "checkpoint");
+        await Eventually.TrueAsync(async () =>
+            name.Equals(await ScalarAsync(database, "show synchronous_standby_names"))
+        );
+        await ScalarAsync(database, "checkpoint");
     }
 
     private sealed class AnImpatientHost(string database) : AHost, ICommandWatch

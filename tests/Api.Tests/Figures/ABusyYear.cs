@@ -71,7 +71,7 @@ internal sealed class ABusyYear(Installation office)
         await PutAsync(tasks, 9, cells[0], SubCaseRow.Open, null, null, null, default, new(Today.AddDays(60), null));
 
         foreach (var text in Enumerable.Range(0, 3))
-            await TellAsync(text, (cells[0], 18, 21), (cells[1], null, 12));
+            await CirculateAsync(text, (cells[0], 18, 21), (cells[1], null, 12));
 
         foreach (var cell in cells[..2])
             await LateAsync(await OpenAsync("transfer", cell), cell);
@@ -176,7 +176,7 @@ internal sealed class ABusyYear(Installation office)
 
     /// <summary>Adds a resolution that had to be circulated by today.</summary>
     /// <param name="cells">Members reached and expected in each cell. Null: the cell has not reported.</param>
-    public async Task TellAsync(int at, params (Organisation Cell, int? Reached, int Expected)[] cells)
+    public async Task CirculateAsync(int at, params (Organisation Cell, int? Reached, int Expected)[] cells)
     {
         var text = await LaunchAsync("dissemination", "reach");
         foreach (var (row, (cell, reached, expected)) in cells.Index())

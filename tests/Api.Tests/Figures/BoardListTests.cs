@@ -115,7 +115,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     {
         await using var office = await installations.WithOrganisationsAsync();
         var year = new ABusyYear(office);
-        await year.TellAsync(0, (year.Cells[0], reached, 21));
+        await year.CirculateAsync(0, (year.Cells[0], reached, 21));
         var line = (await LinesAsync(office)).Single(line => line.Id == Figure.Informed);
         (line.Number, line.Percent).ShouldBe((number, share));
     }

@@ -16,11 +16,11 @@ internal static class AnInstallation
 {
     public const string Admitted = "Người xin vào Đảng 201",
         Withdrawn = "Người xin vào Đảng 202",
-        Resting = "Người xin vào Đảng 203",
+        Suspended = "Người xin vào Đảng 203",
         InReview = "Người xin vào Đảng 204",
         Reviewed = "Người xin vào Đảng 205",
         Drafted = "Người xin vào Đảng 206",
-        OfTheOffice = "Người xin vào Đảng 207";
+        InCustomProcedure = "Người xin vào Đảng 207";
 
     public const string KeptAt = "Tủ 3, ngăn 2",
         Scanned = "a scanned paper";
@@ -44,7 +44,7 @@ internal static class AnInstallation
             )
             .JsonAsync();
 
-        var suspended = await robot.DriveAsync(await OpenAsync(host, Resting), until: "cv");
+        var suspended = await robot.DriveAsync(await OpenAsync(host, Suspended), until: "cv");
         await secretary
             .PostAsJsonAsync(
                 $"/api/cases/{suspended.Text("id")}/suspend",
@@ -119,7 +119,7 @@ internal static class AnInstallation
     /// <summary>A procedure of the office's own, with a scanned paper: a case on its first version, a second one published, a third being drawn.</summary>
     private static async Task CreateCustomProcedureAsync(AHost host, HttpClient administrator)
     {
-        var definition = Editing.SmallDrawing("leave");
+        var definition = Editing.SmallDefinition("leave");
         definition.Step("request")["fields"]!
             .AsArray()
             .Add(JsonNode.Parse("""{ "id": "scan", "type": "file", "vi": "Bản chụp", "en": "Scan" }"""));
@@ -142,7 +142,7 @@ internal static class AnInstallation
                     subject = new
                     {
                         kind = "applicant",
-                        name = OfTheOffice,
+                        name = InCustomProcedure,
                         birthDate = "1998-05-17",
                     },
                     data = new { },
@@ -164,7 +164,7 @@ internal static class AnInstallation
 
         foreach (var (name, publish) in new[] { ("Xét đơn xin nghỉ", true), ("Xét đơn xin nghỉ phép", false) })
         {
-            definition = await administrator.DrawingAsync("leave");
+            definition = await administrator.DefinitionAsync("leave");
             definition["name"] = name;
             await administrator.SaveAsync(definition, publish).SavedAsync();
         }

@@ -124,7 +124,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         var numbered = await host.CountAsync("select count(*) from papers where case_id is not null");
         numbered.ShouldBePositive();
         (await host.CountAsync("select count(*) from frozen_papers")).ShouldBeGreaterThanOrEqualTo(numbered);
-        (await host.PrintAllAsync(stored: true)).ShouldBeAs(papers);
+        (await host.PrintAllAsync(stored: true)).ShouldHaveSameTextsAs(papers);
     }
 
     private static async Task ShouldVerifyAsync(HostOn host)
@@ -202,14 +202,14 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         (await robot.DriveAsync(drafted)).Text("outcome").ShouldBe("admitted");
 
         // duplicate detection and name order follow the current rules
-        await secretary.TryOpenAdmissionAsync(host.Cell, AnInstallation.Resting).ProblemAsync(409, "already-open");
+        await secretary.TryOpenAdmissionAsync(host.Cell, AnInstallation.Suspended).ProblemAsync(409, "already-open");
         var names = (await secretary.GetAsync("/api/members").JsonAsync())
             .Items()
             .Select(row => row.Text("name"))
             .ToArray();
         names.ShouldBe(names.OrderBy(NameOrder.Of, StringComparer.Ordinal));
 
-        var suspended = await FindAsync(AnInstallation.Resting);
+        var suspended = await FindAsync(AnInstallation.Suspended);
         (await secretary.GetAsync($"/api/cases/{suspended}").JsonAsync()).Text("state").ShouldBe("suspended");
         await secretary.PostAsJsonAsync($"/api/cases/{suspended}/resume", new { reason = "Đã học xong" }).JsonAsync();
         await robot.DriveAsync(suspended, until: "plan-verification");
@@ -217,7 +217,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await robot.DriveAsync(await FindAsync(AnInstallation.InReview), until: "cell-vote");
         await robot.DriveAsync(await FindAsync(AnInstallation.Reviewed), until: "cell-resolution");
 
-        var scanned = await robot.DriveAsync(await FindAsync(AnInstallation.OfTheOffice));
+        var scanned = await robot.DriveAsync(await FindAsync(AnInstallation.InCustomProcedure));
         scanned.Text("outcome").ShouldBe("granted");
         var scan = scanned.GetProperty("data").GetProperty("request").GetProperty("scan")[0].GetString();
         (await (await secretary.GetAsync($"/api/files/{scan}")).Content.ReadAsStringAsync()).ShouldContain(

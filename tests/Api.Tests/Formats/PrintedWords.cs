@@ -42,7 +42,7 @@ internal static partial class PrintedWords
         var then = Of(fixture);
         // the first release gave its papers other ids
         var now = await host.PrintAllAsync(stored: true, withEarlierIds: fixture == "format-1");
-        now.ToDictionary(paper => paper.Key, paper => In(paper.Value)).ShouldBeAs(then);
+        now.ToDictionary(paper => paper.Key, paper => In(paper.Value)).ShouldHaveSameTextsAs(then);
     }
 
     private static string PathOf(string fixture) => Path.Combine(StoredDatabases.Folder, fixture, FileName);

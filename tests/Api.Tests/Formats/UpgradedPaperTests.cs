@@ -22,7 +22,7 @@ public sealed class UpgradedPaperTests
         Dictionary<string, string> before;
         await using (var earlier = await AHostWith.StartAsync(settings))
         {
-            await earlier.SendAsync(await earlier.MeetingAsync(21), Held()).JsonAsync();
+            await earlier.SendAsync(await earlier.MeetingAsync(21), MeetingForm()).JsonAsync();
             before = await earlier.PrintAllAsync(stored: false);
             before.ShouldNotBeEmpty();
         }
@@ -30,9 +30,9 @@ public sealed class UpgradedPaperTests
         settings["Workflows"] = await NextReleaseAsync(folder.File("workflows"));
         await using var upgraded = await AHostWith.StartAsync(settings);
 
-        (await upgraded.PrintAllAsync(stored: true)).ShouldBeAs(before);
+        (await upgraded.PrintAllAsync(stored: true)).ShouldHaveSameTextsAs(before);
         var later = await upgraded.MeetingAsync(22);
-        await upgraded.SendAsync(later, Held()).JsonAsync();
+        await upgraded.SendAsync(later, MeetingForm()).JsonAsync();
         (await upgraded.WordAsync(later, "meeting-1")).ShouldContain(NewSentence);
     }
 

@@ -89,7 +89,7 @@ public sealed class FileKindTests : IDisposable
     public void A_file_that_is_not_a_usable_list_is_refused_with_the_reason(string what, byte[] content, string code)
     {
         var read = Read(content);
-        read.Head.Refusal?.Code.ShouldBe(code, what);
+        read.Head.Refusal.ShouldNotBeNull().Code.ShouldBe(code, what);
         read.Members().ShouldBeEmpty();
         if (code == "no-header")
             read.Head.FirstRows.Length.ShouldBe(2);
@@ -111,7 +111,7 @@ public sealed class FileKindTests : IDisposable
         var content = to.ToArray();
         var directory = content.AsSpan().LastIndexOf("PK\u0001\u0002"u8);
         BitConverter.TryWriteBytes(content.AsSpan(directory + 24), 0xFFFF_FFFE);
-        Read(content).Head.Refusal?.Code.ShouldBe("too-large");
+        Read(content).Head.Refusal.ShouldNotBeNull().Code.ShouldBe("too-large");
     }
 
     [Fact]

@@ -22,8 +22,8 @@ public sealed class PostgresImportTests(PostgresServer server)
         await using var next = await Installation.StartAsync(new() { ["Database:Postgres"] = database });
         pause.Arm(1, async () =>
         {
-            await PostgresSessions.EndTurnAsync(database);
-            await PostgresSessions.AskAsync(database, "update imports set read_by = null");
+            await PostgresSessions.EndLockSessionAsync(database);
+            await PostgresSessions.ScalarAsync(database, "update imports set read_by = null");
             await next.Get<ImportReader>().RunAsync(default);
         });
 

@@ -149,7 +149,7 @@ public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) :
         await host.Get<IDatabase>()
             .WriteAsync([new Statement($"update persons set email = null where id = {secretary.Person}").With()]);
         (await host.Get<MailChoices>().SetAsync(secretary, MailChoice.Daily, "0900 000 001")).ShouldBeNull();
-        await host.ReceivedAsync(new(2026, 1, 5));
+        await host.OpenCeremonyAsync(new(2026, 1, 5));
         await host.MoveToAsync("2026-01-30T08:00");
         return host;
     }

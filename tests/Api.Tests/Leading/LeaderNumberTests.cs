@@ -146,7 +146,7 @@ public sealed class LeaderNumberTests : IAsyncLifetime
     private async Task CheckFilesAsync(string user, NumberChecker checker)
     {
         var client = await host.AsAsync(user);
-        var workbook = await Workbook.TakeAsync(client, "figures");
+        var workbook = await ExportedWorkbook.ExportAsync(client, "figures");
         foreach (
             var (line, cell) in (await host.GetAsync(user, "/api/figures"))
                 .Items("lines")

@@ -205,9 +205,9 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         page.Values("[name=rhythm][checked]").ShouldBe(["weekly"]);
         var administrator = await host.AsAsync("quantri");
         const string Rule = "rule/digest.allow-weekly";
-        await administrator.EnteredAsync(
+        await administrator.SaveOverrideAsync(
             Rule,
-            await administrator.AskedAsync(
+            await administrator.OverrideRequestAsync(
                 Rule,
                 "2026-01-05",
                 ("on", false),

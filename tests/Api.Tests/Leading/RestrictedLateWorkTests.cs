@@ -13,8 +13,8 @@ public sealed class RestrictedLateWorkTests
     public async Task An_overdue_restricted_task_is_not_listed_and_a_leader_cannot_reassign_it()
     {
         await using var host = await TimersHost.StartAsync();
-        var ordinary = await host.ReceivedAsync(new(2026, 1, 5));
-        var secret = await host.ReceivedAsync(
+        var ordinary = await host.OpenCeremonyAsync(new(2026, 1, 5));
+        var secret = await host.OpenCeremonyAsync(
             new(2026, 1, 5),
             "Người xin vào Đảng 015",
             SmallProcedures.SecretCeremony

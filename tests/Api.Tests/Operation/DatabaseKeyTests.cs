@@ -156,7 +156,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     /// <summary>Takes a denunciation, and writes the denouncer's name into every other kind of encrypted content.</summary>
     private static async Task<Work> WorkAsync(KeyedHost host, int round)
     {
-        var inspector = await host.ProgramAsync(Inspector);
+        var inspector = await host.ApiClientAsync(Inspector);
         var account = await host.AccountAsync(Inspector);
         var accused = (await host.PlainMembersAsync(host.Cell))[round];
         var opening = new
@@ -257,7 +257,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
 
     private static async Task ShouldStillHaveAsync(KeyedHost host, Work work)
     {
-        var inspector = host.ProgramWith(work.Token);
+        var inspector = host.ApiClientWith(work.Token);
         var person = (await host.AccountAsync(Inspector)).Person;
         (await inspector.GetStringAsync($"/api/cases/{work.Case}/content")).ShouldContain(Denouncer);
         (await inspector.GetStringAsync($"/api/files/{work.File}")).ShouldBe(Letter);
@@ -268,7 +268,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
             Encoding.UTF8.GetBytes(Letter)
         );
         (await host.Get<Sessions>().IdTokenAsync(work.Session)).ShouldBe(Denouncer);
-        await host.ProgramAsync(work.PhoneOwner, code: await work.Phone.CodeAsync(host.Now.AddSeconds(30)));
+        await host.ApiClientAsync(work.PhoneOwner, code: await work.Phone.CodeAsync(host.Now.AddSeconds(30)));
     }
 
     /// <summary>The name stands nowhere, and every listed value needs the newest data key.</summary>

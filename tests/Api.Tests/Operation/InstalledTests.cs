@@ -95,6 +95,6 @@ public sealed class InstalledTests : IDisposable
             office
         );
         await demo.LinesAsync(line => line.Contains("demo:", StringComparison.Ordinal));
-        await ReadmeJourneyTests.CarryAsync($"http://localhost:{port}");
+        await AdmissionScriptTests.RunScriptAsync($"http://localhost:{port}");
     }
 }

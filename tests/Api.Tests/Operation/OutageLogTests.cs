@@ -12,7 +12,7 @@ public sealed class OutageLogTests(PostgresServer postgres)
     public async Task An_outage_writes_a_few_lines_however_many_requests_fail()
     {
         var line = new LossyLine(await postgres.NewDatabaseAsync());
-        var log = new KeptLog();
+        var log = new RecordingLogger();
         var settings = new Dictionary<string, string?> { ["Database:Postgres"] = line.ConnectionString };
         await using var factory = new ProgramFactory(settings, services => services.AddSingleton<ILoggerProvider>(log));
         using var http = factory.NewClient();
@@ -37,7 +37,7 @@ public sealed class OutageLogTests(PostgresServer postgres)
     {
         var readOnly = $"{await postgres.NewDatabaseAsync()};Options=-c default_transaction_read_only=on";
         var server = await postgres.HostAndPortAsync();
-        var log = new KeptLog();
+        var log = new RecordingLogger();
         using var loggers = new LoggerFactory([log]);
         using var outages = new OutageLog(loggers, TimeProvider.System);
 

@@ -20,12 +20,14 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     public async Task The_store_and_the_scheduler_connect_through_a_socket_file()
     {
         var database = await postgres.NewDatabaseAsync();
-        var overSocket = $"{database};Host={await AskAsync(database, "show unix_socket_directories")};Pooling=false";
+        var overSocket = $"{database};Host={await ScalarAsync(database, "show unix_socket_directories")};Pooling=false";
 
-        (await AskAsync(PostgresSettings.ForStore(overSocket), "select inet_client_addr() is null")).ShouldBe(true);
-        (await AskAsync(PostgresSettings.ForScheduler(overSocket), "select inet_client_addr() is null")).ShouldBe(true);
+        (await ScalarAsync(PostgresSettings.ForStore(overSocket), "select inet_client_addr() is null")).ShouldBe(true);
+        (await ScalarAsync(PostgresSettings.ForScheduler(overSocket), "select inet_client_addr() is null")).ShouldBe(
+            true
+        );
         await Should.ThrowAsync<Exception>(() =>
-            AskAsync($"{overSocket};Tcp Keepalive=true;Tcp Keepalive Time=10", "select 1")
+            ScalarAsync($"{overSocket};Tcp Keepalive=true;Tcp Keepalive Time=10", "select 1")
         );
     }
 
@@ -33,7 +35,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     public async Task A_database_in_SQL_ASCII_is_refused_at_the_start_with_the_line_that_makes_a_good_one()
     {
         var database = await postgres.NewDatabaseAsync();
-        await AskAsync(database, "create database ascii encoding 'SQL_ASCII' locale 'C' template template0");
+        await ScalarAsync(database, "create database ascii encoding 'SQL_ASCII' locale 'C' template template0");
 
         var (code, output) = await InProcess.RunAsync(
             "--postgres",
@@ -48,7 +50,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
             "createdb --owner postgres --encoding UTF8 --locale C.UTF-8 --template template0 ascii_utf8"
         );
         (
-            await AskAsync($"{database};Database=ascii", "select 1 from pg_tables where schemaname = 'public'")
+            await ScalarAsync($"{database};Database=ascii", "select 1 from pg_tables where schemaname = 'public'")
         ).ShouldBeNull();
     }
 
@@ -83,7 +85,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
             select count(*) from pg_stat_activity
             where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '4 seconds'
             """;
-        await Eventually.TrueAsync(async () => await AskAsync(database, waitingLonger) is 4L);
+        await Eventually.TrueAsync(async () => await ScalarAsync(database, waitingLonger) is 4L);
         await locks.CommitAsync();
 
         await Task.WhenAll(migration, analysis, sealing);
@@ -112,10 +114,10 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
                 .Range(0, 30)
                 .Select(async number =>
                 {
-                    await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {number:000}");
+                    await host.OpenCeremonyAsync(host.Clock.Today, $"Người xin vào Đảng {number:000}");
                     await host.Get<IDatabase>().WriteAsync([ReferenceDataCache.Invalidating()]);
                     await host.Get<ReferenceDataCache>().RefreshAsync();
-                    await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {100 + number}");
+                    await host.OpenCeremonyAsync(host.Clock.Today, $"Người xin vào Đảng {100 + number}");
                 })
         );
 
@@ -141,7 +143,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
             await QuartzTests.ShouldOpenAndSendOnceAsync(host, server);
 
         // the test has queued these itself, and verify would miss their entries
-        await AskAsync(database, "delete from outbox where key like '%/test.%'");
+        await ScalarAsync(database, "delete from outbox where key like '%/test.%'");
         var verified = await InProcess.RunAsync("verify", "--postgres", pooled);
         verified.Code.ShouldBe(0, verified.Said);
         var saved = await InProcess.RunAsync("backup", folder.File("backup.db"), "--postgres", pooled);

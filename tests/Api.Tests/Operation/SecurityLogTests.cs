@@ -19,7 +19,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
     public SecurityLogTests(LoggingHost host)
     {
         this.host = host;
-        host.Pass(TimeSpan.FromMinutes(1));
+        host.AdvanceTime(TimeSpan.FromMinutes(1));
         host.Lines.Clear();
     }
 
@@ -28,7 +28,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
     [Fact]
     public async Task A_missing_right_is_logged_with_the_route_and_the_sign_in_but_no_name()
     {
-        var program = await host.ProgramAsync(host.Secretary);
+        var program = await host.ApiClientAsync(host.Secretary);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
 
         await program.GetAsync("/api/users/17?q=Nguyet%0Aforged").ProblemAsync(403, "not-allowed");
@@ -62,7 +62,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
     [Fact]
     public async Task Refused_requests_cannot_fill_the_log()
     {
-        var program = await host.ProgramAsync(host.Secretary);
+        var program = await host.ApiClientAsync(host.Secretary);
 
         for (var request = 0; request < RefusalLog.MaxPerMinute + 10; request++)
             await program.GetAsync("/api/users");
@@ -74,7 +74,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
     [Fact]
     public async Task An_unexpected_fault_is_logged_and_the_answer_has_no_detail()
     {
-        var program = await host.ProgramAsync(host.Secretary);
+        var program = await host.ApiClientAsync(host.Secretary);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
 
         host.FailsOn = "work_item_assignees";

@@ -256,7 +256,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             new MovePreview(
                 store.Get<RegisterEditStore>(),
                 store.Get<OpenCaseStore>(),
-                store.Looks,
+                store.DryRun,
                 store.Get<ReferenceDataCache>(),
                 store.Get<CaseClock>()
             ),
@@ -267,7 +267,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             new SubCaseUpdates(
                 store.Get<OpenCaseStore>(),
                 store.Runner,
-                store.Looks,
+                store.DryRun,
                 store.Get<ReferenceDataCache>(),
                 store.Get<CaseClock>(),
                 Microsoft.Extensions.Logging.Abstractions.NullLogger<SubCaseUpdates>.Instance

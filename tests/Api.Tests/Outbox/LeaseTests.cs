@@ -10,7 +10,7 @@ public sealed class LeaseTests
     public async Task A_claim_lasts_while_its_host_works_and_is_lost_after_half_a_minute_of_silence()
     {
         await using var host = await TimersHost.StartAsync();
-        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today), 1);
         var outbox = host.Get<Outbox>();
         var mails = await outbox.ClaimAsync(1);
         await using var lease = outbox.Hold(mails);

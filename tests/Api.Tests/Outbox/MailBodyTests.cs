@@ -97,9 +97,9 @@ public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
     private static async Task<Mails> WriteMailsAsync()
     {
         await using var host = await TimersHost.StartAsync(Start);
-        var ordinary = await host.ReceivedAsync(ReceivedOn);
-        var secret = await host.ReceivedAsync(ReceivedOn, procedure: SmallProcedures.SecretCeremony);
-        var withMarkup = await host.ReceivedAsync(ReceivedOn, "<b>Người</b> & xin 015");
+        var ordinary = await host.OpenCeremonyAsync(ReceivedOn);
+        var secret = await host.OpenCeremonyAsync(ReceivedOn, procedure: SmallProcedures.SecretCeremony);
+        var withMarkup = await host.OpenCeremonyAsync(ReceivedOn, "<b>Người</b> & xin 015");
         var notice = await ReadAsync(host, (await host.EnvelopesAsync()).First(mail => mail.Case == withMarkup.Id));
         await host.MoveToAsync("2026-04-06T08:00");
         var reminders = (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Reminder).ToArray();

@@ -70,7 +70,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await StartAsync(mails: 0);
         foreach (var (round, (at, reply)) in faults.Index())
         {
-            await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng 10{round}"), 10);
+            await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today, $"Người xin vào Đảng 10{round}"), 10);
             await server.RefuseAllAsync(at, reply);
             var connectionsBefore = server.Connections;
 
@@ -128,7 +128,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
     {
         await StartAsync(mails: 0);
         await SetOfficerAddressAsync("odd.officer@demo.example");
-        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today, "Người xin vào Đảng 015"), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today, "Người xin vào Đảng 015"), 1);
         await SetOfficerAddressAsync("officer@demo.example");
 
         var all = OutboxRun.Nothing;
@@ -169,7 +169,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         var settings = server.Settings();
         settings["Smtp:PerMinute"] = $"{perMinute}";
         host = await TimersHost.StartAsync("2026-02-13T08:00", settings);
-        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), mails);
+        await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today), mails);
     }
 
     private async Task SetOfficerAddressAsync(string address)

@@ -24,7 +24,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         File.Copy(server.Authority, folder.File("authority.pem"));
         await server.DisposeAsync();
         await using var host = await TimersHost.StartAsync(Start, settings);
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         await host.QueueAsync(@case, 4);
 
         for (var minute = 0; minute < 60; minute++)
@@ -57,7 +57,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         var settings = server.Settings();
         settings["Smtp:Password"] = "sai";
         await using var host = await TimersHost.StartAsync(Start, settings);
-        await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(ReceivedOn), 1);
         for (var day = 0; day < 10; day++)
         {
             (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
@@ -72,14 +72,14 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         await host.QueueAsync(@case, 1);
         await host.Get<AccountStore>()
             .SaveAsync(await OfficersAccountAsync(host) with { Email = "unknown.officer@demo.example" });
-        await host.QueueAsync(await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015"), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 015"), 1);
         await host.Get<AccountStore>()
             .SaveAsync(await OfficersAccountAsync(host) with { Email = "không phải địa chỉ" });
-        await host.QueueAsync(await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 016"), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 016"), 1);
 
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 1, 0, 0, Failed: 2));
 
@@ -97,7 +97,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
         await host.Get<AccountStore>()
             .SaveAsync(await OfficersAccountAsync(host) with { Email = "busy.officer@demo.example" });
-        await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
         host.Time.Advance(TimeSpan.FromSeconds(59));
@@ -122,7 +122,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         await host.QueueAsync(@case, 1);
         var lost = (await host.Get<Outbox>().ClaimAsync(100)).ShouldHaveSingleItem();
 
@@ -145,7 +145,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
         await host.Get<AccountStore>()
             .SaveAsync(await OfficersAccountAsync(host) with { Email = "lost.officer@demo.example" });
-        await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
         host.Time.Advance(TimeSpan.FromMinutes(59));
@@ -168,7 +168,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings(), probationers: true);
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         var withoutAccount = TimersHost
             .Demo.Members()
             .First(row => TimersHost.Demo.Accounts.All(account => account.Person != row.Person))
@@ -193,7 +193,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         await host.QueueAsync(@case, 500);
 
         var clock = Stopwatch.StartNew();
@@ -229,7 +229,7 @@ public class TwoSendersTests(PostgresServer postgres)
             database,
             join: true
         );
-        var @case = await first.ReceivedAsync(new DateOnly(2026, 2, 13));
+        var @case = await first.OpenCeremonyAsync(new DateOnly(2026, 2, 13));
         await first.QueueAsync(@case, 600);
 
         var runs = await Task.WhenAll(

@@ -90,7 +90,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
     private sealed class SendingHost(Dictionary<string, string?> settings) : AHost
     {
         protected override IReadOnlyDictionary<string, string?> Settings => settings;
-        protected override bool Ticks => true;
+        protected override bool RunsBackgroundWork => true;
 
         public static async Task<SendingHost> StartAsync(Dictionary<string, string?> settings)
         {

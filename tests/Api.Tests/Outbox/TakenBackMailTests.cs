@@ -59,7 +59,7 @@ public abstract class TakenBackMailTests(AHost host)
     private async Task<(HttpClient Administrator, JsonElement Case)> ShortenDeadlineAsync(string id)
     {
         var administrator = await host.AdministratorAsync();
-        var longer = Editing.SmallDrawing(id);
+        var longer = Editing.SmallDefinition(id);
         longer.Step("decide")["deadline"]!["rule"] = "sla.admission.submit-to-body";
         var workflow = await administrator.SaveAsync(longer, publish: true).SavedAsync();
         var @case = await OpenAsync(id);

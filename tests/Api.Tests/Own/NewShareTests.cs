@@ -20,10 +20,10 @@ public abstract class NewShareTests(AHost host)
         var late = await AdmissionAtCellVoteAsync();
         var lateWithMoreVotes = await AdmissionAtCellVoteAsync();
         var administrator = await host.AdministratorAsync();
-        var request = await administrator.AskedAsync(Rule, From, ("part", 3), ("whole", 4));
+        var request = await administrator.OverrideRequestAsync(Rule, From, ("part", 3), ("whole", 4));
 
         // the preview lists the affected cases
-        var preview = await administrator.PreviewedAsync(Rule, request);
+        var preview = await administrator.PreviewOverrideAsync(Rule, request);
         preview.Text("before").ShouldBe("Kết nạp: ít nhất 2/3 đảng viên chính thức của chi bộ tán thành");
         preview.Text("after").ShouldBe("Kết nạp: ít nhất 3/4 đảng viên chính thức của chi bộ tán thành");
         var affectedSteps = preview
@@ -33,7 +33,7 @@ public abstract class NewShareTests(AHost host)
             affectedSteps[@case.Text("number")].ShouldBe("Chi bộ xét, biểu quyết từng người một");
         (await NeededAsync(early)).ShouldBe(14, "a preview changes nothing");
 
-        await administrator.EnteredAsync(Rule, request);
+        await administrator.SaveOverrideAsync(Rule, request);
         await administrator.PostAsJsonAsync("/api/simulation/clock", new { advance = "P8D" }).JsonAsync();
 
         (await VoteAsync(early, Before, 14)).ShouldBe(("reached", "14/20"));
@@ -52,12 +52,12 @@ public abstract class NewShareTests(AHost host)
     private async Task<JsonElement> AdmissionAtCellVoteAsync()
     {
         var opened = await host.OpenAdmissionAsync();
-        (await host.GoOnAsync(opened.Text("id"), "cell-vote")).ShouldNotBeNull();
+        (await host.AdvanceAsync(opened.Text("id"), "cell-vote")).ShouldNotBeNull();
         return opened;
     }
 
     private async Task<(HttpClient Client, JsonElement Item)> OpenAsync(JsonElement @case, string step) =>
-        (await host.GoOnAsync(@case.Text("id"), step)) is var (_, client, item)
+        (await host.AdvanceAsync(@case.Text("id"), step)) is var (_, client, item)
             ? (client, item)
             : throw new InvalidOperationException($"{step} does not wait.");
 

@@ -80,13 +80,13 @@ public abstract class OwnRecordKindTests(AHost host)
     public async Task Adding_a_reader_to_a_restricted_kind_needs_a_second_person()
     {
         var administrator = await AdministratorAsync();
-        var widened = await administrator.AskedAsync(
+        var widened = await administrator.OverrideRequestAsync(
             "rule/record.tenure",
             "2026-01-05",
             ("readers", new JsonArray(Roles.Administrator))
         );
 
-        await administrator.PostAsJsonAsync("/api/rules/rule/record.tenure", widened).WaitsAsync(host);
+        await administrator.PostAsJsonAsync("/api/rules/rule/record.tenure", widened).ShouldAwaitApprovalAsync(host);
 
         await administrator.GetAsync("/api/units/1/records/tenure").ProblemAsync(404, "not-found");
     }

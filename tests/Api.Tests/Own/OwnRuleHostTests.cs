@@ -80,8 +80,8 @@ public abstract class OwnRuleHostTests
     public async Task A_new_duration_is_previewed_and_then_moves_the_affected_deadlines()
     {
         await using var host = await StartAsync();
-        var @case = await host.ReceivedAsync(ReceivedOn);
-        var secret = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
+        var secret = await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
         var request = Changed(host, Hold, "amount", 20, "2026-01-05");
         var editor = As(host, Roles.ProvincialOrganisationHead);
 
@@ -194,7 +194,7 @@ public sealed class SqliteOwnRuleHostTests : OwnRuleHostTests
     {
         var steps = new FailingSteps();
         await using var host = await TimersHost.StartAsync(watch: steps);
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         var request = Changed(host, Hold, "amount", 20, "2026-01-05");
         steps.IsOn = true;
         await host.Get<OverrideCommands>().EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", request);

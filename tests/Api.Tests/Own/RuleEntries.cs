@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Own;
 internal static class RuleEntries
 {
     /// <summary>Builds the request from the current form, with some fields changed. Nothing is saved.</summary>
-    public static async Task<JsonObject> AskedAsync(
+    public static async Task<JsonObject> OverrideRequestAsync(
         this HttpClient client,
         string path,
         string from,
@@ -36,9 +36,9 @@ internal static class RuleEntries
         };
     }
 
-    public static Task<JsonElement> PreviewedAsync(this HttpClient client, string path, JsonObject request) =>
+    public static Task<JsonElement> PreviewOverrideAsync(this HttpClient client, string path, JsonObject request) =>
         client.PostAsJsonAsync($"/api/rules/{path}/preview", request).JsonAsync();
 
-    public static Task<JsonElement> EnteredAsync(this HttpClient client, string path, JsonObject request) =>
+    public static Task<JsonElement> SaveOverrideAsync(this HttpClient client, string path, JsonObject request) =>
         client.PostAsJsonAsync($"/api/rules/{path}", request).JsonAsync();
 }

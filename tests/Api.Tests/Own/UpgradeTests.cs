@@ -47,21 +47,21 @@ public sealed class UpgradeTests : IAsyncDisposable
     public async Task An_upgrade_keeps_all_overrides_and_lists_those_whose_shipped_value_has_changed()
     {
         var administrator = await StartAsync();
-        await administrator.EnteredAsync(
+        await administrator.SaveOverrideAsync(
             "rule/vote.cell.admit",
-            await administrator.AskedAsync("rule/vote.cell.admit", "2026-02-01", ("part", 3), ("whole", 4))
+            await administrator.OverrideRequestAsync("rule/vote.cell.admit", "2026-02-01", ("part", 3), ("whole", 4))
         );
-        await administrator.EnteredAsync(
+        await administrator.SaveOverrideAsync(
             "rule/ceremony.hold",
-            await administrator.AskedAsync("rule/ceremony.hold", "2026-02-01", ("amount", 20))
+            await administrator.OverrideRequestAsync("rule/ceremony.hold", "2026-02-01", ("amount", 20))
         );
         foreach (var template in new[] { "cell-resolution", "vote-minutes" })
             await administrator
                 .PostAsJsonAsync($"/api/rules/template/{template}", await OwnTextAsync(administrator, template))
                 .DoneAsync(office!);
-        await administrator.EnteredAsync(
+        await administrator.SaveOverrideAsync(
             "post/clerk",
-            await administrator.AskedAsync("post/clerk", "2026-02-01", ("vi", "Văn thư, lưu trữ"))
+            await administrator.OverrideRequestAsync("post/clerk", "2026-02-01", ("vi", "Văn thư, lưu trữ"))
         );
         (await ChangedAsync(administrator)).ShouldBeEmpty();
 
@@ -131,7 +131,7 @@ public sealed class UpgradeTests : IAsyncDisposable
 
     private static async Task<JsonObject> OwnTextAsync(HttpClient administrator, string template)
     {
-        var request = await administrator.AskedAsync($"template/{template}", "2026-02-01");
+        var request = await administrator.OverrideRequestAsync($"template/{template}", "2026-02-01");
         request["typed"]!["html"] = $"<p>Theo mẫu của đơn vị.</p>\n{request["typed"]!["html"]}";
         return request;
     }

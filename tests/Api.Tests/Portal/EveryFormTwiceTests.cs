@@ -60,7 +60,7 @@ public sealed partial class EveryFormTwiceTests(AHost host) : IClassFixture<AHos
             await visitor.OpenAsync(pages[next]);
             foreach (var link in visitor.Values("a[href^='/']", "href").Select(href => href.Split('#')[0]))
             {
-                var isPage = routes.FirstOrDefault(route => route.Takes(link)) is { IsPage: true };
+                var isPage = routes.FirstOrDefault(route => route.Matches(link)) is { IsPage: true };
                 if (isPage && !link.StartsWith("/sign-", StringComparison.Ordinal) && kinds.Add(KindOf(link)))
                     pages.Add(link);
             }

@@ -46,7 +46,7 @@ public sealed class FirstPageTests(AHost host)
         const int Cell = 23;
         var meeting = await host.MeetingAsync(Cell);
         var members = await host.PlainMembersAsync(Cell);
-        await host.SendAsync(meeting, Held(members[^1])).JsonAsync();
+        await host.SendAsync(meeting, MeetingForm(members[^1])).JsonAsync();
         var address = $"/cases/{meeting}/correct/meeting";
         var link = $"main a[href='{address}/answer']";
         var correction = new { data = new { roll = Roll(), rest = "present" }, reason = "Bấm nhầm tên" };
@@ -105,7 +105,7 @@ public sealed class FirstPageTests(AHost host)
     {
         const int Cell = 21;
         var members = await host.PlainMembersAsync(Cell);
-        await host.SendAsync(await host.MeetingAsync(Cell), Held(absent: members[^1])).JsonAsync();
+        await host.SendAsync(await host.MeetingAsync(Cell), MeetingForm(absent: members[^1])).JsonAsync();
         await host.OpenAboutAsync("leaving", Cell, members[0]);
 
         var secretary = await Visitor.AtAsync(host, SecretaryOf(Cell), "/my-cell");

@@ -27,5 +27,5 @@ internal sealed class ServedRoute(RouteEndpoint endpoint)
                 .Select(served => new ServedRoute(served)),
         ];
 
-    public bool Takes(string address) => matcher.TryMatch(address.Split('?', '#')[0], []);
+    public bool Matches(string address) => matcher.TryMatch(address.Split('?', '#')[0], []);
 }

@@ -227,12 +227,12 @@ public sealed partial class TypedWorkTests(AHost host)
             var step in new[] { "plan-verification", "verification-letters", "verification-results", "cell-comment" }
         )
         {
-            var (_, colleague, waiting) = (await host.GoOnAsync(@case, step)).ShouldNotBeNull();
+            var (_, colleague, waiting) = (await host.AdvanceAsync(@case, step)).ShouldNotBeNull();
             await colleague
                 .CompleteAsync(waiting, ACase.Examples(waiting), waiting.Items("outcomes")[0].Text("id"))
                 .JsonAsync();
         }
-        var (userName, client, view) = (await host.GoOnAsync(@case, "certify-cv")).ShouldNotBeNull();
+        var (userName, client, view) = (await host.AdvanceAsync(@case, "certify-cv")).ShouldNotBeNull();
         var others = (await client.GetAsync($"/api/cases/{@case}").JsonAsync())
             .Items("openWorkItems")
             .Where(open =>

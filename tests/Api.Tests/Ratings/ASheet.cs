@@ -61,7 +61,7 @@ internal sealed class ASheet
 
     /// <summary>Types the meeting's date, attendance and officers, once for all rows.</summary>
     /// <param name="on">as it is typed: 22/11/2026</param>
-    public void Meet(
+    public void TypeMeeting(
         string on,
         int present,
         PersonId chair,

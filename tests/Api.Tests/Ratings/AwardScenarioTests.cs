@@ -24,13 +24,13 @@ public sealed class AwardScenarioTests
     {
         await using var host = await TimersHost.StartAsync("2026-12-28T08:00");
         await SuggestionTests.ImportAsync(host, Commendation);
-        if (Noted.Members(DemoProvince.MainCell, 4) is not [var moved, var lacking, var awarded, var reviewed])
+        if (SeededRecords.Members(DemoProvince.MainCell, 4) is not [var moved, var lacking, var awarded, var reviewed])
             throw new InvalidOperationException("The cell is too small.");
-        await Noted.RateAsync(host, moved, "excellent", DemoProvince.OneAccountCell, 2022, 2023, 2024);
-        await Noted.RateAsync(host, moved, "excellent", null, 2025, 2026);
-        await Noted.RateAsync(host, lacking, "excellent", null, 2022, 2023, 2025, 2026);
-        await Noted.RateAsync(host, awarded, "excellent", null, 2021, 2022, 2023, 2024, 2025, 2026);
-        await Noted.AddAsync(
+        await SeededRecords.RateAsync(host, moved, "excellent", DemoProvince.OneAccountCell, 2022, 2023, 2024);
+        await SeededRecords.RateAsync(host, moved, "excellent", null, 2025, 2026);
+        await SeededRecords.RateAsync(host, lacking, "excellent", null, 2022, 2023, 2025, 2026);
+        await SeededRecords.RateAsync(host, awarded, "excellent", null, 2021, 2022, 2023, 2024, 2025, 2026);
+        await SeededRecords.AddAsync(
             host,
             "award",
             awarded,
@@ -42,8 +42,8 @@ public sealed class AwardScenarioTests
                 form = "certificate",
             }
         );
-        await Noted.RateAsync(host, reviewed, "excellent", null, 2022, 2023, 2024, 2025);
-        await Noted.AddAsync(
+        await SeededRecords.RateAsync(host, reviewed, "excellent", null, 2022, 2023, 2024, 2025);
+        await SeededRecords.AddAsync(
             host,
             RecordKinds.Rating,
             reviewed,
@@ -75,7 +75,7 @@ public sealed class AwardScenarioTests
             .ShouldContain($"{reviewed.Name} đang được xem xét lại kết quả xếp loại nên chưa đề nghị khen thưởng.");
 
         // the missing year is imported
-        await Noted.RateAsync(host, lacking, "excellent", null, 2024);
+        await SeededRecords.RateAsync(host, lacking, "excellent", null, 2024);
         await host.MoveToAsync("2026-12-29T08:00");
         (await DueAsync()).ShouldContain((lacking.Name, "5 năm liền xuất sắc"));
         (await SuggestedAsync()).ShouldBe(
@@ -84,7 +84,7 @@ public sealed class AwardScenarioTests
         );
 
         // commended for the year: nothing more is due
-        await Noted.AddAsync(
+        await SeededRecords.AddAsync(
             host,
             "award",
             awarded,
@@ -132,8 +132,8 @@ public sealed class AwardScenarioTests
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
         var forms = new ByExample(host);
-        var member = Noted.Members(DemoProvince.MainCell, 1)[0];
-        await Noted.AddAsync(
+        var member = SeededRecords.Members(DemoProvince.MainCell, 1)[0];
+        await SeededRecords.AddAsync(
             host,
             RecordKinds.Rating,
             member,
@@ -176,7 +176,7 @@ public sealed class AwardScenarioTests
             .ShouldContain($"{member.Name} đang được xem xét lại kết quả xếp loại nên chưa đề nghị khen thưởng.");
         await forms.DoAsync(complaint, "verify", new { points = 95 });
         await forms.DoAsync(complaint, "review-vote");
-        await forms.BringAsync(complaint, "consequences");
+        await forms.AdvanceToAsync(complaint, "consequences");
         await forms.DoAsync(complaint, "consequences", new { awardAdded = true, quotaOver = true });
         (await host.StateAsync(complaint)).Outcome.ShouldBe("changed");
 

@@ -35,7 +35,7 @@ public sealed class BoardScenarioTests
     public async Task Cells_and_committees_are_overdue_against_their_own_milestones()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var waiting = rating.WithoutPosts(DemoProvince.MainCell)[0];
         var voted = rating.WithoutPosts(DemoProvince.DelegatedCell)[0];
         await rating.PrepareAsync(waiting.Id);
@@ -44,15 +44,15 @@ public sealed class BoardScenarioTests
         // a small cell is decided but for its own grade
         foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell))
             await rating.ReportAsync(member.Id);
-        await rating.Forms.BringAsync(rating.Of(DemoProvince.OneAccountCell), "decision-vote");
+        await rating.Forms.AdvanceToAsync(rating.Of(DemoProvince.OneAccountCell), "decision-vote");
         await rating.MoveToAsync("2026-12-10T08:00");
         await rating.Forms.DoAsync(rating.Of(voted.Id), "appraisal");
         foreach (var member in TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell))
-            await rating.Forms.BringAsync(rating.Of(member.Id), "notify");
+            await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "notify");
 
         await rating.MoveToAsync("2026-12-17T08:00");
         (await rating.Campaign.ListAsync("late", DemoProvince.MainCell, RatingProcedures.Member))
-            .Single(row => row.Name == TheRatingOf2026.Called(waiting))
+            .Single(row => row.Name == TheRatingOf2026.CaseTitleOf(waiting))
             .Words.ShouldBe("Chưa họp, quá hạn 12 ngày");
         var committee = await host.Get<InboxQueries>()
             .InboxAsync(

@@ -65,7 +65,7 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
                 },
             }
         );
-        await forms.BringAsync(open.Id, "decision");
+        await forms.AdvanceToAsync(open.Id, "decision");
         (await host.StateAsync(open.Id))
             .WorkItems.Values.SelectMany(item => item.Assignees)
             .ShouldNotContain(assignee => assignee.Person == officer.Person);

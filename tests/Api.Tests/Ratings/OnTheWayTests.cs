@@ -19,7 +19,7 @@ public sealed class OnTheWayTests
     public async Task A_member_who_dies_before_the_vote_is_not_rated_and_keeps_nobody_on_the_sheet_waiting()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var members = rating.WithoutPosts(DemoProvince.MainCell)[..3];
         foreach (var member in members)
             await rating.PrepareAsync(member.Id);
@@ -33,7 +33,7 @@ public sealed class OnTheWayTests
 
         // the secretary has had the page open since before
         var roll = TheRatingOf2026.MembersOf(DemoProvince.MainCell);
-        sheet.Meet("22/11/2026", present: 17, roll[0].Id, roll[3].Id, roll[4].Id, roll[1].Id, roll[5].Id);
+        sheet.TypeMeeting("22/11/2026", present: 17, roll[0].Id, roll[3].Id, roll[4].Id, roll[1].Id, roll[5].Id);
         foreach (var member in members)
             sheet.Type(rating.Of(member.Id), "f.votes.excellent", 17);
         (await sheet.SendAsync()).ShouldHaveSingleItem();
@@ -62,7 +62,7 @@ public sealed class OnTheWayTests
     public async Task A_member_who_moves_before_the_vote_is_rated_by_the_new_cell_and_the_old_cell_comments()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-05T08:00");
         (
@@ -92,14 +92,14 @@ public sealed class OnTheWayTests
     public async Task A_reprimand_after_the_cells_vote_rules_out_the_proposed_grade()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0];
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.ReportAsync(member.Id);
-        await rating.Forms.BringAsync(rating.Of(member.Id), "decision-vote");
+        await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "decision-vote");
 
         await rating.MoveToAsync("2026-12-10T08:00");
-        await Noted.AddAsync(
+        await SeededRecords.AddAsync(
             host,
             RecordKinds.Sanction,
             member,
@@ -145,14 +145,14 @@ public sealed class OnTheWayTests
         }
 
         await rating.Forms.DoAsync(rating.Of(member.Id), "decision-vote");
-        (await rating.FoundAsync(member.Id)).Grade.ShouldBe("not-completed");
+        (await rating.GradeOfAsync(member.Id)).Grade.ShouldBe("not-completed");
     }
 
     [Fact]
     public async Task A_leader_whose_post_is_not_rated_yet_is_not_overdue()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var leader = rating.Campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune).Person;
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-22T19:00");
@@ -174,11 +174,11 @@ public sealed class OnTheWayTests
     public async Task A_cell_is_rated_after_its_members()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var cell = rating.Of(DemoProvince.OneAccountCell);
         var members = TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell);
         await rating.MoveToAsync("2026-11-22T19:00");
-        await rating.Forms.BringAsync(cell, "organisation-vote");
+        await rating.Forms.AdvanceToAsync(cell, "organisation-vote");
         var open = (await rating.Campaign.ListAsync("all", DemoProvince.OneAccountCell, "member-rating")).Count;
         ByExample
             .Errors(await rating.Forms.TryAsync(cell, "organisation-vote"))
@@ -188,7 +188,7 @@ public sealed class OnTheWayTests
 
         foreach (var member in members.Take(open))
             await rating.ReportAsync(member.Id);
-        await rating.Forms.BringAsync(cell, "decision-vote");
+        await rating.Forms.AdvanceToAsync(cell, "decision-vote");
         ByExample
             .Errors(await rating.Forms.TryAsync(cell, "decision-vote"))
             .ShouldBe([

@@ -26,14 +26,14 @@ public sealed class PeopleScenarioTests
                 new(2026, 6, 2)
             )
         );
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell])
         {
             var members = TheRatingOf2026.MembersOf(cell);
             members.Length.ShouldBe(22);
             (await rating.Campaign.ListAsync("all", cell, RatingProcedures.Member))
                 .Select(row => row.Name)
-                .ShouldBe(members[..21].Select(TheRatingOf2026.Called), ignoreOrder: true);
+                .ShouldBe(members[..21].Select(TheRatingOf2026.CaseTitleOf), ignoreOrder: true);
             var excluded = (
                 await rating.Campaign.ListAsync("excluded", cell, RatingProcedures.Member)
             ).ShouldHaveSingleItem();
@@ -45,10 +45,10 @@ public sealed class PeopleScenarioTests
     public async Task A_reprimanded_member_gets_the_lowest_grade_but_the_cell_may_still_be_excellent()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0];
         var cell = rating.Of(DemoProvince.MainCell);
-        await Noted.AddAsync(
+        await SeededRecords.AddAsync(
             host,
             RecordKinds.Sanction,
             member,
@@ -66,7 +66,7 @@ public sealed class PeopleScenarioTests
             )
             .ShouldBe([$"{member.Name} không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì bị kỷ luật trong năm."]);
         await rating.ReportAsync(member.Id, grade: "not-completed");
-        await rating.Forms.BringAsync(cell, "organisation-report");
+        await rating.Forms.AdvanceToAsync(cell, "organisation-report");
         await rating.Forms.DoAsync(
             cell,
             "organisation-report",
@@ -74,21 +74,21 @@ public sealed class PeopleScenarioTests
         );
 
         await rating.MoveToAsync("2026-12-10T08:00");
-        await rating.Forms.BringAsync(rating.Of(member.Id), "notify");
+        await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "notify");
         var board = await rating.Campaign.BoardAsync(unit: DemoProvince.MainCell);
         board
             .Results.Zip(board.Total.Results, (result, count) => (result.Id, count))
             .ShouldContain(("not-completed", 1));
         (await rating.Campaign.ListAsync("result.not-completed", DemoProvince.MainCell, RatingProcedures.Member))
             .ShouldHaveSingleItem()
-            .Name.ShouldBe(TheRatingOf2026.Called(member));
+            .Name.ShouldBe(TheRatingOf2026.CaseTitleOf(member));
     }
 
     [Fact]
     public async Task A_member_who_moves_after_the_vote_keeps_the_vote_the_decider_and_the_result()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.PrepareAsync(member);
@@ -110,11 +110,11 @@ public sealed class PeopleScenarioTests
         var state = await host.StateAsync(rating.Of(member));
         (state.Organisation, state.WorkItems.Values.Single().Step).ShouldBe((DemoProvince.MainCell, "cell-report"));
 
-        await rating.Forms.BringAsync(rating.Of(member), "decision-vote");
+        await rating.Forms.AdvanceToAsync(rating.Of(member), "decision-vote");
         (await host.StateAsync(rating.Of(member)))
             .WorkItems.Values.Single()
             .Assignees.ShouldAllBe(assignee => assignee.Organisation == DemoProvince.Commune);
-        await rating.Forms.BringAsync(rating.Of(member), "notify");
+        await rating.Forms.AdvanceToAsync(rating.Of(member), "notify");
         var grades = new List<string>();
         await host.Get<IStore>()
             .ReadAsync(
@@ -131,13 +131,13 @@ public sealed class PeopleScenarioTests
     public async Task A_rating_for_2026_signed_in_2027_uses_the_old_scale_and_shows_a_warning()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.ReportAsync(member, 78, "good");
         await rating.MoveToAsync("2027-01-05T08:00");
-        await rating.Forms.BringAsync(rating.Of(member), "decision");
-        (await rating.FoundAsync(member)).Grade.ShouldBe("good");
+        await rating.Forms.AdvanceToAsync(rating.Of(member), "decision");
+        (await rating.GradeOfAsync(member)).Grade.ShouldBe("good");
         var state = await host.StateAsync(rating.Of(member));
         var item = state.WorkItems.Values.Single();
         (await host.Get<CaseDryRun>().OfferAsync(state, item.Id, ByExample.ActorOf(item)))

@@ -131,7 +131,7 @@ public abstract class QuotaListTests : IAsyncDisposable
     public async Task Members_who_follow_their_collective_on_one_sheet_are_held_to_the_quota()
     {
         var cell = TheRatingOf2026.CellOf13;
-        rating = await TheRatingOf2026.LaunchedAsync(
+        rating = await TheRatingOf2026.LaunchAsync(
             host = await TheRatingOf2026.StartAsync(
                 seed => TheRatingOf2026.WithCommittees(seed, cell),
                 await DatabaseAsync()
@@ -139,11 +139,11 @@ public abstract class QuotaListTests : IAsyncDisposable
         );
         var members = TheRatingOf2026.MembersOf(cell)[3..8];
         await rating.MoveToAsync("2026-11-22T19:00");
-        await rating.Forms.BringAsync(rating.Of(cell), "collective-vote");
+        await rating.Forms.AdvanceToAsync(rating.Of(cell), "collective-vote");
         await rating.Forms.DoAsync(rating.Of(cell), "collective-vote");
         foreach (var member in TheRatingOf2026.MembersOf(cell))
             await rating.ReportAsync(member.Id);
-        await rating.Forms.BringAsync(rating.Of(cell), "appraisal");
+        await rating.Forms.AdvanceToAsync(rating.Of(cell), "appraisal");
         await rating.MoveToAsync("2026-12-10T08:00");
         await rating.Forms.DoAsync(
             rating.Of(cell),
@@ -225,7 +225,7 @@ public abstract class QuotaListTests : IAsyncDisposable
 
     private async Task<CaseId[]> ProposeAsync()
     {
-        rating = await TheRatingOf2026.LaunchedAsync(
+        rating = await TheRatingOf2026.LaunchAsync(
             host = await TheRatingOf2026.StartAsync(postgres: await DatabaseAsync())
         );
         await rating.MoveToAsync("2026-11-22T19:00");
@@ -302,7 +302,7 @@ public abstract class QuotaListTests : IAsyncDisposable
                 "self-review",
                 new { points = new { general = 30, results = 65 }, selfGrade = "excellent" }
             );
-            await forms.BringAsync(open.Id, "appraisal");
+            await forms.AdvanceToAsync(open.Id, "appraisal");
             await forms.DoAsync(open.Id, "appraisal", new { proposed = "excellent", reason = "Lý do mẫu" });
         }
         return [.. cases];

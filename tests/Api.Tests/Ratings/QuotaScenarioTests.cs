@@ -13,7 +13,7 @@ public sealed class QuotaScenarioTests
     public async Task With_fifteen_candidates_for_twelve_places_a_vote_breaks_the_tie_and_three_become_good()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var members = rating.WithoutPosts(DemoProvince.Commune);
         PersonId[] tied =
         [
@@ -65,16 +65,16 @@ public sealed class QuotaScenarioTests
         (await sheet.SendAsync()).ShouldBeEmpty();
         (await sheet.ConfirmAsync(rating.Campaign.As(Roles.OrganisationHead, DemoProvince.Commune))).ShouldBeEmpty();
         foreach (var member in (PersonId[])[.. tied[..2], .. higher])
-            (await rating.FoundAsync(member)).ShouldBe(("excellent", "list"));
+            (await rating.GradeOfAsync(member)).ShouldBe(("excellent", "list"));
         foreach (var member in (PersonId[])[.. tied[2..], lower])
-            (await rating.FoundAsync(member)).ShouldBe(("good", "quota"));
+            (await rating.GradeOfAsync(member)).ShouldBe(("good", "quota"));
     }
 
     [Fact]
     public async Task A_group_of_four_is_counted_with_the_next_one_of_thirty_and_both_have_six_places()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         PersonId[] members = [.. rating.WithoutPosts(DemoProvince.Commune).Take(34).Select(member => member.Id)];
         await rating.MoveToAsync("2026-11-22T19:00");
         // one of the four and five of the thirty

@@ -18,11 +18,11 @@ public sealed class SittingScenarioTests
         await using var host = await TheRatingOf2026.StartAsync(seed =>
             TheRatingOf2026.WithCommittees(seed, DemoProvince.MainCell)
         );
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         var cell = rating.Of(DemoProvince.MainCell);
         await rating.PrepareAsync(member);
-        await rating.Forms.BringAsync(cell, "collective-vote");
+        await rating.Forms.AdvanceToAsync(cell, "collective-vote");
         await rating.MoveToAsync("2026-11-22T19:00");
         ByExample
             .Errors(await rating.Forms.TryAsync(rating.Of(member), "cell-vote"))
@@ -55,15 +55,15 @@ public sealed class SittingScenarioTests
         await using var host = await TheRatingOf2026.StartAsync(seed =>
             TheRatingOf2026.WithCommittees(seed, first, second)
         );
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         await rating.MoveToAsync("2026-11-22T19:00");
         foreach (var cell in (OrganisationId[])[first, second])
         {
-            await rating.Forms.BringAsync(rating.Of(cell), "collective-vote");
+            await rating.Forms.AdvanceToAsync(rating.Of(cell), "collective-vote");
             await rating.Forms.DoAsync(rating.Of(cell), "collective-vote");
             foreach (var member in TheRatingOf2026.MembersOf(cell))
                 await rating.ReportAsync(member.Id);
-            await rating.Forms.BringAsync(rating.Of(cell), "appraisal");
+            await rating.Forms.AdvanceToAsync(rating.Of(cell), "appraisal");
             await rating.Forms.DoAsync(
                 rating.Of(cell),
                 "appraisal",
@@ -97,7 +97,7 @@ public sealed class SittingScenarioTests
     public async Task A_cell_of_25_is_rated_on_one_sheet_and_a_postponed_member_delays_nobody()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         PersonId[] members = [.. TheRatingOf2026.MembersOf(TheRatingOf2026.CellOf25).Select(member => member.Id)];
         foreach (var member in members)
             await rating.PrepareAsync(member);
@@ -128,7 +128,16 @@ public sealed class SittingScenarioTests
             .Vi.ShouldBe("Ngày họp 02/12/2026 sau hạn của đợt là 01/12/2026; đồng chí chọn ngày sớm hơn.");
 
         sheet.Type(postponed, "newDate", "29/11/2026");
-        sheet.Meet("22/11/2026", present: 24, members[0], members[3], members[4], members[1], members[5], members[6]);
+        sheet.TypeMeeting(
+            "22/11/2026",
+            present: 24,
+            members[0],
+            members[3],
+            members[4],
+            members[1],
+            members[5],
+            members[6]
+        );
         foreach (var member in members)
             sheet.Type(rating.Of(member), "f.votes.excellent", 24);
         (await sheet.SendAsync()).ShouldBeEmpty();
@@ -143,7 +152,7 @@ public sealed class SittingScenarioTests
     public async Task A_cell_of_two_official_members_cannot_meet_and_its_members_are_rated_once_it_is_merged()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         int[] members = [.. TheRatingOf2026.MembersOf(DemoProvince.TinyCell).Select(member => member.Id.Value)];
         var probationer = rating.Of(new PersonId(members[2]));
         await rating.PrepareAsync(new(members[2]));

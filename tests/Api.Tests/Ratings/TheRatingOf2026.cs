@@ -50,7 +50,7 @@ internal sealed class TheRatingOf2026
         string? postgres = null
     ) => TimersHost.StartAsync("2026-11-02T08:00", postgres: postgres, probationers: true, register: register);
 
-    public static async Task<TheRatingOf2026> LaunchedAsync(TimersHost host)
+    public static async Task<TheRatingOf2026> LaunchAsync(TimersHost host)
     {
         var campaign = await ARatingYear.PlannedAsync(
             host,
@@ -80,7 +80,7 @@ internal sealed class TheRatingOf2026
     public CaseId Of(OrganisationId organisation) => organisations[organisation];
 
     /// <summary>The title of a member's case in lists.</summary>
-    public static string Called(MemberRecord member) => $"{member.Name}, năm 2026";
+    public static string CaseTitleOf(MemberRecord member) => $"{member.Name}, năm 2026";
 
     /// <summary>The members of a cell, the official ones first.</summary>
     public static MemberRecord[] MembersOf(OrganisationId cell) =>
@@ -165,7 +165,7 @@ internal sealed class TheRatingOf2026
             ),
         ];
         seats.Length.ShouldBe(9);
-        sheet.Meet(
+        sheet.TypeMeeting(
             on,
             seats.Length,
             seats[0].Person,
@@ -178,7 +178,7 @@ internal sealed class TheRatingOf2026
     }
 
     /// <summary>The grade that a step has found, and how.</summary>
-    public async Task<(string Grade, string How)> FoundAsync(PersonId member, string step = "decision-vote")
+    public async Task<(string Grade, string How)> GradeOfAsync(PersonId member, string step = "decision-vote")
     {
         var found = (await host.StateAsync(Of(member))).Visits[step].Record!.Value;
         return (found.GetProperty("grade").GetString()!, found.GetProperty("how").GetString()!);

@@ -9,7 +9,7 @@ public sealed partial class LinkTests
     private static readonly string Docs = Path.Combine(Repository.Root, "docs");
     private static readonly string[] Pages =
     [
-        Path.Combine(Repository.Root, "README.md"),
+        .. Directory.GetFiles(Repository.Root, "*.md"),
         Path.Combine(Repository.Workflows, "README.md"),
         .. Directory.GetFiles(Docs, "*.md", SearchOption.AllDirectories),
     ];

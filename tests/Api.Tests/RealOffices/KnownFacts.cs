@@ -22,7 +22,7 @@ internal static partial class KnownFacts
         if (Distance().Match(answer ?? "") is not { Success: true } distance)
             return answer;
         var count = int.Parse(distance.Groups[1].Value, CultureInfo.InvariantCulture);
-        return PageDays.Write(distance.Groups[2].Value == "days" ? today.AddDays(count) : today.AddMonths(count));
+        return PageDates.Write(distance.Groups[2].Value == "days" ? today.AddDays(count) : today.AddMonths(count));
     }
 
     [GeneratedRegex(@"^([+-]\d+) (days|months)$")]

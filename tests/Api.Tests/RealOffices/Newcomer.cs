@@ -47,7 +47,7 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
             .FirstOrDefault(question =>
                 !answered.Contains(question.Name)
                 && question.Value.Length == 0
-                && question.IsDemanded
+                && question.IsRequired
                 && !IsSpare(question)
             );
 
@@ -58,7 +58,7 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
     {
         var questions = Question.On(page).Where(question => field.Contains(question.Input)).ToArray();
         var empty = questions
-            .Where(question => question.Value.Length == 0 && (question.IsDemanded || question.IsInRowOfPerson))
+            .Where(question => question.Value.Length == 0 && (question.IsRequired || question.IsInRowOfPerson))
             .ToArray();
         if (empty.Length > 0)
         {
@@ -132,8 +132,8 @@ internal sealed partial class Newcomer(Screen page, DateOnly today)
     /// <summary>An error often names the limit that was passed.</summary>
     private IEnumerable<string> Guesses(Question question, string error)
     {
-        if (question.IsDay)
-            return PageDays.In(error).Reverse().Append(today).Select(PageDays.Write);
+        if (question.IsDate)
+            return PageDates.In(error).Reverse().Append(today).Select(PageDates.Write);
         if (question.IsNumber)
             return Number()
                 .Matches(error)

@@ -15,8 +15,8 @@ internal sealed class Question(Screen page, IElement input)
     public IElement Input => input;
     public string Name => input.GetAttribute("name")!;
     public string Value => page.ValuesOf(Name).LastOrDefault("");
-    public bool IsDay => input.GetAttribute("placeholder") == "ngày/tháng/năm";
-    public bool IsNumber => !IsDay && input.HasAttribute("inputmode");
+    public bool IsDate => input.GetAttribute("placeholder") == "ngày/tháng/năm";
+    public bool IsNumber => !IsDate && input.HasAttribute("inputmode");
     public bool IsChoice => input.LocalName == "select" || IsBox;
 
     /// <summary>The button that leads to a search page; null if the field is filled in here.</summary>
@@ -28,7 +28,7 @@ internal sealed class Question(Screen page, IElement input)
     public bool IsInRowOfPerson => input.Closest("details")?.Matches(".person") == true;
 
     /// <summary>It is neither folded away nor marked as optional.</summary>
-    public bool IsDemanded =>
+    public bool IsRequired =>
         input.Closest("[hidden], details:not([open])") is null
         && !Label.Contains(FormProbes.Optional, StringComparison.Ordinal);
 

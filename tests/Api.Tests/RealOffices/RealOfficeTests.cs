@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.RealOffices;
 [Trait("speed", "slow")]
 public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
-    private readonly Log log = new() { Way = "the real office" };
+    private readonly WalkLog log = new() { Way = "the real office" };
 
     public static IEnumerable<TheoryDataRow<string>> Shipped =>
         WayTests.Shipped.Select(row =>
@@ -84,7 +84,7 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
 
         var started = await walker.StartAsync(definition, organisation, member);
         var id = started.ShouldNotBeNull($"Nobody can start {planned.Procedure}. {string.Join('\n', log.Faults)}");
-        if (await walker.CarryAsync(id))
+        if (await walker.ProcessAsync(id))
             await walker.ReadCaseAsync(id);
 
         var found = await office.ReadAsync(id);

@@ -19,7 +19,7 @@ namespace Procedures.Api.Tests.RealOffices;
 [Trait("speed", "slow")]
 public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
-    private readonly Log log = new() { Way = "a limit runs out" };
+    private readonly WalkLog log = new() { Way = "a limit runs out" };
 
     public static IEnumerable<TheoryDataRow<string>> WithSpans =>
         WayTests
@@ -35,12 +35,12 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
 
         var tried = new HashSet<int>();
         while (
-            await walker.CarryAsync(id, state => Untried(state) is not null)
+            await walker.ProcessAsync(id, state => Untried(state) is not null)
             && Untried((await office.ReadAsync(id)).State) is { } limit
         )
         {
             tried.Add(limit.Id);
-            using var moment = office.Remember();
+            using var moment = office.TakeSnapshot();
             await RunOutAsync(id, limit);
             await office.ReturnToAsync(moment);
         }
@@ -57,7 +57,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         await office.BeginAsync();
         var walker = NewWalker();
         var id = await StartAsync(walker, PlannedCase.Of("admission"));
-        await walker.CarryAsync(id, state => state.Deadlines.Values.Any(deadline => deadline.IsSpan));
+        await walker.ProcessAsync(id, state => state.Deadlines.Values.Any(deadline => deadline.IsSpan));
         var lastDay = (await office.ReadAsync(id)).State.Deadlines.Values.Single(deadline => deadline.IsSpan).Due;
         await MorningAsync(office.Reference.Calendars.Province.AddWorkingDays(lastDay, -1));
         await walker.MoveAsync(id);
@@ -105,7 +105,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
     {
         var (organisation, member) = await office.FindAsync(planned.About);
         foreach (var earlier in planned.After)
-            await walker.CarryAsync(await StartAsync(walker, PlannedCase.Of(earlier)));
+            await walker.ProcessAsync(await StartAsync(walker, PlannedCase.Of(earlier)));
         var definition = office.Reference.Definitions.LatestEvenIfOff(planned.Procedure)!;
         return (await walker.StartAsync(definition, organisation, member)).ShouldNotBeNull();
     }

@@ -108,7 +108,7 @@ public abstract partial class CorrectionTests
     {
         var views = host.Get<ViewContexts>();
         var context = views.Context(views.ProvinceReader(), Language.Vietnamese);
-        var discipline = ToldPapers.All.Single(definition => definition.Id == "member-discipline");
+        var discipline = ScenarioPapers.All.Single(definition => definition.Id == "member-discipline");
         var correction = new StepCorrected("cell-vote", Entry: 1, Votes(12), Votes(11), "Đếm nhầm");
 
         var change = FormChanges.Of(correction, discipline, seesPrivate: true, context).ShouldHaveSingleItem();

@@ -21,7 +21,7 @@ public abstract partial class CorrectionTests
         (await host.GetAsync(Province, "/api/cases?q=Lò Thị Đúng")).Items().ShouldContain(row => row.Text("id") == id);
         var secretary = await host.AsAsync(host.Secretary);
         (await secretary.TryOpenAdmissionAsync(host.Cell, "Lò Thị Đúng")).IsSuccessStatusCode.ShouldBeFalse();
-        await host.GoOnAsync(id, "decision-received");
+        await host.AdvanceAsync(id, "decision-received");
         var decision = await host.FrozenTextAsync(id, "decision-1");
         decision.ShouldContain("Lò Thị Đúng");
         decision.ShouldNotContain("Nhầmm");
@@ -52,7 +52,7 @@ public abstract partial class CorrectionTests
     public async Task A_text_on_ones_own_numbered_paper_gets_its_correcting_paper_in_the_same_act()
     {
         var meeting = await host.MeetingAsync(13);
-        var form = Held();
+        var form = MeetingForm();
         (form["numbered"], form["paper"]) = (true, "resolution");
         await host.SendAsync(meeting, form).JsonAsync();
         await host.SendAsync(meeting).JsonAsync();
@@ -70,7 +70,7 @@ public abstract partial class CorrectionTests
     public async Task A_value_of_a_step_that_issues_a_paper_is_corrected_with_its_correcting_paper()
     {
         var id = await AdmissionAsync("Lò Thị Quê", until: "decision");
-        var (clerk, _, _) = (await host.GoOnAsync(id, "decision"))!.Value;
+        var (clerk, _, _) = (await host.AdvanceAsync(id, "decision"))!.Value;
         await host.SendAsync(id, new { nativePlace = "xã Ia Sai" }).JsonAsync();
         var choice = await host.ScreenAsync(clerk, $"/cases/{id}/correct/decision");
         choice.Find("#wrong-number, #wrong-signedOn").ShouldBeNull();
@@ -172,7 +172,7 @@ public abstract partial class CorrectionTests
         await host.SendAsync(id, new { cellComment = "Nhận xét đã gõ một lần" }).JsonAsync();
         await host.DoAsync(Province, $"/api/cases/{id}/reopen-from/cv", new { reason = "Sai ngày" });
 
-        var (_, _, item) = (await host.GoOnAsync(id, "cell-comment"))!.Value;
+        var (_, _, item) = (await host.AdvanceAsync(id, "cell-comment"))!.Value;
 
         var comment = item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "cellComment");
         comment.Text("value").ShouldBe("Nhận xét đã gõ một lần");
@@ -202,7 +202,7 @@ public abstract partial class CorrectionTests
         (
             await host.CountAsync("select count(*) from meetings where organisation = 16 and day = '2026-01-02'")
         ).ShouldBe(1);
-        (await host.RecordsAsync("absence", members[^1])).ShouldBe(1);
+        (await host.CountRecordsAsync("absence", members[^1])).ShouldBe(1);
         (await host.FrozenTextAsync(meeting, "meeting-2")).ShouldContain("02/01/2026");
         await host.ShouldVerifyAsync();
     }
@@ -211,7 +211,7 @@ public abstract partial class CorrectionTests
     public async Task A_step_with_a_paper_that_was_just_sent_is_taken_back_with_the_right_value()
     {
         var id = await AdmissionAsync("Hà Văn Vừa", until: "opinions");
-        var (user, _, item) = (await host.GoOnAsync(id, "opinions"))!.Value;
+        var (user, _, item) = (await host.AdvanceAsync(id, "opinions"))!.Value;
         var opinions = await host.AsAsync(user);
         await opinions.CompleteAsync(item, ACase.Examples(item), item.Items("outcomes")[0].Text("id")).JsonAsync();
 
@@ -280,7 +280,7 @@ public abstract partial class CorrectionTests
     {
         var id = (await host.OpenAdmissionAsync(name)).Text("id");
         await host.SendAsync(id, new { fullName = name, birthDate = "1998-05-17" }).JsonAsync();
-        (await host.GoOnAsync(id, until)).ShouldNotBeNull();
+        (await host.AdvanceAsync(id, until)).ShouldNotBeNull();
         return id;
     }
 

@@ -15,7 +15,7 @@ public abstract partial class CorrectionTests(AHost host)
     {
         var meeting = await host.MeetingAsync(cell);
         var members = await host.PlainMembersAsync(cell);
-        await host.SendAsync(meeting, Held(members[^absent..])).JsonAsync();
+        await host.SendAsync(meeting, MeetingForm(members[^absent..])).JsonAsync();
         return (meeting, $"/api/cases/{meeting}/correct/meeting", members);
     }
 
@@ -59,7 +59,7 @@ public abstract partial class CorrectionTests(AHost host)
             .ShouldBe(["Có mặt", "Có mặt", "Vắng không lý do"]);
         preview.Texts("askedOf").ShouldNotBeEmpty();
         (await host.DoAsync(SecretaryOf(22), address, correction)).Text("state").ShouldBe("proposed");
-        (await host.RecordsAsync("absence", wrong)).ShouldBe(1, "nothing holds before he agrees");
+        (await host.CountRecordsAsync("absence", wrong)).ShouldBe(1, "nothing holds before he agrees");
         await host.TryAsync(SecretaryOf(22), $"{address}/answer", new { agrees = true })
             .ProblemAsync(403, "not-allowed");
 
@@ -67,7 +67,9 @@ public abstract partial class CorrectionTests(AHost host)
         await host.DoAsync(Commune, $"{address}/answer", new { agrees = true });
 
         (await CasesAwaitingConsentAsync()).ShouldNotContain(meeting);
-        (await host.RecordsAsync("absence", wrong), await host.RecordsAsync("absence", right)).ShouldBe((0, 1));
+        (await host.CountRecordsAsync("absence", wrong), await host.CountRecordsAsync("absence", right)).ShouldBe(
+            (0, 1)
+        );
         var counted = await host.Get<MeetingStore>().OfAsync(ReadScope.ForSystem, "/", ["cell-meeting"], ["2026-01"]);
         var figure = counted.Single(row => row.Cell.Value == 22);
         (figure.Expected - figure.Attended).ShouldBe(1);
@@ -83,7 +85,7 @@ public abstract partial class CorrectionTests(AHost host)
         await host.TryAsync(Commune, $"{address}/answer", new { agrees = false }).ProblemAsync(422, "reason-missing");
         await host.DoAsync(Commune, $"{address}/answer", new { agrees = false, reason = "Sổ biên bản ghi vắng" });
 
-        (await host.RecordsAsync("absence", members[^1])).ShouldBe(1);
+        (await host.CountRecordsAsync("absence", members[^1])).ShouldBe(1);
         (await CasesAwaitingConsentAsync()).ShouldNotContain(meeting);
         await host.TryAsync(Commune, $"{address}/answer", new { agrees = true }).ProblemAsync(409, "already-done");
     }
@@ -123,7 +125,7 @@ public abstract partial class CorrectionTests(AHost host)
     public async Task A_value_printed_on_an_issued_paper_cannot_be_corrected_silently()
     {
         var meeting = await host.MeetingAsync(18);
-        var form = Held();
+        var form = MeetingForm();
         (form["numbered"], form["paper"]) = (true, "resolution");
         await host.SendAsync(meeting, form).JsonAsync();
         await host.SendAsync(meeting).JsonAsync();
@@ -151,13 +153,14 @@ public abstract partial class CorrectionTests(AHost host)
         (await host.GetAsync(Commune, reopen)).Texts("papers").ShouldNotBeEmpty();
         await host.DoAsync(Commune, reopen, new { reason = "Sai ngày" });
 
-        (await host.RecordsAsync("absence", members[^1]), await host.RecordsAsync("absence", members[^2])).ShouldBe(
-            (0, 0)
-        );
+        (
+            await host.CountRecordsAsync("absence", members[^1]),
+            await host.CountRecordsAsync("absence", members[^2])
+        ).ShouldBe((0, 0));
         (await host.CaseAsync(meeting)).Items("papers").ShouldAllBe(paper => paper.GetProperty("lapsed").GetBoolean());
-        await host.SendAsync(meeting, Held(members[^2])).JsonAsync();
+        await host.SendAsync(meeting, MeetingForm(members[^2])).JsonAsync();
         (await host.CaseAsync(meeting)).Text("outcome").ShouldBe("held");
-        (await host.RecordsAsync("absence", members[^2])).ShouldBe(1);
+        (await host.CountRecordsAsync("absence", members[^2])).ShouldBe(1);
         await host.ShouldVerifyAsync();
     }
 
@@ -166,7 +169,7 @@ public abstract partial class CorrectionTests(AHost host)
     {
         var officer = (await host.GetAsync(Commune, "/api/me")).Id("person");
         var meeting = await host.MeetingAsync((await host.MemberAsync(officer)).GetProperty("cell").Id());
-        await host.SendAsync(meeting, Held(officer)).JsonAsync();
+        await host.SendAsync(meeting, MeetingForm(officer)).JsonAsync();
         var address = $"/api/cases/{meeting}/correct/meeting";
 
         (await host.DoAsync(Commune, address, Correction(new { roll = Roll(), rest = "present" })))
@@ -174,7 +177,7 @@ public abstract partial class CorrectionTests(AHost host)
             .ShouldBe("proposed");
 
         (await host.TryAsync(Commune, $"{address}/answer", new { agrees = true })).IsSuccessStatusCode.ShouldBeFalse();
-        (await host.RecordsAsync("absence", officer)).ShouldBe(1);
+        (await host.CountRecordsAsync("absence", officer)).ShouldBe(1);
     }
 
     private async Task<string[]> CasesAwaitingConsentAsync() =>

@@ -16,11 +16,11 @@ public sealed class DaysLaterTests(DaysLaterTests.Host host) : IClassFixture<Day
         var member = (await host.PlainMembersAsync(21))[^1];
         var address = $"/api/cases/{meeting}/correct/meeting";
         var administrator = await host.AsAsync(Administrator);
-        await administrator.EnteredAsync(
+        await administrator.SaveOverrideAsync(
             "rule/removal.months",
-            await administrator.AskedAsync("rule/removal.months", "2026-01-01", ("count", 1))
+            await administrator.OverrideRequestAsync("rule/removal.months", "2026-01-01", ("count", 1))
         );
-        await host.SendAsync(meeting, Held(member)).JsonAsync();
+        await host.SendAsync(meeting, MeetingForm(member)).JsonAsync();
         await host.MoveClockAsync("2026-01-12");
         var suggested = $"select count(*) from suggestions where procedure = 'removal' and person = {member}";
         (await host.CountAsync(suggested)).ShouldBe(1);

@@ -89,7 +89,7 @@ public abstract class EarlierRecordTests(AHost host)
     public async Task Only_an_officer_above_the_member_enters_a_record_and_nobody_their_own(string by, int? member)
     {
         var client = await host.AsAsync(by);
-        var subject = member ?? await Secrecy.WaysIn.PersonAsync(host, by);
+        var subject = member ?? await Secrecy.AccessAttempts.PersonAsync(host, by);
         var row = new { subject, values = new { year = "2016", grade = "excellent" } };
 
         await client

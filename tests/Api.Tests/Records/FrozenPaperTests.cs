@@ -39,7 +39,7 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         await TakeOwnHostAsync();
         const string Template = "template/meeting-resolution";
         var administrator = await Host.AsAsync("quantri");
-        var entry = await administrator.AskedAsync(
+        var entry = await administrator.OverrideRequestAsync(
             Template,
             "2025-01-01",
             ("html", "{{> _head}}<p>Gửi {{case.grassroots}}</p>")
@@ -164,7 +164,7 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         var meeting = await Host.MeetingAsync(cell);
         await Host.SendAsync(
                 meeting,
-                new Dictionary<string, object?>(Held()) { ["numbered"] = true, ["paper"] = "resolution" }
+                new Dictionary<string, object?>(MeetingForm()) { ["numbered"] = true, ["paper"] = "resolution" }
             )
             .JsonAsync();
         await Host.SendAsync(meeting, new { resolutionDate = "2026-01-03" }).JsonAsync();

@@ -36,7 +36,7 @@ public sealed class LivedInRecordsTests(LivedInHost host)
         await own.Get<FrozenPapers>().FreezeWaitingAsync();
 
         (await own.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
-        (await own.PrintAllAsync(stored: true)).ShouldBeAs(before);
+        (await own.PrintAllAsync(stored: true)).ShouldHaveSameTextsAs(before);
         await own.ShouldVerifyAsync();
     }
 

@@ -64,7 +64,11 @@ internal static class PapersOfAnOffice
             await administrator
                 .PostAsJsonAsync(
                     $"/api/rules/template/{name}",
-                    await administrator.AskedAsync($"template/{name}", LongAgo, ("html", $"{html}<p>Câu mới thêm.</p>"))
+                    await administrator.OverrideRequestAsync(
+                        $"template/{name}",
+                        LongAgo,
+                        ("html", $"{html}<p>Câu mới thêm.</p>")
+                    )
                 )
                 .DoneAsync(host);
         var cited = paperDefinitions.SelectMany(paper => paper.Grounds);
@@ -75,7 +79,10 @@ internal static class PapersOfAnOffice
                 .Where(rule => register.Rules.TryAt(rule, DateOnly.Parse(LongAgo, CultureInfo.InvariantCulture), out _))
         )
             await administrator
-                .PostAsJsonAsync($"/api/rules/rule/{rule}", await administrator.AskedAsync($"rule/{rule}", LongAgo))
+                .PostAsJsonAsync(
+                    $"/api/rules/rule/{rule}",
+                    await administrator.OverrideRequestAsync($"rule/{rule}", LongAgo)
+                )
                 .DoneAsync(host);
 
         var officer = await host.AsAsync(TheRecords.Province);
@@ -103,7 +110,7 @@ internal static class PapersOfAnOffice
                 .JsonAsync();
     }
 
-    public static void ShouldBeAs(this Dictionary<string, string> after, Dictionary<string, string> before)
+    public static void ShouldHaveSameTextsAs(this Dictionary<string, string> after, Dictionary<string, string> before)
     {
         after.Keys.ShouldBe(before.Keys, ignoreOrder: true);
         foreach (var (paper, html) in before)

@@ -100,7 +100,7 @@ internal static class TheRecords
     }
 
     /// <summary>A meeting on 03/01/2026 to which all came but these.</summary>
-    public static Dictionary<string, object?> Held(params int[] absent) =>
+    public static Dictionary<string, object?> MeetingForm(params int[] absent) =>
         new()
         {
             ["meetingDate"] = "2026-01-03",
@@ -146,7 +146,7 @@ internal static class TheRecords
         await host.Get<IDatabase>().SingleAsync(new Statement(sql).With(), row => row.Long(0));
 
     /// <summary>How many records of a kind count for somebody.</summary>
-    public static Task<long> RecordsAsync(this AHost host, string kind, int person) =>
+    public static Task<long> CountRecordsAsync(this AHost host, string kind, int person) =>
         host.CountAsync(
             $"select count(*) from records r where kind = '{kind}' and person = {person} and state is null and not exists (select 1 from records n where n.replaces = r.id)"
         );

@@ -32,7 +32,7 @@ public abstract class UndoingTests(AHost host)
     [Fact]
     public async Task Once_others_have_acted_only_the_officer_withdraws_it_and_says_why()
     {
-        var (_, _, item) = await host.UntilAsync("cell-resolution");
+        var (_, _, item) = await host.AdmissionAtAsync("cell-resolution");
         var address = $"/api/cases/{item.GetProperty("case").Text("id")}/discard";
 
         await host.TryAsync(host.Secretary, address, WithReason).ProblemAsync(403, "not-allowed");
@@ -45,7 +45,7 @@ public abstract class UndoingTests(AHost host)
     [Fact]
     public async Task A_case_offers_no_suspension_to_a_starter_whom_the_engine_would_refuse()
     {
-        var (_, _, item) = await host.UntilAsync("cv");
+        var (_, _, item) = await host.AdmissionAtAsync("cv");
         var id = item.GetProperty("case").Text("id");
         var today = host.Get<CaseClock>().Today;
         async Task<bool> IsOfferedAsync() =>
@@ -163,7 +163,7 @@ public abstract class UndoingTests(AHost host)
         var duplicate = members[^1];
         var original = members[^2];
         var commendation = await host.OpenAboutAsync("commendation", 31, duplicate);
-        await host.SendAsync(await host.MeetingAsync(31), Held(duplicate)).JsonAsync();
+        await host.SendAsync(await host.MeetingAsync(31), MeetingForm(duplicate)).JsonAsync();
 
         await host.DoAsync(
             Province,
@@ -173,7 +173,10 @@ public abstract class UndoingTests(AHost host)
         await RerouteAsync();
 
         (await host.CaseAsync(commendation)).GetProperty("subject").Id().ShouldBe(original);
-        (await host.RecordsAsync("absence", duplicate), await host.RecordsAsync("absence", original)).ShouldBe((0, 1));
+        (
+            await host.CountRecordsAsync("absence", duplicate),
+            await host.CountRecordsAsync("absence", original)
+        ).ShouldBe((0, 1));
         (await CountedIn2025Async(31)).Intersect([duplicate, original]).ShouldBe([original]);
         await host.ShouldVerifyAsync();
     }
@@ -181,7 +184,7 @@ public abstract class UndoingTests(AHost host)
     [Fact]
     public async Task An_admission_is_suspended_when_its_applicant_turns_out_to_be_a_member()
     {
-        var (_, _, item) = await host.UntilAsync("cv");
+        var (_, _, item) = await host.AdmissionAtAsync("cv");
         var id = item.GetProperty("case").Text("id");
         var applicant = (await host.CaseAsync(id)).GetProperty("subject").Id();
         var member = (await host.PlainMembersAsync(31))[0];
@@ -270,14 +273,14 @@ public abstract class UndoingTests(AHost host)
         }
         await host.SendAsync(meeting, ChairedBy(leaver)).JsonAsync();
 
-        Dictionary<string, object?> ChairedBy(int member) => new(Held(here[1])) { ["chair"] = member };
+        Dictionary<string, object?> ChairedBy(int member) => new(MeetingForm(here[1])) { ["chair"] = member };
     }
 
     [Fact]
     public async Task A_rule_value_outside_its_bounds_is_refused_at_its_field()
     {
         var administrator = await host.AsAsync(Administrator);
-        var request = await administrator.AskedAsync("rule/meeting.day", "2026-02-01", ("count", 32));
+        var request = await administrator.OverrideRequestAsync("rule/meeting.day", "2026-02-01", ("count", 32));
 
         var refused = await administrator
             .PostAsJsonAsync("/api/rules/rule/meeting.day", request)

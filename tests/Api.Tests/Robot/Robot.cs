@@ -13,7 +13,7 @@ internal sealed class Robot(AHost host)
 {
     private const int MostSteps = 200;
 
-    public List<string> Way { get; } = [];
+    public List<string> StepsTaken { get; } = [];
 
     /// <summary>The user who reads the case: the cell's secretary, or somebody who also sees restricted steps.</summary>
     public string Reader { get; init; } = host.Secretary;
@@ -74,7 +74,7 @@ internal sealed class Robot(AHost host)
         for (var step = 0; step < MostSteps; step++)
         {
             var @case = await reader.GetAsync($"/api/cases/{caseId}").JsonAsync();
-            @case.Items("faults").ShouldBeEmpty($"after {string.Join(" → ", Way)}");
+            @case.Items("faults").ShouldBeEmpty($"after {string.Join(" → ", StepsTaken)}");
             if (@case.Text("state") is not "running")
                 return @case;
             var open = @case.Items("openWorkItems");
@@ -85,7 +85,7 @@ internal sealed class Robot(AHost host)
             else
                 await WaitAsync(@case);
         }
-        throw new InvalidOperationException($"The case does not end: {string.Join(" → ", Way)}");
+        throw new InvalidOperationException($"The case does not end: {string.Join(" → ", StepsTaken)}");
     }
 
     /// <summary>Does one open work item.</summary>
@@ -118,9 +118,9 @@ internal sealed class Robot(AHost host)
         );
         var text = await answer.Content.ReadAsStringAsync();
         answer.IsSuccessStatusCode.ShouldBeTrue(
-            $"after {string.Join(" → ", Way)} at {item.GetProperty("step").Text("id")} as {userName}: {text}\nsent {ACase.Examples(item).ToJsonString()}"
+            $"after {string.Join(" → ", StepsTaken)} at {item.GetProperty("step").Text("id")} as {userName}: {text}\nsent {ACase.Examples(item).ToJsonString()}"
         );
-        Way.Add(
+        StepsTaken.Add(
             $"{item.GetProperty("step").Text("id")}:{JsonNode.Parse(text)!["outcome"]?.GetValue<string>() ?? "confirm"}"
         );
     }
@@ -133,8 +133,8 @@ internal sealed class Robot(AHost host)
             .Select(deadline => deadline.Text("due"))
             .Order(StringComparer.Ordinal)
             .FirstOrDefault();
-        due.ShouldNotBeNull($"nothing waits after {string.Join(" → ", Way)}: {@case}");
-        Way.Add($"clock:{due}");
+        due.ShouldNotBeNull($"nothing waits after {string.Join(" → ", StepsTaken)}: {@case}");
+        StepsTaken.Add($"clock:{due}");
         await MoveClockAsync(new { to = due });
     }
 

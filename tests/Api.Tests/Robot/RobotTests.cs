@@ -11,14 +11,14 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
     public async Task A_second_procedure_of_the_same_matter_runs_to_its_end_too()
     {
         var administrator = await host.AdministratorAsync();
-        var workflow = await administrator.DrawingAsync("admission");
+        var workflow = await administrator.DefinitionAsync("admission");
         foreach (var stamp in new[] { "id", "version", "links" })
             workflow.Remove(stamp);
         (workflow["definitionId"], workflow["name"]) = ("admission-of-officers", "Kết nạp cán bộ");
         await administrator.SaveAsync(workflow, publish: true).SavedAsync();
         var robot = new Robot(host);
         var admitted = await robot.DriveAsync((await robot.OpenWithExamplesAsync("admission-of-officers")).Text("id"));
-        admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.Way));
+        admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.StepsTaken));
     }
 
     [Fact, Trait("part", "ways")]
@@ -28,7 +28,7 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
         var opened = await robot.OpenWithExamplesAsync("admission");
         var admitted = await robot.DriveAsync(opened.Text("id"));
         admitted.Text("state").ShouldBe("finished");
-        admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.Way));
+        admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.StepsTaken));
         var person = admitted.GetProperty("subject").GetProperty("id").GetInt32();
 
         var secretary = await host.AsAsync(host.Secretary);
@@ -60,7 +60,7 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
 
         var recognised = await robot.DriveAsync(recognition.Text("id"));
         recognised.Text("state").ShouldBe("finished");
-        recognised.Text("outcome").ShouldBe("recognised", string.Join(" → ", robot.Way));
+        recognised.Text("outcome").ShouldBe("recognised", string.Join(" → ", robot.StepsTaken));
 
         member = (await secretary.GetAsync($"/api/members/{person}").JsonAsync()).GetProperty("member");
         member.Text("state").ShouldBe("official");

@@ -17,11 +17,11 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
     private const string Header =
         "Số báo danh;Họ và tên;Ngày sinh;Số định danh;Vị trí dự tuyển;Ngày nộp phiếu;Điểm ưu tiên";
 
-    private static readonly Ground Province = Ground.OfDemo(
+    private static readonly StartingPoint Province = StartingPoint.OfDemo(
         new(new DateOnly(2027, 3, 1), Subject: new(Organisation: "province"))
     );
 
-    private readonly Walker walker = new(office, new Log());
+    private readonly Walker walker = new(office, new WalkLog());
     private CaseId id;
 
     private static string Applicant(int number, string priority = "", string position = "chuyen vien van phong") =>
@@ -74,7 +74,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
         page = await OpenAsync("ranking");
         page.TextOf(".need").ShouldBe("Xét 2000 người: 2 đủ điểm, 1 được chọn");
         page.TextOf(".sheet li").ShouldBe("TS1234. Thí Sinh 1234 – Chuyên viên Văn phòng: 72,8 + 2,5 = 75,3");
-        (await walker.CarryAsync(id)).ShouldBeTrue();
+        (await walker.ProcessAsync(id)).ShouldBeTrue();
     }
 
     [Fact]
@@ -208,7 +208,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
 
         using var saved = await page.PostAsync(page.Find("button[formaction]")!);
 
-        (await Workbook.OfAsync(saved, "positions")).Rows.Count.ShouldBe(rows);
+        (await ExportedWorkbook.OfAsync(saved, "positions")).Rows.Count.ShouldBe(rows);
         (
             await office.CountAsync($"select count(*) from administration_acts where act = '{ListExporter.Act.Code}'")
         ).ShouldBe(rows);
@@ -262,7 +262,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
 
     private async Task<Screen> OpenAsync(string step)
     {
-        (await walker.CarryAsync(id, state => state.WorkItems.Values.Any(item => item.Step == step))).ShouldBeTrue();
+        (await walker.ProcessAsync(id, state => state.WorkItems.Values.Any(item => item.Step == step))).ShouldBeTrue();
         var work = (await walker.WorkInAsync(id)).Single();
         var page = new Screen(await office.BrowserOfAsync(work.Item.Assignees[0].Person), _ => { });
         await page.OpenAsync(work.Address);

@@ -42,7 +42,7 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
     [Fact]
     public async Task The_warm_up_prepares_every_page_and_logs_no_read()
     {
-        var log = new KeptLog();
+        var log = new RecordingLogger();
         using var loggers = new LoggerFactory([log]);
         using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(
             host.Factory.Services,

@@ -30,15 +30,22 @@ internal sealed record Scene(Guid Case, int Item, int Deadline)
         init;
     }
 
-    public Guid CaseOf(Names names) => names == Names.Known ? Case : SecretCase;
+    public Guid CaseOf(TargetIds names) => names == TargetIds.Known ? Case : SecretCase;
 
     /// <summary>The key of the ordinary task or of the restricted one.</summary>
-    public string KeyOf(Names names) =>
-        new WorkItemKey(new CaseId(CaseOf(names)), names == Names.Known ? Item : SecretItem).ToString();
+    public string KeyOf(TargetIds names) =>
+        new WorkItemKey(new CaseId(CaseOf(names)), names == TargetIds.Known ? Item : SecretItem).ToString();
 }
 
 /// <param name="Scene">a separate case for each outsider, so that their actions do not interfere</param>
-internal sealed record Outsider(string Who, string UserName, int Person, HttpClient Api, HttpClient Pages, Scene Scene);
+internal sealed record Outsider(
+    string Description,
+    string UserName,
+    int Person,
+    HttpClient Api,
+    HttpClient Pages,
+    Scene Scene
+);
 
 /// <summary>
 /// One of two installations with the same ordinary cases. It may also have a restricted step (a head's review) or a
@@ -47,8 +54,8 @@ internal sealed record Outsider(string Who, string UserName, int Person, HttpCli
 internal sealed class AnOffice : IAsyncDisposable
 {
     /// <summary>Occurs in all restricted input. No response to an outsider may contain it.</summary>
-    public const string Kept = "zq7vongtrong";
-    private const string SecretText = "Kín " + Kept;
+    public const string SecretMarker = "zq7vongtrong";
+    private const string SecretText = "Kín " + SecretMarker;
 
     private bool hasSecretStep,
         hasSecretCase,
@@ -350,7 +357,7 @@ internal sealed class AnOffice : IAsyncDisposable
     }
 
     /// <summary>The head suspends a case for a restricted reason.</summary>
-    public async Task<Guid> RestAsync() =>
+    public async Task<Guid> SuspendSecretlyAsync() =>
         (await BeginAsync(await Host.AsAsync(Host.Secretary), "Người tạm dừng", outcome: "rest")).Case;
 
     private async Task<(Scene Open, Scene Past)> SecretCasesAsync(int concerned)
@@ -401,7 +408,7 @@ internal sealed class AnOffice : IAsyncDisposable
             SecretDeadline = DeadlineOf(open, "examine"),
             SecretToken = await TokenOfAsync(inspector, id, "examine"),
         };
-        var key = scene.KeyOf(Names.Secret);
+        var key = scene.KeyOf(TargetIds.Secret);
         if (!ends)
         {
             await inspector.PostAsJsonAsync($"/api/work-items/{key}/claim", new { }).JsonAsync();
@@ -495,12 +502,12 @@ internal sealed class AnOffice : IAsyncDisposable
         };
         if (outcome is null)
         {
-            await head.PostAsJsonAsync($"/api/work-items/{scene.KeyOf(Names.Secret)}/claim", new { }).JsonAsync();
+            await head.PostAsJsonAsync($"/api/work-items/{scene.KeyOf(TargetIds.Secret)}/claim", new { }).JsonAsync();
             return scene;
         }
         SecretFile = await ScanAsync(head);
         await head.CompleteAsync(
-                await head.GetAsync($"/api/work-items/{scene.KeyOf(Names.Secret)}").JsonAsync(),
+                await head.GetAsync($"/api/work-items/{scene.KeyOf(TargetIds.Secret)}").JsonAsync(),
                 new JsonObject
                 {
                     ["finding"] = SecretText,

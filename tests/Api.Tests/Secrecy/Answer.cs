@@ -11,10 +11,10 @@ using Procedures.Api.Tests.Documents;
 namespace Procedures.Api.Tests.Secrecy;
 
 /// <param name="Text">the response body</param>
-/// <param name="Told">
+/// <param name="Normalised">
 /// the status, headers and body, without generated ids and times, which differ between installations
 /// </param>
-internal sealed partial record Answer(int Status, string Text, string Told)
+internal sealed partial record Answer(int Status, string Text, string Normalised)
 {
     private static readonly string[] Headers =
     [
@@ -29,7 +29,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     public static async Task<Answer> OfAsync(
         AnOffice office,
         Outsider outsider,
-        Step step,
+        RouteCall step,
         string address,
         string? body
     )
@@ -95,17 +95,17 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     public Answer InAnyOrder() =>
         this with
         {
-            Told = string.Join(
+            Normalised = string.Join(
                 '\n',
-                Row().Split(Told).SelectMany(row => row.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)
+                Row().Split(Normalised).SelectMany(row => row.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)
             ),
         };
 
     /// <summary>Reads all pages of a list, because rows with the same time may be on either page.</summary>
-    public static async Task<Answer> WholeAsync(
+    public static async Task<Answer> AllPagesAsync(
         AnOffice office,
         Outsider outsider,
-        Step step,
+        RouteCall step,
         string address,
         string? body
     )
@@ -121,7 +121,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
                 $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}cursor={Uri.EscapeDataString(Uri.UnescapeDataString(next.Groups[1].Value))}",
                 body
             );
-            whole = whole with { Text = whole.Text + page.Text, Told = $"{whole.Told}\n{page.Told}" };
+            whole = whole with { Text = whole.Text + page.Text, Normalised = $"{whole.Normalised}\n{page.Normalised}" };
         }
         return whole;
     }

@@ -5,10 +5,10 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Tests.Secrecy;
 
 /// <summary>Sends the same requests to both offices and records where the responses differ.</summary>
-internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
+internal sealed class Comparison(AnOffice with, AnOffice without, RouteCatalogue walk)
 {
     private readonly ConcurrentDictionary<
-        (string Who, string Route, Names Names),
+        (string Who, string Route, TargetIds Names),
         (string Address, string With, string Without)
     > pages = [];
     private int comparedCount;
@@ -16,8 +16,8 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     public ConcurrentQueue<string> Differences { get; } = [];
 
     /// <summary>The lowest status code that anybody got from each route.</summary>
-    public ConcurrentDictionary<string, int> Answered { get; } = [];
-    public int Asked => comparedCount;
+    public ConcurrentDictionary<string, int> BestStatus { get; } = [];
+    public int ComparedCount => comparedCount;
 
     /// <summary>How many of these answers were to a call or a form that may change something.</summary>
     public int Acts { get; private set; }
@@ -29,37 +29,37 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     private IEnumerable<(Outsider With, Outsider Without)> Walkers =>
         Outsiders.Where(pair => WalksEveryRoute(pair.With));
 
-    public async Task ReadAsync(IEnumerable<Step> steps)
+    public async Task ReadAsync(IEnumerable<RouteCall> steps)
     {
-        Step[] all = [.. steps];
+        RouteCall[] all = [.. steps];
         await ReadAsync(Walkers, all);
-        Step[] unread = [.. all.Where(step => Answered[step.Route] >= 300)];
+        RouteCall[] unread = [.. all.Where(step => BestStatus[step.Route] >= 300)];
         await ReadAsync(Outsiders.Except(Walkers), unread);
     }
 
     /// <summary>Reading changes nothing, so the outsiders read in parallel.</summary>
-    private Task ReadAsync(IEnumerable<(Outsider With, Outsider Without)> readers, Step[] steps) =>
+    private Task ReadAsync(IEnumerable<(Outsider With, Outsider Without)> readers, RouteCall[] steps) =>
         Parallel.ForEachAsync(readers, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (outsider, _) =>
         {
             foreach (var step in steps)
                 await AskAsync(outsider, step);
         });
 
-    public async Task CallAsync(IEnumerable<Step> steps)
+    public async Task CallAsync(IEnumerable<RouteCall> steps)
     {
-        Step[] all = [.. steps];
+        RouteCall[] all = [.. steps];
         foreach (var outsider in Walkers)
         foreach (var step in all)
             await AskAsync(outsider, step);
     }
 
-    private async Task AskAsync((Outsider With, Outsider Without) outsider, Step step)
+    private async Task AskAsync((Outsider With, Outsider Without) outsider, RouteCall step)
     {
         var done = new HashSet<string>();
-        foreach (var names in new[] { Names.Secret, Names.Past, Names.Known })
+        foreach (var names in new[] { TargetIds.Secret, TargetIds.Past, TargetIds.Known })
         {
-            var address = Walk.Address(step, with, outsider.With, names)!;
-            var twin = Walk.Address(step, without, outsider.Without, names)!;
+            var address = RouteCatalogue.Address(step, with, outsider.With, names)!;
+            var twin = RouteCatalogue.Address(step, without, outsider.Without, names)!;
             var body = walk.Body(step, with, outsider.With, names);
             var twinBody = walk.Body(step, without, outsider.Without, names);
             if (!done.Add(address + body))
@@ -67,24 +67,24 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
             var answers = step.EndsWith("/outbox")
                 ?
                 [
-                    (await Answer.WholeAsync(with, outsider.With, step, address, body)).InAnyOrder(),
-                    (await Answer.WholeAsync(without, outsider.Without, step, twin, twinBody)).InAnyOrder(),
+                    (await Answer.AllPagesAsync(with, outsider.With, step, address, body)).InAnyOrder(),
+                    (await Answer.AllPagesAsync(without, outsider.Without, step, twin, twinBody)).InAnyOrder(),
                 ]
                 : await Task.WhenAll(
                     Answer.OfAsync(with, outsider.With, step, address, body),
                     Answer.OfAsync(without, outsider.Without, step, twin, twinBody)
                 );
             Compare(
-                $"{outsider.With.Who}: {step} ({names})",
+                $"{outsider.With.Description}: {step} ({names})",
                 answers[0],
                 answers[1],
-                step.Query.Contains(AnOffice.Kept, StringComparison.Ordinal)
+                step.Query.Contains(AnOffice.SecretMarker, StringComparison.Ordinal)
             );
             if (!step.Reads)
                 Acts++;
-            Answered.AddOrUpdate(step.Route, answers[0].Status, (_, best) => Math.Min(best, answers[0].Status));
+            BestStatus.AddOrUpdate(step.Route, answers[0].Status, (_, best) => Math.Min(best, answers[0].Status));
             if (step.IsPage && answers[0].Status == 200)
-                pages[(outsider.With.Who, step.Route + step.Query, names)] = (
+                pages[(outsider.With.Description, step.Route + step.Query, names)] = (
                     address,
                     answers[0].Text,
                     answers[1].Text
@@ -93,14 +93,14 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     }
 
     /// <summary>Posts every form of the pages that were read, once unchanged and once with restricted ids.</summary>
-    public async Task FillInAsync()
+    public async Task PostFormsAsync()
     {
         foreach (var outsider in Outsiders)
         {
             var done = new HashSet<string>();
             foreach (
                 var (page, read) in pages
-                    .Where(page => page.Key.Who == outsider.With.Who)
+                    .Where(page => page.Key.Who == outsider.With.Description)
                     .OrderBy(page => page.Key.Route.EndsWith("/suspend", StringComparison.Ordinal))
                     .ThenBy(page => page.Key.Route, StringComparer.Ordinal)
                     .ThenBy(page => page.Key.Names)
@@ -109,7 +109,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
             foreach (var secret in new[] { false, true })
             {
                 var (formWithSecret, formWithoutSecret) = secret
-                    ? (form.Naming(outsider.With.Scene), twin.Naming(outsider.Without.Scene))
+                    ? (form.WithSecretIds(outsider.With.Scene), twin.WithSecretIds(outsider.Without.Scene))
                     : (form, twin);
                 if (!done.Add(formWithSecret.ToString()))
                     continue;
@@ -121,7 +121,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
                 // a form may have moved a milestone, which updates the cases in the background
                 await Task.WhenAll(with.SettleAsync(), without.SettleAsync());
                 Compare(
-                    $"{outsider.With.Who}: form {formWithSecret.Name} of {page.Route} ({page.Names}{(secret ? ", naming the secret" : "")})",
+                    $"{outsider.With.Description}: form {formWithSecret.Name} of {page.Route} ({page.Names}{(secret ? ", naming the secret" : "")})",
                     answers[0],
                     answers[1],
                     false
@@ -134,13 +134,15 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     /// Reads every route of a suspended case that only one office has. None may reveal the restricted step or its
     /// input.
     /// </summary>
-    public async Task ReadOfAsync(Guid @case)
+    public async Task CheckSuspendedCaseAsync(Guid @case)
     {
         foreach (var outsider in with.Outsiders.Select(person => person with { Scene = new Scene(@case, 1, 1) }))
         foreach (
-            var step in walk.Steps.Where(step =>
+            var step in walk.Calls.Where(step =>
                 step.Reads
-                && Walk.Address(step, with, outsider, Names.Known)!.Contains(@case.ToString(), StringComparison.Ordinal)
+                && RouteCatalogue
+                    .Address(step, with, outsider, TargetIds.Known)!
+                    .Contains(@case.ToString(), StringComparison.Ordinal)
             )
         )
             if (
@@ -150,19 +152,24 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
                             with,
                             outsider,
                             step,
-                            Walk.Address(step, with, outsider, Names.Known)!,
+                            RouteCatalogue.Address(step, with, outsider, TargetIds.Known)!,
                             null
                         )
                     ).Text
                 )
                     is var text
-                && new[] { AnOffice.Kept, "kết luận kín", "Xem xét kín", "vấn đề kín", "review" }.FirstOrDefault(word =>
-                    text.Contains(word, StringComparison.OrdinalIgnoreCase)
-                )
+                && new[]
+                {
+                    AnOffice.SecretMarker,
+                    "kết luận kín",
+                    "Xem xét kín",
+                    "vấn đề kín",
+                    "review",
+                }.FirstOrDefault(word => text.Contains(word, StringComparison.OrdinalIgnoreCase))
                     is { } trace
             )
                 Differences.Enqueue(
-                    $"{outsider.Who}: {step} tells “{trace}” of a case that rests\n    {Around(text, text.IndexOf(trace, StringComparison.OrdinalIgnoreCase))}"
+                    $"{outsider.Description}: {step} tells “{trace}” of a case that rests\n    {Around(text, text.IndexOf(trace, StringComparison.OrdinalIgnoreCase))}"
                 );
     }
 
@@ -171,7 +178,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     {
         foreach (var (withSecret, twin) in Outsiders)
             Compare(
-                $"{withSecret.Who}: mails",
+                $"{withSecret.Description}: mails",
                 await MailsAsync(with, withSecret),
                 await MailsAsync(without, twin),
                 false
@@ -194,7 +201,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
             string.Join('\n', mails.Select(mail => mail.Text)),
             string.Join(
                 '\n',
-                mails.SelectMany(mail => mail.Told.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)
+                mails.SelectMany(mail => mail.Normalised.Split('{', '}', '[', ']')).Order(StringComparer.Ordinal)
             )
         );
     }
@@ -207,12 +214,14 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     private void Compare(string what, Answer with, Answer without, bool searched)
     {
         Interlocked.Increment(ref comparedCount);
-        if (with.Text.Contains(AnOffice.Kept, StringComparison.Ordinal) && !searched)
+        if (with.Text.Contains(AnOffice.SecretMarker, StringComparison.Ordinal) && !searched)
             Differences.Enqueue($"{what} tells what only the circle reads");
-        if (with.Told == without.Told)
+        if (with.Normalised == without.Normalised)
             return;
-        var at = with.Told.Zip(without.Told).TakeWhile(pair => pair.First == pair.Second).Count();
-        Differences.Enqueue($"{what}\n    with:    {Around(with.Told, at)}\n    without: {Around(without.Told, at)}");
+        var at = with.Normalised.Zip(without.Normalised).TakeWhile(pair => pair.First == pair.Second).Count();
+        Differences.Enqueue(
+            $"{what}\n    with:    {Around(with.Normalised, at)}\n    without: {Around(without.Normalised, at)}"
+        );
     }
 
     private static string Around(string text, int at) =>

@@ -54,13 +54,13 @@ public sealed class DisclosedTests(AHost host)
                 .JsonAsync()
         ).Text("id");
 
-        await DoAsync("done", new JsonObject { ["nominee"] = AnOffice.Kept });
-        (await ReadAsync(secretary)).ShouldContain(AnOffice.Kept);
-        (await ReadAsync(officer)).ShouldNotContain(AnOffice.Kept);
+        await DoAsync("done", new JsonObject { ["nominee"] = AnOffice.SecretMarker });
+        (await ReadAsync(secretary)).ShouldContain(AnOffice.SecretMarker);
+        (await ReadAsync(officer)).ShouldNotContain(AnOffice.SecretMarker);
         await DoAsync("postponed");
-        (await ReadAsync(officer)).ShouldNotContain(AnOffice.Kept);
+        (await ReadAsync(officer)).ShouldNotContain(AnOffice.SecretMarker);
         await DoAsync("held");
-        (await ReadAsync(officer)).ShouldContain(AnOffice.Kept);
+        (await ReadAsync(officer)).ShouldContain(AnOffice.SecretMarker);
         (await ReadAsync(officer)).ShouldContain("Đề án nhân sự");
 
         async Task DoAsync(string outcome, JsonObject? data = null)

@@ -34,7 +34,7 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
         ];
 
     /// <summary>The same form with the restricted task's key in place of the ordinary one.</summary>
-    public Form Naming(Scene scene) =>
+    public Form WithSecretIds(Scene scene) =>
         this with
         {
             Fields =
@@ -43,8 +43,8 @@ internal sealed record Form(string Address, string Name, IReadOnlyList<KeyValueP
                     KeyValuePair.Create(
                         field.Key,
                         field.Value.Replace(
-                            scene.KeyOf(Names.Known),
-                            scene.KeyOf(Names.Secret),
+                            scene.KeyOf(TargetIds.Known),
+                            scene.KeyOf(TargetIds.Secret),
                             StringComparison.Ordinal
                         )
                     )

@@ -35,7 +35,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     {
         await TakeOwnHostAsync();
         await OpenCaseAsync();
-        await (await WaysIn.OfAsync(Host)).ResetPassword().ApprovedAsync(Host);
+        await (await AccessAttempts.OfAsync(Host)).ResetPassword().ApprovedAsync(Host);
         // The host's own first anchor comes before this one, and what its jobs write at 08:00 comes after it.
         var dawn = Instant.StartOf(new DateOnly(2026, 1, 5)) + TimeSpan.FromHours(5);
         await Get<AnchorStore>().TakeAsync(Instant.StartOf(dawn.Day));
@@ -98,7 +98,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     {
         await TakeOwnHostAsync();
         await OpenCaseAsync();
-        var ways = await WaysIn.OfAsync(Host);
+        var ways = await AccessAttempts.OfAsync(Host);
         await ways.ResetPassword().ApprovedAsync(Host);
         await ways.PublishAsync("admission", workflow => workflow["name"] = "Kết nạp").JsonAsync();
 
@@ -120,7 +120,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
         await TakeOwnHostAsync();
         await OpenCaseAsync();
         var officer = await Host.AsAsync("chuyenvien.tinh");
-        var person = new PersonId(await WaysIn.PersonAsync(Host, "chuyenvien.tinh"));
+        var person = new PersonId(await AccessAttempts.PersonAsync(Host, "chuyenvien.tinh"));
         var reader = Viewer.Of("", person, "", "", Get<ReferenceDataCache>().Current.Directory, new(2026, 1, 5));
         // the demo has fewer than 500 members
         await Get<MemberReads>().RecordAsync(reader, Enumerable.Range(10_000, 498));
@@ -137,7 +137,7 @@ public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
     private async Task OpenCaseAsync()
     {
         await Get<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
-        inspector = await Host.AsAsync(WaysIn.Insider);
+        inspector = await Host.AsAsync(AccessAttempts.Insider);
         var opened = await inspector
             .PostAsJsonAsync(
                 "/api/cases",

@@ -41,7 +41,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         var (comparison, calls) = await WalkAsync(offices);
 
         // the reason for a suspension is as restricted as the step that caused it
-        await comparison.ReadOfAsync(await offices.With.RestAsync());
+        await comparison.CheckSuspendedCaseAsync(await offices.With.SuspendSecretlyAsync());
         await EndAsync(comparison, calls);
     }
 
@@ -71,15 +71,15 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await using var offices = await OfficePair.OpenAsync(wholeCase);
         await offices.With.LockInsidersAsync();
         await offices.Without.LockInsidersAsync();
-        var walk = await Walk.ThroughAsync(offices.With);
+        var walk = await RouteCatalogue.OfAsync(offices.With);
         var comparison = new Comparison(offices.With, offices.Without, walk);
 
-        await comparison.ReadAsync(walk.Steps.Where(step => step.Reads));
+        await comparison.ReadAsync(walk.Calls.Where(step => step.Reads));
         await comparison.CallAsync(
-            InOrder(walk.Steps.Where(step => !step.Reads && !SessionEndingRoutes.Any(step.EndsWith)))
+            InOrder(walk.Calls.Where(step => !step.Reads && !SessionEndingRoutes.Any(step.EndsWith)))
         );
 
-        comparison.Answered["/work"].ShouldBe(200);
+        comparison.BestStatus["/work"].ShouldBe(200);
         comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
     }
 
@@ -100,55 +100,57 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         var aimedActs = 0;
         foreach (var office in new[] { offices.With, offices.Without })
         {
-            var ways = await WaysIn.OfAsync(office.Host);
+            var ways = await AccessAttempts.OfAsync(office.Host);
             foreach (var (way, act) in ways.Refused.Concat(ways.Waiting))
                 (await act()).IsSuccessStatusCode.ShouldBeFalse(way);
             aimedActs = ways.Refused.Count + ways.Waiting.Count;
             office.AimAdministratorAt(ways.InsiderId);
         }
-        var walk = await Walk.ThroughAsync(offices.With);
+        var walk = await RouteCatalogue.OfAsync(offices.With);
         var comparison = new Comparison(offices.With, offices.Without, walk);
-        var pages = walk.Steps.Where(step => step.Reads).ToArray();
+        var pages = walk.Calls.Where(step => step.Reads).ToArray();
 
         await comparison.ReadAsync(pages);
-        await comparison.FillInAsync();
+        await comparison.PostFormsAsync();
         // the administrator must stay signed in to read again
-        await comparison.CallAsync(InOrder(walk.Steps.Where(step => !step.Reads && !EndsOwnSession(step))));
-        comparison.Answered.Clear();
+        await comparison.CallAsync(InOrder(walk.Calls.Where(step => !step.Reads && !EndsOwnSession(step))));
+        comparison.BestStatus.Clear();
         await comparison.ReadAsync(pages);
 
-        output.WriteLine($"{aimedActs + comparison.Acts} acts, {comparison.Asked} answers compared");
+        output.WriteLine($"{aimedActs + comparison.Acts} acts, {comparison.ComparedCount} answers compared");
         comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
-        comparison.Answered["/api/users"].ShouldBe(200);
-        comparison.Answered["/cases/{id}"].ShouldBe(200);
+        comparison.BestStatus["/api/users"].ShouldBe(200);
+        comparison.BestStatus["/cases/{id}"].ShouldBe(200);
 
-        static bool EndsOwnSession(Step step) =>
+        static bool EndsOwnSession(RouteCall step) =>
             SessionEndingRoutes.Any(step.EndsWith) && !step.Route.StartsWith("/api/users", StringComparison.Ordinal);
     }
 
-    private static IEnumerable<Step> InOrder(IEnumerable<Step> calls) =>
+    private static IEnumerable<RouteCall> InOrder(IEnumerable<RouteCall> calls) =>
         calls.OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(FinalCaseRoutes, step.EndsWith) + 1);
 
-    private static async Task<(Comparison Comparison, Step[] Calls)> WalkAsync(
+    private static async Task<(Comparison Comparison, RouteCall[] Calls)> WalkAsync(
         OfficePair offices,
         Func<Outsider, bool>? walks = null
     )
     {
-        var walk = await Walk.ThroughAsync(offices.With);
+        var walk = await RouteCatalogue.OfAsync(offices.With);
         var comparison = new Comparison(offices.With, offices.Without, walk) { WalksEveryRoute = walks ?? (_ => true) };
 
-        await comparison.ReadAsync(walk.Steps.Where(step => step.Reads));
-        Step[] calls = [.. walk.Steps.Where(step => !step.Reads)];
-        walk.Steps.Where(step =>
-                step.Reads && comparison.Answered[step.Route] >= 300 && !Walk.Refused.Contains(step.Route)
+        await comparison.ReadAsync(walk.Calls.Where(step => step.Reads));
+        RouteCall[] calls = [.. walk.Calls.Where(step => !step.Reads)];
+        walk.Calls.Where(step =>
+                step.Reads
+                && comparison.BestStatus[step.Route] >= 300
+                && !RouteCatalogue.UnreadableRoutes.Contains(step.Route)
             )
-            .Select(step => $"{step.Route} {comparison.Answered[step.Route]}")
+            .Select(step => $"{step.Route} {comparison.BestStatus[step.Route]}")
             .Distinct()
             .ShouldBeEmpty(
                 "Nobody got to read these: say in Walk what stands in their addresses, so that they are walked with something to show."
             );
 
-        await comparison.FillInAsync();
+        await comparison.PostFormsAsync();
         await comparison.CallAsync(InOrder(calls.Where(step => !SessionEndingRoutes.Any(step.EndsWith))));
 
         // a month later deadlines have passed, and mornings have brought their mails
@@ -157,18 +159,18 @@ public sealed class OutsiderTests(ITestOutputHelper output)
                 .PostAsJsonAsync("/api/simulation/clock", new { advance = "P30D" })
                 .JsonAsync();
         await comparison.MailsAsync();
-        await comparison.ReadAsync(walk.Steps.Where(step => step.Reads && !step.Route.Contains('{')));
+        await comparison.ReadAsync(walk.Calls.Where(step => step.Reads && !step.Route.Contains('{')));
         return (comparison, calls);
     }
 
-    private async Task EndAsync(Comparison comparison, Step[] calls)
+    private async Task EndAsync(Comparison comparison, RouteCall[] calls)
     {
         await comparison.CallAsync(
             calls
                 .Where(step => SessionEndingRoutes.Any(step.EndsWith))
                 .OrderBy(step => Array.FindIndex(SessionEndingRoutes, step.EndsWith))
         );
-        output.WriteLine($"{comparison.Asked} answers compared");
+        output.WriteLine($"{comparison.ComparedCount} answers compared");
         comparison.Differences.ShouldBeEmpty(string.Join("\n", comparison.Differences.Take(60)));
     }
 

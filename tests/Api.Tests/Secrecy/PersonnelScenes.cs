@@ -77,7 +77,7 @@ internal static class PersonnelScenes
             {
                 office = DemoProvince.Commune.Value,
                 candidate.title,
-                submissionNo = AnOffice.Kept,
+                submissionNo = AnOffice.SecretMarker,
             }
         );
         var appointment = await prepare.OpenAsync(

@@ -17,7 +17,7 @@ public sealed class RestrictedPublicationTests(AHost host)
             .Factory.Services.GetRequiredService<DefinitionStore>()
             .ImportAsync(RestrictedProcedure.Json, publish: true);
         var administrator = await host.AsAsync("quantri");
-        var ways = await WaysIn.OfAsync(host);
+        var ways = await AccessAttempts.OfAsync(host);
         await OpenAsync(member: 16);
 
         await ways.PublishAsync(
@@ -50,7 +50,7 @@ public sealed class RestrictedPublicationTests(AHost host)
         );
 
     private async Task OpenAsync(int member) =>
-        await (await host.AsAsync(WaysIn.Insider))
+        await (await host.AsAsync(AccessAttempts.Insider))
             .PostAsJsonAsync(
                 "/api/cases",
                 new

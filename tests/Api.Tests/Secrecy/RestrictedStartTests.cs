@@ -11,7 +11,7 @@ public sealed class RestrictedStartTests(AHost host) : IClassFixture<AHost>
         {
             from = "2026-01-05",
             to = "2026-01-09",
-            substitute = await WaysIn.PersonAsync(host, "kiemphieu.thon1"),
+            substitute = await AccessAttempts.PersonAsync(host, "kiemphieu.thon1"),
         };
         await (await host.AsAsync(host.Secretary)).PostAsJsonAsync("/api/account/absences", absence).JsonAsync();
         var deputy = await host.AsAsync("phobithu.thon1");

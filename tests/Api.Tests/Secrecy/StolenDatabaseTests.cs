@@ -36,7 +36,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
     private readonly List<(MemberRecord Subject, CaseState Case)> cases = [];
     private readonly List<MemberRecord> expelled = [];
     private Queue<MemberRecord> members = [];
-    private Ground ground = null!;
+    private StartingPoint ground = null!;
 
     private IServiceProvider Services => office.Factory.Services;
     private IStore Store => Services.GetRequiredService<IStore>();
@@ -46,7 +46,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         await office.InitializeAsync();
         var procedure = new ShippedProcedure(Discipline, office.Reference);
         ground = procedure.Demo;
-        await office.BeginAsync(ground, procedure.Drawing);
+        await office.BeginAsync(ground, procedure.Definition);
         var register = ground.Seed.Members().Select(row => row.Record).ToArray();
         members = new(
             register
@@ -122,7 +122,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
 
         var member = members.Dequeue();
         var officer = ground.Seed.Positions.First(post => post.Role == Roles.ProvincialOrganisationOfficer).Person;
-        using var client = await office.AsAsync(Ground.UserName(officer));
+        using var client = await office.AsAsync(StartingPoint.UserName(officer));
         var correction = new { ethnicity = Ethnicity, reason = "Ghi nhầm" };
         await client.PostAsJsonAsync($"/api/members/{member.Id}/correct", correction).JsonAsync();
         var today = $"{office.Today:O}";
@@ -139,11 +139,11 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
 
     private async Task ProcessAsync(string procedure, MemberRecord subject, Func<CaseState, bool>? isEnough = null)
     {
-        var log = new Log();
+        var log = new WalkLog();
         var walker = new Walker(office, log);
         var definition = office.Reference.Definitions.LatestEvenIfOff(procedure)!;
         var id = (await walker.StartAsync(definition, ground with { Member = subject.Id })).ShouldNotBeNull();
-        (await walker.CarryAsync(id, isEnough)).ShouldBeTrue(string.Join('\n', log.Faults));
+        (await walker.ProcessAsync(id, isEnough)).ShouldBeTrue(string.Join('\n', log.Faults));
         cases.Add((subject, (await office.ReadAsync(id)).State));
     }
 
@@ -153,7 +153,7 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
         var opened = cases.Last(about => about.Case.Procedure == Leaving);
         cases.Remove(opened);
 
-        (await new Walker(office, new Log()).CarryAsync(opened.Case.Id)).ShouldBeTrue();
+        (await new Walker(office, new WalkLog()).ProcessAsync(opened.Case.Id)).ShouldBeTrue();
 
         var named = new Statement(
             """

@@ -29,7 +29,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
     private const string Head = "chunhiem.trungtam";
 
     private HttpClient administrator = null!;
-    private WaysIn ways = null!;
+    private AccessAttempts ways = null!;
 
     protected abstract AHost Host { get; }
 
@@ -37,7 +37,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
     {
         await Host.InitializeAsync();
         administrator = await Host.AsAsync("quantri");
-        ways = await WaysIn.OfAsync(Host);
+        ways = await AccessAttempts.OfAsync(Host);
     }
 
     public async ValueTask DisposeAsync()
@@ -76,16 +76,16 @@ public abstract class TwoPersonTests : IAsyncLifetime
     [Fact]
     public async Task A_new_password_goes_to_one_responsible_person_and_its_owner_is_notified()
     {
-        var request = await ways.ResetPassword().WaitsAsync(Host);
-        (await ways.ResetPassword().WaitsAsync(Host)).ShouldBe(request);
+        var request = await ways.ResetPassword().ShouldAwaitApprovalAsync(Host);
+        (await ways.ResetPassword().ShouldAwaitApprovalAsync(Host)).ShouldBe(request);
 
-        var inbox = await (await PortalSession.SignInAsync(Host, WaysIn.Insider)).GetAsync("/work");
+        var inbox = await (await PortalSession.SignInAsync(Host, AccessAttempts.Insider)).GetAsync("/work");
         WebUtility.HtmlDecode(inbox).ShouldContain("Cấp lại mật khẩu cho đồng chí");
         var mails = (await administrator.GetAsync("/api/outbox").JsonAsync()).Items();
         mails
             .Count(mail => mail.Text("kind") == "access-request")
             .ShouldBe(3, "the owner, the secretary and the inspection head");
-        foreach (var notResponsible in new[] { "quantri", WaysIn.Insider, "bithu.congty", "bithu.thon1" })
+        foreach (var notResponsible in new[] { "quantri", AccessAttempts.Insider, "bithu.congty", "bithu.thon1" })
             await AnswerAsync(notResponsible, request, "approve").ProblemAsync(403, "not-allowed");
         (await (await Host.AsAsync("bithu.congty")).GetAsync("/api/approvals").JsonAsync()).Items().ShouldBeEmpty();
 
@@ -96,7 +96,9 @@ public abstract class TwoPersonTests : IAsyncLifetime
         var password = (await answers.Single(answer => answer.IsSuccessStatusCode).JsonAsync())
             .Items("accounts")[0]
             .Text("oneTimePassword");
-        await Host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = WaysIn.Insider, password }).JsonAsync();
+        await Host
+            .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = AccessAttempts.Insider, password })
+            .JsonAsync();
         (await administrator.GetStringAsync("/api/approvals")).ShouldNotContain(password);
     }
 
@@ -104,21 +106,22 @@ public abstract class TwoPersonTests : IAsyncLifetime
     public async Task Only_an_unchanged_pending_request_can_be_approved()
     {
         var publication = await ways.PublishAsync("denunciation", workflow => workflow["name"] = "Giải quyết đơn")
-            .WaitsAsync(Host);
+            .ShouldAwaitApprovalAsync(Host);
         await ways.SaveAsync("denunciation", workflow => workflow["customProperties"]!["procedure"]!["class"] = "B");
         await AnswerAsync(SecondPerson.OfProvince, publication, "approve").ProblemAsync(409, "stale-draft");
 
-        var declined = await ways.ResetPassword().WaitsAsync(Host);
+        var declined = await ways.ResetPassword().ShouldAwaitApprovalAsync(Host);
         await AnswerAsync(Head, declined, "decline", " ").ProblemAsync(422, "reason-missing");
         (await AnswerAsync(Head, declined, "decline", "Không ai báo quên")).EnsureSuccessStatusCode();
-        var withdrawn = await ways.ResetPassword().WaitsAsync(Host);
+        var withdrawn = await ways.ResetPassword().ShouldAwaitApprovalAsync(Host);
         (await AnswerAsync("quantri", withdrawn, "withdraw")).EnsureSuccessStatusCode();
 
         foreach (var request in new[] { declined, withdrawn })
             await AnswerAsync(Head, request, "approve").ProblemAsync(409, "already-done");
         (await LatestActsAsync()).ShouldAllBe(act => act.StartsWith("request-", StringComparison.Ordinal));
 
-        var headsOwn = await ways.GivePost(await WaysIn.PersonAsync(Host, Head), "clerk").WaitsAsync(Host);
+        var headsOwn = await ways.GivePost(await AccessAttempts.PersonAsync(Host, Head), "clerk")
+            .ShouldAwaitApprovalAsync(Host);
         await AnswerAsync(Head, headsOwn, "approve").ProblemAsync(403, "not-allowed");
     }
 
@@ -126,7 +129,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
     public async Task When_no_approver_is_left_the_operator_approves_at_the_server()
     {
         var commands = Host.Factory.Services.GetRequiredService<RequestCommands>();
-        var request = await ways.ResetPassword().WaitsAsync(Host);
+        var request = await ways.ResetPassword().ShouldAwaitApprovalAsync(Host);
         var number = JsonSerializer.Deserialize<int>(request.Split('/')[^1]);
         (await commands.ApproveAtServerAsync(number, "Gấp")).Refusal.ShouldNotBeNull().Code.ShouldBe("has-approver");
 
@@ -135,10 +138,10 @@ public abstract class TwoPersonTests : IAsyncLifetime
             await administrator
                 .PostAsJsonAsync($"/api/users/{post.Person}/posts/{post.Id}/end", new { to = "2026-01-04" })
                 .JsonAsync();
-        await ways.ResetPassword().WaitsAsync(Host);
+        await ways.ResetPassword().ShouldAwaitApprovalAsync(Host);
 
         var result = await commands.ApproveAtServerAsync(number, "Khuyết người duyệt");
-        result.Accounts.ShouldNotBeNull().People.Single().UserName.ShouldBe(WaysIn.Insider);
+        result.Accounts.ShouldNotBeNull().People.Single().UserName.ShouldBe(AccessAttempts.Insider);
     }
 
     [Fact]
@@ -164,7 +167,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
         while ((await officer.GetAsync(import).JsonAsync()).Text("state") == "reading")
             await Task.Delay(50);
 
-        var request = await officer.PostAsJsonAsync($"{import}/confirm", new { }).WaitsAsync(Host);
+        var request = await officer.PostAsJsonAsync($"{import}/confirm", new { }).ShouldAwaitApprovalAsync(Host);
         (await AddressAsync()).ShouldNotBe("khac@example.org");
         await Host.ApproveAsync(request);
         (await AddressAsync()).ShouldBe("khac@example.org");
@@ -172,7 +175,7 @@ public abstract class TwoPersonTests : IAsyncLifetime
         (await AddressAsync()).ShouldNotBe("khac@example.org");
 
         async Task<string?> AddressAsync() =>
-            (await Host.Factory.Services.GetRequiredService<AccountStore>().FindAsync(WaysIn.Insider))!.Email;
+            (await Host.Factory.Services.GetRequiredService<AccountStore>().FindAsync(AccessAttempts.Insider))!.Email;
     }
 
     private async Task<HttpResponseMessage> AnswerAsync(

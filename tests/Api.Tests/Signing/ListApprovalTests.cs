@@ -18,7 +18,7 @@ public sealed class ListApprovalTests
     public async Task A_list_is_approved_once_and_a_name_that_joins_it_later_is_not_issued_with_it()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var commune = DemoProvince.Commune;
         var members = rating.WithoutPosts(commune)[..3];
         await rating.MoveToAsync("2026-11-22T19:00");
@@ -26,7 +26,7 @@ public sealed class ListApprovalTests
             await rating.ReportAsync(member.Id, points: 80, grade: "good");
         await rating.MoveToAsync("2026-12-10T08:00");
         foreach (var member in members[..2])
-            await rating.Forms.BringAsync(rating.Of(member.Id), "decision");
+            await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "decision");
         var clerk = rating.Campaign.As(Roles.Clerk, commune);
         var signer = rating.Campaign.As(Roles.CommitteeSecretary, commune);
         await host.Get<IDatabase>().WriteAsync([SigningStore.Switching(commune, on: true)]);
@@ -41,7 +41,7 @@ public sealed class ListApprovalTests
         var text = (await queries.ReadAsync(signer, line.Id, Language.Vietnamese))!.Html.ShouldHaveSingleItem();
         members.Select(member => text.Contains(member.Name, StringComparison.Ordinal)).ShouldBe([true, true, false]);
         (await host.Get<ApprovalCommands>().ApproveAsync(signer, [line.Id])).ShouldBeNull();
-        await rating.Forms.BringAsync(rating.Of(members[2].Id), "decision");
+        await rating.Forms.AdvanceToAsync(rating.Of(members[2].Id), "decision");
         await rating.MoveToAsync("2026-12-11T08:00");
 
         (await IssueOnSheetAsync()).ShouldBe(["paper-not-approved"]);
@@ -61,14 +61,14 @@ public sealed class ListApprovalTests
     public async Task A_list_comes_back_from_the_national_system_for_the_cases_that_its_draft_names()
     {
         await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var rating = await TheRatingOf2026.LaunchAsync(host);
         var members = rating.WithoutPosts(DemoProvince.Commune)[..3];
         await rating.MoveToAsync("2026-11-22T19:00");
         foreach (var member in members)
             await rating.ReportAsync(member.Id, points: 80, grade: "good");
         await rating.MoveToAsync("2026-12-10T08:00");
         foreach (var member in members[..2])
-            await rating.Forms.BringAsync(rating.Of(member.Id), "decision");
+            await rating.Forms.AdvanceToAsync(rating.Of(member.Id), "decision");
         var clerk = rating.Campaign.As(Roles.Clerk, DemoProvince.Commune);
         await host.Get<IDatabase>()
             .WriteAsync([SigningStore.Switching(DemoProvince.Commune, on: true, national: true)]);
@@ -79,7 +79,7 @@ public sealed class ListApprovalTests
         using var certificate = tool.Authority.Issue("Trần Văn Mẫu", from: daysFromNow - 1, until: daysFromNow + 1);
 
         var firstDraft = await HandOutAsync();
-        await rating.Forms.BringAsync(rating.Of(members[2].Id), "decision");
+        await rating.Forms.AdvanceToAsync(rating.Of(members[2].Id), "decision");
         (await UploadSignedAsync(firstDraft, "7")).ShouldBeNull();
         (await NumbersAsync()).ShouldBe(["07-QĐ/ĐU", "07-QĐ/ĐU", null]);
 

@@ -13,7 +13,7 @@ public sealed class RevocationCheckTests : IDisposable
 
     private readonly TemporaryFolder lists = new();
     private readonly FakeTimeProvider time = new(SigningAuthority.Now);
-    private readonly KeptLog log = new();
+    private readonly RecordingLogger log = new();
     private readonly LoggerFactory loggers;
     private readonly RevocationChecks checks;
 

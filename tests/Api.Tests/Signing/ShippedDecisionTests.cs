@@ -43,7 +43,7 @@ public sealed class ShippedDecisionTests(AHost shared) : OnSharedOrOwnHost(share
     {
         await TakeOwnHostAsync();
         await SwitchSigningOnAsync();
-        var (_, _, item) = await Host.UntilAsync("decision");
+        var (_, _, item) = await Host.AdmissionAtAsync("decision");
         APaper[] papers =
         [
             await BringAsync(await OpenAsync("card", "tochuc.trungtam", DemoProvince.MainCommittee), until: "decision"),

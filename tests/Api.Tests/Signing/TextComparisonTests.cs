@@ -93,10 +93,10 @@ public sealed class TextComparisonTests
     public async Task What_LibreOffice_prints_of_a_numbered_paper_equals_its_text()
     {
         var firstScenarios = Directory
-            .GetDirectories(ToldPapers.Folder, "scenarios", SearchOption.AllDirectories)
+            .GetDirectories(ScenarioPapers.Folder, "scenarios", SearchOption.AllDirectories)
             .Select(folder => Directory.GetFiles(folder).Order().First());
         var papers = firstScenarios
-            .SelectMany(scenario => ToldPapers.ToTheEnd(scenario))
+            .SelectMany(scenario => ScenarioPapers.ToTheEnd(scenario))
             .Where(paper => paper.Number is not null)
             .DistinctBy(paper => paper.Template)
             .ToList();

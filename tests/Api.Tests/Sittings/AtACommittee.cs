@@ -45,7 +45,7 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
             reference.Directory.Known
         );
         await office.BeginAsync(
-            Ground.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables),
+            StartingPoint.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables),
             reference.Definitions.LatestEvenIfOff("member-discipline")!
         );
         officials = new(office.Anonymous);
@@ -74,12 +74,12 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
         Prepare.SittingAsync(SceneTree.Commune, votes);
 
     protected Task<JsonElement> GetAsync(int person, string address) =>
-        officials.GetAsync(Ground.UserName(new(person)), address);
+        officials.GetAsync(StartingPoint.UserName(new(person)), address);
 
     protected Task<HttpResponseMessage> PostAsync(int person, string address, object body, string? key = null) =>
         officials.SendAsync(
             HttpMethod.Post,
-            Ground.UserName(new(person)),
+            StartingPoint.UserName(new(person)),
             address,
             JsonSerializer.Serialize(body),
             key
@@ -141,7 +141,7 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
     /// <summary>Records the votes one by one, returns to the moment before, and records them together. Both must leave the same.</summary>
     protected async Task ShouldEqualAsync(WorkItemKey[] votes, Func<Task> alone, Func<Task> together)
     {
-        var expected = await TryAsync(async () =>
+        var expected = await RunAndRollBackAsync(async () =>
         {
             await alone();
             return await RecordsAsync(votes);
@@ -153,9 +153,9 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
     }
 
     /// <summary>Does something and then returns to the moment before it.</summary>
-    protected async Task<T> TryAsync<T>(Func<Task<T>> act)
+    protected async Task<T> RunAndRollBackAsync<T>(Func<Task<T>> act)
     {
-        using var before = office.Remember();
+        using var before = office.TakeSnapshot();
         var result = await act();
         await office.ReturnToAsync(before);
         officials = new(office.Anonymous);
@@ -182,10 +182,10 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
         );
     }
 
-    protected async Task<string[]> FatesAsync(WorkItemKey sitting) =>
+    protected async Task<string[]> ItemResultsAsync(WorkItemKey sitting) =>
         [.. (await GetAsync(E, $"/api/cases/{sitting.Case}/agenda")).Items().Select(item => item.Text("fate"))];
 
-    protected static string Unrecorded(JsonElement answer) =>
+    protected static string ReasonNotRecorded(JsonElement answer) =>
         answer.Items("unrecorded").ShouldHaveSingleItem().Text("reason");
 
     /// <summary>Who did what in each case, with every event, and the state that results.</summary>

@@ -120,7 +120,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         WorkItemKey[] votes = [.. await VotesAsync(1, about: A), .. await VotesAsync(1)];
         var sitting = await SittingAsync(votes);
         var items = Items(Counted(votes[0], inFavour, 5 - inFavour), InBlock(votes[1]));
-        Unrecorded(await TryAsync(() => RecordAsync(sitting, Roll(6), items)))
+        ReasonNotRecorded(await RunAndRollBackAsync(() => RecordAsync(sitting, Roll(6), items)))
             .ShouldStartWith("Chủ trì là người được xét");
 
         await ShouldEqualAsync(
@@ -167,7 +167,9 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
                 },
             },
         };
-        Unrecorded(await TryAsync(() => RecordAsync(sitting, Roll(5), changes, Items(Counted(votes[0], 6)))))
+        ReasonNotRecorded(
+                await RunAndRollBackAsync(() => RecordAsync(sitting, Roll(5), changes, Items(Counted(votes[0], 6))))
+            )
             .ShouldContain("phải bằng số có mặt 5");
 
         await ShouldEqualAsync(
@@ -187,7 +189,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
                 )
         );
 
-        (await FatesAsync(sitting)).ShouldBe(["adopted", "no-quorum", "adopted"]);
+        (await ItemResultsAsync(sitting)).ShouldBe(["adopted", "no-quorum", "adopted"]);
         await ShouldCountAsync(votes[1], "no-meeting", @base: 9, present: 4, @for: 4);
         var held = await VoteOfAsync(sitting);
         (held.Outcome, held.Record!.Value.Id("attended")).ShouldBe(("held", 7));
@@ -246,12 +248,13 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
             },
             together: async () =>
             {
-                Unrecorded(await RecordAsync(sitting, Roll(8), items)).ShouldContain("= 7, phải bằng số có mặt 8");
+                ReasonNotRecorded(await RecordAsync(sitting, Roll(8), items))
+                    .ShouldContain("= 7, phải bằng số có mặt 8");
                 await SendAsync(B, sitting, Head, Roll(8), items).ProblemAsync(409, "already-done");
             }
         );
 
-        (await FatesAsync(sitting)).ShouldBe(["put-off", "skipped", "skipped", "open", "adopted"]);
+        (await ItemResultsAsync(sitting)).ShouldBe(["put-off", "skipped", "skipped", "open", "adopted"]);
         (await Office.ReadAsync(votes[0].Case)).State.Visits.ShouldBeEmpty();
         var offered = (await GetAsync(E, $"/api/cases/{(await SittingAsync()).Case}/agenda/waiting")).Items();
         offered.Select(item => item.Text("id")).ShouldBe([$"{votes[0]}", $"{votes[3]}"]);
@@ -392,7 +395,7 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         var vote = (await VotesAsync(1))[0];
         var written = $"/api/work-items/{vote}/written";
         var answers = agree + disagree;
-        var alone = await TryAsync(async () =>
+        var alone = await RunAndRollBackAsync(async () =>
         {
             await Office.WaitUntilAsync(new(2027, 5, 6));
             await RecordAsync(

@@ -27,7 +27,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
 
         await SendAsync(B, vote, Head, ByHands(9, 9)).ProblemAsync(422, "invalid");
         await PostAsync(B, $"/api/work-items/{vote}/written", new { data = Head }).ProblemAsync(422, "not-in-writing");
-        Unrecorded(await RecordAsync(await SittingAsync(vote), Roll(9), Items(InBlock(vote))))
+        ReasonNotRecorded(await RecordAsync(await SittingAsync(vote), Roll(9), Items(InBlock(vote))))
             .ShouldContain("bỏ phiếu kín");
         await RecordAsync(await SittingAsync(vote), Roll(9), Items(Counted(vote, 9)));
 
@@ -63,7 +63,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
             await VotesAsync(1, new("fixed") { More = """ "deadline": { "due": { "value": "2027-04-26" } }, """ })
         )[0];
 
-        Unrecorded(
+        ReasonNotRecorded(
                 await RecordAsync(
                     await SittingAsync(item),
                     Roll(9),
@@ -90,7 +90,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
 
         (await RecordAsync(sitting, Roll(4), Items(InBlock(votes[0])))).Text("outcome").ShouldBe("no-meeting");
 
-        (await FatesAsync(sitting)).ShouldBe(["no-quorum", "open"]);
+        (await ItemResultsAsync(sitting)).ShouldBe(["no-quorum", "open"]);
         (await Office.ReadAsync(votes[1].Case)).State.Version.ShouldBe(1);
     }
 
@@ -260,7 +260,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
 
         written.ShouldBeOfType<RunResult.Done>();
         await confirming;
-        (await FatesAsync(sitting)).ShouldBe(["open"]);
+        (await ItemResultsAsync(sitting)).ShouldBe(["open"]);
 
         async Task ConfirmWhenCountedAsync()
         {
@@ -325,7 +325,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
 
         await RecordAsync(holding, Roll(9), Items(votes.Select(InBlock)));
 
-        (await FatesAsync(holding)).ShouldBe(["skipped", "adopted"]);
+        (await ItemResultsAsync(holding)).ShouldBe(["skipped", "adopted"]);
         (await Prepare.FirstTaskAsync(changed.Case)).ShouldBe(changed);
     }
 
@@ -350,7 +350,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         );
 
         answers.Count(answer => answer.IsSuccessStatusCode).ShouldBe(1);
-        (await FatesAsync(sitting)).ShouldBe(["adopted", "adopted"]);
+        (await ItemResultsAsync(sitting)).ShouldBe(["adopted", "adopted"]);
         await Office.ShouldVerifyAsync();
 
         Task AddAsync(int person, WorkItemKey vote) =>
@@ -489,7 +489,7 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         var votes = await VotesAsync(200);
         var sitting = await SittingAsync(votes);
 
-        var together = await TryAsync(async () =>
+        var together = await RunAndRollBackAsync(async () =>
         {
             var before = Office.Commands;
             var answer = await RecordAsync(sitting, Roll(9), Items(votes.Select(InBlock)));

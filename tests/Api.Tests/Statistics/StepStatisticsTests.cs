@@ -11,7 +11,7 @@ public sealed class StepStatisticsTests(AHost host)
     private async Task OpenThreeCasesAsync(string procedure, Action<JsonObject>? edit = null)
     {
         var administrator = await host.AdministratorAsync();
-        var workflow = Editing.SmallDrawing(procedure);
+        var workflow = Editing.SmallDefinition(procedure);
         edit?.Invoke(workflow);
         await administrator.SaveAsync(workflow, publish: true).SavedAsync();
         var secretary = await host.AsAsync(host.Secretary);
@@ -103,7 +103,7 @@ public sealed class StepStatisticsTests(AHost host)
     [Fact]
     public async Task A_draft_has_no_statistics()
     {
-        await (await host.AdministratorAsync()).SaveAsync(Editing.SmallDrawing("heat-draft")).SavedAsync();
+        await (await host.AdministratorAsync()).SaveAsync(Editing.SmallDefinition("heat-draft")).SavedAsync();
         await (await host.AdministratorAsync())
             .GetAsync("/api/statistics/steps?procedure=heat-draft")
             .ProblemAsync(404, "not-found");

@@ -47,7 +47,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task The_same_step_twice_is_done_once()
     {
         var @case = await store.OpenAsync();
-        var accept = Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
+        var accept = CompleteCommand(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
 
         Done(await store.Runner.RunAsync(@case.Id, accept));
         Refused(await store.Runner.RunAsync(@case.Id, accept)).Code.ShouldBe("already-done");
@@ -62,12 +62,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             var deputy = As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee);
             var results = await Task.WhenAll(
                 Task.Run(() =>
-                    store.Runner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
+                    store.Runner.RunAsync(@case.Id, CompleteCommand(@case, "decide", "agree", CommitteeSecretary))
                 ),
                 Task.Run(() =>
                     store.Runner.RunAsync(
                         @case.Id,
-                        Completing(@case, "decide", "return", deputy, comment: "Thiếu", returnTo: "request")
+                        CompleteCommand(@case, "decide", "return", deputy, comment: "Thiếu", returnTo: "request")
                     )
                 )
             );
@@ -85,12 +85,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             var @case = await store.AcceptedAsync();
             var results = await Task.WhenAll(
                 Task.Run(() =>
-                    store.Runner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary))
+                    store.Runner.RunAsync(@case.Id, CompleteCommand(@case, "decide", "agree", CommitteeSecretary))
                 ),
                 Task.Run(() =>
                     store.Runner.RunAsync(
                         @case.Id,
-                        Completing(@case, "background", "done", Officer, new { finding = "Rõ" })
+                        CompleteCommand(@case, "background", "done", Officer, new { finding = "Rõ" })
                     )
                 ),
                 Task.Run(() => store.Runner.RunAsync(@case.Id, new AddComment("Cùng lúc") { By = Secretary }))
@@ -106,7 +106,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_repeated_request_gets_the_same_response()
     {
         var @case = await store.OpenAsync();
-        var accept = Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
+        var accept = CompleteCommand(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
         var key = Idempotency.Of(Secretary.Person!.Value, "/complete", @case.Id + "k", "body"u8);
 
         var first = Done(await store.Runner.RunAsync(@case.Id, accept, key));
@@ -128,7 +128,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var results = await Task.WhenAll(
             Enumerable
                 .Range(0, 8)
-                .Select(_ => Task.Run(() => store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), key)))
+                .Select(_ => Task.Run(() => store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name), key)))
         );
 
         results.Select(result => Done(result).Case.Id).Distinct().Count().ShouldBe(1);
@@ -142,7 +142,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var first = await store.OpenAsync(name);
 
         var again = (RunResult.Refused)
-            await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name.ToUpperInvariant()));
+            await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name.ToUpperInvariant()));
         again.Refusal.Code.ShouldBe("already-open");
         again.Other.ShouldBe(first.Id);
 
@@ -154,7 +154,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             new { reason = "Việc nhà" },
             comment: "Chưa đủ"
         );
-        Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name)));
+        Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name)));
     }
 
     [Fact]
@@ -162,8 +162,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var family = "Nguyễn " + Guid.NewGuid().ToString("N")[..8];
         foreach (var given in (string[])["Hùng", "Hưng", "Hung"])
-            Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening($"{family} {given}")));
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening($"{family} Hu\u0300ng")))
+            Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand($"{family} {given}")));
+        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand($"{family} Hu\u0300ng")))
             .Code.ShouldBe("already-open", "the same name, typed in decomposed letters");
     }
 
@@ -172,9 +172,11 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var name = "Trần Văn Trùng " + Guid.NewGuid();
         var first = await store.OpenAsync(name);
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: true))
+        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name), samePerson: true))
             .Code.ShouldBe("already-open");
-        var twin = Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false)).Case;
+        var twin = Done(
+            await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name), samePerson: false)
+        ).Case;
         twin.Subject.Person.ShouldNotBe(first.Subject.Person);
 
         // as long as one of them has an open case, the next one is asked about
@@ -186,9 +188,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             new { reason = "Việc nhà" },
             comment: "Chưa đủ"
         );
-        var again = (RunResult.Refused)await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name));
+        var again = (RunResult.Refused)await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name));
         again.Other.ShouldBe(twin.Id);
-        Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false));
+        Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name), samePerson: false));
     }
 
     [Fact]
@@ -240,7 +242,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var name = "Đặng Văn Cũ " + Guid.NewGuid();
         var first = await store.OpenAsync(name);
-        var second = Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false)).Case;
+        var second = Done(
+            await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name), samePerson: false)
+        ).Case;
         await store.Store.WriteAsync([
             StepStatements.CloseSubject.With(first.Id),
             StepStatements.CloseSubject.With(second.Id),
@@ -257,7 +261,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             new { reason = "Việc nhà" },
             comment: "Chưa đủ"
         );
-        (await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name)))
+        (await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(name)))
             .ShouldBeOfType<RunResult.Refused>()
             .Other.ShouldBe(second.Id);
     }
@@ -278,7 +282,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             RegisterRows.PersonCall(known, store.Get<ReferenceDataCache>().Current.Directory, DemoProvince.Start),
         ]);
         OpenCase Elsewhere() =>
-            store.Opening(known.Name) with
+            store.OpenCommand(known.Name) with
             {
                 Organisation = DemoProvince.DelegatedCell,
                 By = As(Roles.CellSecretary, DemoProvince.DelegatedCell),
@@ -309,7 +313,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var again = (RunResult.Refused)
             await store.Runner.RunAsync(
                 second.Id,
-                Completing(
+                CompleteCommand(
                     second,
                     "request",
                     "accept",
@@ -349,7 +353,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             await store
                 .Get<CaseStore>()
                 .ListAsync(
-                    store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)),
+                    store.ScopeOf(As(Roles.OrganisationOfficer, DemoProvince.Commune)),
                     new CaseFilter(Query: @case.Number)
                 )
         ).Items.ShouldBeEmpty();
@@ -360,7 +364,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             await store
                 .Get<CaseStore>()
                 .ListAsync(
-                    store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)),
+                    store.ScopeOf(As(Roles.OrganisationOfficer, DemoProvince.Commune)),
                     new CaseFilter(Query: @case.Number)
                 )
         ).Items.ShouldHaveSingleItem();
@@ -396,15 +400,15 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var within = "Người xin vào Đảng trong đợt " + Guid.NewGuid();
         OpenCase[] openings =
         [
-            store.Opening(),
-            store.Opening(twice),
-            store.Opening() with
+            store.OpenCommand(),
+            store.OpenCommand(twice),
+            store.OpenCommand() with
             {
                 Organisation = DemoProvince.MainCommittee,
             },
-            store.Opening(within),
-            store.Opening(within),
-            store.Opening(),
+            store.OpenCommand(within),
+            store.OpenCommand(within),
+            store.OpenCommand(),
         ];
 
         var results = await store.Runner.OpenManyAsync(LeaveProcedure.Id, openings);
@@ -433,7 +437,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             async (_, _, _) =>
             {
                 var plan = new APlan(
-                    (await Subjects.PrepareAsync(store.Store, store.Opening(), samePerson: true, default)).Command
+                    (await Subjects.PrepareAsync(store.Store, store.OpenCommand(), samePerson: true, default)).Command
                 );
                 lock (plans)
                     plans.Add(new WeakReference(plan));
@@ -497,7 +501,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
                 "select (select count(*) from case_events) + (select count(*) from work_items) + (select count(*) from idempotency)"
             )
         ).ShouldBe(rows);
-        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(@case.Subject.Name)))
+        Refused(await store.Runner.OpenAsync(LeaveProcedure.Id, store.OpenCommand(@case.Subject.Name)))
             .Code.ShouldBe("already-open");
     }
 
@@ -508,7 +512,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         Refused(
             await store.Runner.OpenAsync(
                 LeaveProcedure.Id,
-                store.Opening() with
+                store.OpenCommand() with
                 {
                     Organisation = DemoProvince.MainCommittee,
                 }
@@ -531,7 +535,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         Refused(
             await store.Runner.RunAsync(
                 @case.Id,
-                Completing(@case, "paper", "issued", Clerk, new { number = "77-once", signedOn = "2026-01-05" })
+                CompleteCommand(@case, "paper", "issued", Clerk, new { number = "77-once", signedOn = "2026-01-05" })
             )
         )
             .Errors.ShouldContainKey("number");
@@ -811,7 +815,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task An_idempotent_response_is_kept_for_a_week()
     {
-        var opening = store.Opening();
+        var opening = store.OpenCommand();
         var key = new Idempotency(Secretary.Person!.Value, "/api/cases", Guid.NewGuid().ToString(), "body");
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, opening, key));
         var answers = store.Get<IdempotencyStore>();
@@ -838,13 +842,13 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         var page = await store
             .Get<CaseStore>()
-            .ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"{typed} {unique}"));
+            .ListAsync(store.ScopeOf(Secretary), new CaseFilter(Query: $"{typed} {unique}"));
         page.Items.ShouldHaveSingleItem().Id.ShouldBe(@case.Id);
         (
-            await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"tran {unique}"))
+            await store.Get<CaseStore>().ListAsync(store.ScopeOf(Secretary), new CaseFilter(Query: $"tran {unique}"))
         ).Items.ShouldBeEmpty();
         (
-            await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: "100%_"))
+            await store.Get<CaseStore>().ListAsync(store.ScopeOf(Secretary), new CaseFilter(Query: "100%_"))
         ).Items.ShouldBeEmpty();
     }
 
@@ -853,7 +857,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         for (var i = 0; i < 5; i++)
             await store.OpenAsync();
-        var scope = store.Eyes(Secretary);
+        var scope = store.ScopeOf(Secretary);
         var all = (await store.Get<CaseStore>().ListAsync(scope, new CaseFilter(LeaveProcedure.Id, Size: 200)))
             .Items.Select(row => row.Id)
             .ToArray();
@@ -875,14 +879,14 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Somebody_of_another_commune_sees_nothing()
     {
         var @case = await store.AcceptedAsync();
-        var stranger = store.Eyes(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee));
+        var stranger = store.ScopeOf(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee));
 
         (await store.Get<CaseStore>().FindAsync(stranger, @case.Id)).ShouldBeNull();
         (await store.Get<CaseStore>().ListAsync(stranger, new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
         (
             await store
                 .Get<CaseStore>()
-                .FindAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), @case.Id)
+                .FindAsync(store.ScopeOf(As(Roles.OrganisationOfficer, DemoProvince.Commune)), @case.Id)
         ).ShouldNotBeNull();
     }
 
@@ -890,10 +894,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_secret_step_does_not_exist_for_those_outside_its_circle()
     {
         var @case = await store.AcceptedAsync();
-        var administrator = store.Eyes(As(Roles.Administrator, DemoProvince.Province));
+        var administrator = store.ScopeOf(As(Roles.Administrator, DemoProvince.Province));
         administrator.Administrator.ShouldBeTrue();
 
-        foreach (var scope in new[] { store.Eyes(Secretary), administrator })
+        foreach (var scope in new[] { store.ScopeOf(Secretary), administrator })
         {
             var found = (await store.Get<CaseStore>().FindAsync(scope, @case.Id))!;
             found.State.WorkItems.Values.ShouldNotContain(item => item.Step == "background");
@@ -910,10 +914,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
                 row.Case == @case.Id && row.Step == "background"
             );
         }
-        var officer = (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!;
+        var officer = (await store.Get<CaseStore>().FindAsync(store.ScopeOf(Officer), @case.Id))!;
         officer.State.WorkItems.Values.ShouldContain(item => item.Step == "background");
         (
-            await store.Get<DeadlineStore>().ListAsync(store.Eyes(Officer), new DeadlineFilter(Size: 200))
+            await store.Get<DeadlineStore>().ListAsync(store.ScopeOf(Officer), new DeadlineFilter(Size: 200))
         ).Items.ShouldContain(row => row.Case == @case.Id && row.Of == "background");
     }
 
@@ -928,10 +932,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             new { finding = "Rõ" }
         );
 
-        (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!.State.Visits.ShouldContainKey(
+        (await store.Get<CaseStore>().FindAsync(store.ScopeOf(Officer), @case.Id))!.State.Visits.ShouldContainKey(
             "background"
         );
-        (await store.Get<CaseStore>().FindAsync(store.Eyes(Secretary), @case.Id))!.State.Visits.ShouldNotContainKey(
+        (await store.Get<CaseStore>().FindAsync(store.ScopeOf(Secretary), @case.Id))!.State.Visits.ShouldNotContainKey(
             "background"
         );
     }
@@ -940,7 +944,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task The_boxes_of_an_inbox_follow_the_work()
     {
         var inbox = store.Get<InboxStore>();
-        var secretary = store.Eyes(Secretary);
+        var secretary = store.ScopeOf(Secretary);
         var before = (await inbox.ReadAsync(secretary, InboxBox.Mine)).Counts;
         var @case = await store.OpenAsync();
         var page = await inbox.ReadAsync(secretary, InboxBox.Mine);
@@ -954,7 +958,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         );
         page.Items.ShouldContain(row => row.Case == @case.Id && row.Step == "decide");
 
-        var chief = store.Eyes(CommitteeSecretary);
+        var chief = store.ScopeOf(CommitteeSecretary);
         (await inbox.ReadAsync(chief, InboxBox.Queue)).Items.ShouldContain(row => row.Case == @case.Id);
         var item = @case.WorkItems.Values.Single(task => task.Step == "decide");
         @case = Done(await store.Runner.RunAsync(@case.Id, new Claim(item.Id) { By = CommitteeSecretary })).Case;
@@ -963,7 +967,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         );
         (
             await inbox.ReadAsync(
-                store.Eyes(As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee)),
+                store.ScopeOf(As(Roles.StandingDeputySecretary, DemoProvince.MainCommittee)),
                 InboxBox.Queue
             )
         ).Items.ShouldNotContain(row => row.Case == @case.Id);
@@ -1031,11 +1035,11 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var mail = taken.ShouldHaveSingleItem();
         mail.Address.ShouldNotBeNull();
         await outbox.AcceptedAsync(mail.Id, "id@example", "250 ok");
-        var administrator = store.Eyes(As(Roles.Administrator, DemoProvince.Province));
+        var administrator = store.ScopeOf(As(Roles.Administrator, DemoProvince.Province));
         (await outbox.ListAsync(administrator, size: 200))
             .Items.Single(row => row.Id == mail.Id)
             .State.ShouldBe("accepted");
-        (await outbox.ListAsync(store.Eyes(Secretary))).Items.ShouldBeEmpty();
+        (await outbox.ListAsync(store.ScopeOf(Secretary))).Items.ShouldBeEmpty();
     }
 
     [Fact]
@@ -1088,7 +1092,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             .ShouldBeOfType<UploadResult.Saved>()
             .File;
         file.Name.ShouldBe("đơn xin.pdf");
-        (await files.FindAsync(store.Eyes(CommitteeSecretary), file.Id)).ShouldBeNull();
+        (await files.FindAsync(store.ScopeOf(CommitteeSecretary), file.Id)).ShouldBeNull();
 
         await store.CompleteAsync(
             await store.OpenAsync(),
@@ -1098,7 +1102,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             new { reason = "Việc nhà", scan = new[] { file.Id } }
         );
 
-        var found = (await files.FindAsync(store.Eyes(CommitteeSecretary), file.Id))!;
+        var found = (await files.FindAsync(store.ScopeOf(CommitteeSecretary), file.Id))!;
         using var back = new MemoryStream();
         await files.CopyToAsync(found, back);
         back.ToArray().ShouldBe(content);
@@ -1117,8 +1121,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.AcceptedAsync();
         var otherRunner = (CaseRunner)other.GetService(typeof(CaseRunner))!;
 
-        Done(await otherRunner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)));
-        Refused(await store.Runner.RunAsync(@case.Id, Completing(@case, "decide", "agree", CommitteeSecretary)))
+        Done(await otherRunner.RunAsync(@case.Id, CompleteCommand(@case, "decide", "agree", CommitteeSecretary)));
+        Refused(await store.Runner.RunAsync(@case.Id, CompleteCommand(@case, "decide", "agree", CommitteeSecretary)))
             .Code.ShouldBe("already-done");
     }
 
@@ -1126,15 +1130,15 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Members_are_found_in_the_units_below_and_counted_on_their_day()
     {
         var members = store.Get<MemberStore>();
-        var page = await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Cell, Size: 200));
+        var page = await members.ListAsync(store.ScopeOf(Secretary), new MemberFilter(Cell, Size: 200));
         page.Items.Length.ShouldBe(22);
         var name = page.Items[3].Name;
-        (await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Query: Folded.Of(name)))).Items.ShouldContain(
-            row => row.Name == name
-        );
+        (
+            await members.ListAsync(store.ScopeOf(Secretary), new MemberFilter(Query: Folded.Of(name)))
+        ).Items.ShouldContain(row => row.Name == name);
         (
             await members.ListAsync(
-                store.Eyes(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee)),
+                store.ScopeOf(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee)),
                 new MemberFilter(Cell)
             )
         ).Items.ShouldBeEmpty();
@@ -1142,7 +1146,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var paged = new List<PersonId>();
         for (string? cursor = null; ; )
         {
-            var part = await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Cell, Cursor: cursor, Size: 5));
+            var part = await members.ListAsync(
+                store.ScopeOf(Secretary),
+                new MemberFilter(Cell, Cursor: cursor, Size: 5)
+            );
             paged.AddRange(part.Items.Select(row => row.Person));
             if ((cursor = part.Next) is null)
                 break;

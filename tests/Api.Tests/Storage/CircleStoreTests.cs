@@ -41,13 +41,13 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     {
         if (store.Get<DefinitionStore>().Latest("restricted") is null)
             await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
-        var @case = Done(await store.Runner.OpenAsync("restricted", store.Opening())).Case;
+        var @case = Done(await store.Runner.OpenAsync("restricted", store.OpenCommand())).Case;
         return await store.CompleteAsync(@case, "open", "accept", Secretary, new { summary = "Việc kín" });
     }
 
     /// <summary>A person's read scope at some time from now.</summary>
     private ReadScope ScopeOf(Actor actor, TimeSpan after = default) =>
-        store.Eyes(actor) with
+        store.ScopeOf(actor) with
         {
             Now = store.Get<CaseClock>().Now + after,
         };

@@ -109,9 +109,10 @@ public abstract class CompanionTests(StoreUnderTest store)
     }
 
     private static Command Accept(CaseState @case) =>
-        Completing(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
+        CompleteCommand(@case, "request", "accept", Secretary, new { reason = "Việc nhà" });
 
-    private static Command WithoutReason(CaseState @case) => Completing(@case, "request", "accept", Secretary, new { });
+    private static Command WithoutReason(CaseState @case) =>
+        CompleteCommand(@case, "request", "accept", Secretary, new { });
 
     private async Task<List<int>> NewEntriesAsync(params CaseState[] cases)
     {

@@ -38,7 +38,7 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
     public async Task An_administrator_approves_a_proposed_repair_without_seeing_the_case()
     {
         await store.Get<DefinitionStore>().ImportAsync(Procedure, publish: true);
-        var @case = Done(await store.Runner.OpenAsync("faulty", store.Opening())).Case;
+        var @case = Done(await store.Runner.OpenAsync("faulty", store.OpenCommand())).Case;
         @case = await store.CompleteAsync(@case, "open", "accept", Secretary, new { summary = "Việc kín" });
         var token = @case.Faults.Single().Id;
         var repairs = new JointRepairs(

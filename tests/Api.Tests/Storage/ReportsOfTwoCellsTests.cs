@@ -53,7 +53,7 @@ public sealed class ReportsOfTwoCellsTests(SqliteUnderTest store) : IClassFixtur
                 commands.Add(
                     (
                         opened.Id,
-                        Completing(
+                        CompleteCommand(
                             opened,
                             "report",
                             null,

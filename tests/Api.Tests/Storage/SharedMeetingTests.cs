@@ -45,7 +45,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
     ).Person;
 
     private async Task<CaseState> OpenAsync(string procedure) =>
-        Done(await store.Runner.OpenAsync(procedure, store.Opening())).Case;
+        Done(await store.Runner.OpenAsync(procedure, store.OpenCommand())).Case;
 
     private async Task<CaseState> VoteAsync(CaseState @case, string place, int present = 12, int @for = 12) =>
         await store.CompleteAsync(
@@ -75,7 +75,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
         var loader = new FactLoader(queries => store.Store.ReadAsync(default, queries), store.Get<CaseClock>().Now)
         {
             Case = of.Id,
-            Viewer = store.Eyes(by),
+            Viewer = store.ScopeOf(by),
         };
         return (SharedMeeting?)
             await loader.LoadAsync(new SharedMeetingFact(DemoProvince.MainCommittee, Bodies.FullCommittee, on));
@@ -127,16 +127,16 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
             }
         );
         var waiting = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, first.Id))!.State;
-        Done(await store.Runner.RunAsync(first.Id, Completing(waiting, "vote", "confirm", Deputy)));
+        Done(await store.Runner.RunAsync(first.Id, CompleteCommand(waiting, "vote", "confirm", Deputy)));
         var second = await OpenAsync(MeetingProcedure.Open);
 
-        var offer = await store.Looks.OfferAsync(second, second.WorkItems.Keys.Single(), CommitteeSecretary);
+        var offer = await store.DryRun.OfferAsync(second, second.WorkItems.Keys.Single(), CommitteeSecretary);
         offer.Meeting!.CaseNumber.ShouldBe(first.Number);
         offer.Prefill.GetProperty("place").GetString().ShouldBe("Phòng họp số 1");
         offer.Prefill.GetProperty("secondPerson").GetInt32().ShouldBe(Deputy.Person!.Value.Value);
         offer.Prefill.TryGetProperty("for", out _).ShouldBeFalse("each case has its own counts");
         // whoever enters the counts cannot be the second person as well
-        (await store.Looks.OfferAsync(second, second.WorkItems.Keys.Single(), Deputy))
+        (await store.DryRun.OfferAsync(second, second.WorkItems.Keys.Single(), Deputy))
             .Prefill.TryGetProperty("secondPerson", out _)
             .ShouldBeFalse();
     }

@@ -31,7 +31,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
 
     internal IStore Store => Get<IStore>();
     public CaseRunner Runner => Get<CaseRunner>();
-    public CaseDryRun Looks => Get<CaseDryRun>();
+    public CaseDryRun DryRun => Get<CaseDryRun>();
 
     internal static OrganisationId Cell => DemoProvince.MainCell;
 
@@ -112,9 +112,9 @@ public abstract class StoreUnderTest : IAsyncLifetime
     internal static Actor Officer => As(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
     internal static Actor Clerk => As(Roles.Clerk, DemoProvince.MainCommittee);
 
-    internal ReadScope Eyes(Actor actor) => ReadScope.Of(actor.Person!.Value, Directory, DemoProvince.Start);
+    internal ReadScope ScopeOf(Actor actor) => ReadScope.Of(actor.Person!.Value, Directory, DemoProvince.Start);
 
-    internal OpenCase Opening(string? name = null, CaseId? id = null) =>
+    internal OpenCase OpenCommand(string? name = null, CaseId? id = null) =>
         new(
             id ?? CaseIds.New(),
             Cell,
@@ -134,9 +134,9 @@ public abstract class StoreUnderTest : IAsyncLifetime
         };
 
     internal async Task<CaseState> OpenAsync(string? name = null) =>
-        Done(await Runner.OpenAsync(LeaveProcedure.Id, Opening(name))).Case;
+        Done(await Runner.OpenAsync(LeaveProcedure.Id, OpenCommand(name))).Case;
 
-    internal static CompleteWorkItem Completing(
+    internal static CompleteWorkItem CompleteCommand(
         CaseState @case,
         string step,
         string? outcome,
@@ -166,7 +166,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
         object? data = null,
         string? comment = null,
         string? returnTo = null
-    ) => Done(await Runner.RunAsync(@case.Id, Completing(@case, step, outcome, by, data, comment, returnTo))).Case;
+    ) => Done(await Runner.RunAsync(@case.Id, CompleteCommand(@case, step, outcome, by, data, comment, returnTo))).Case;
 
     /// <summary>A case that waits for the decision and for the secret work.</summary>
     internal async Task<CaseState> AcceptedAsync(string? name = null) =>

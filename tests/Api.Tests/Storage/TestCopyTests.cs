@@ -99,7 +99,7 @@ public sealed class TestCopyTests : IAsyncLifetime
     public async Task A_test_copy_has_no_trace_of_restricted_cases()
     {
         var open = await store.AcceptedAsync();
-        var secret = Done(await store.Runner.OpenAsync(Restricted, store.Opening())).Case;
+        var secret = Done(await store.Runner.OpenAsync(Restricted, store.OpenCommand())).Case;
         await store.CompleteAsync(secret, "request", "accept", Secretary, new { reason = "Việc kín" });
 
         await store.Store.WriteAsync([
@@ -147,7 +147,7 @@ public sealed class TestCopyTests : IAsyncLifetime
     public async Task A_backup_with_a_restricted_case_needs_a_key()
     {
         await store.Get<Backups>().WriteAsync(folder.File("before.db"));
-        Done(await store.Runner.OpenAsync(Restricted, store.Opening()));
+        Done(await store.Runner.OpenAsync(Restricted, store.OpenCommand()));
         (
             await Should.ThrowAsync<ConfigurationFaultException>(() =>
                 store.Get<Backups>().WriteAsync(folder.File("after.db"))

@@ -22,7 +22,7 @@ internal sealed class Desk(Office office)
 
     public Office Office => office;
 
-    public CaseBook Cases { get; } = new(office);
+    public TrackedCases Cases { get; } = new(office);
 
     public Staff Staff { get; } = new(office);
 
@@ -142,7 +142,7 @@ internal sealed class Desk(Office office)
         office.Line!.LoseNextCommit();
         var reply = await office.SendAsync(request);
         var isToldToRetry = office.Line.HasLost && reply.Status == HttpStatusCode.ServiceUnavailable;
-        office.Line.Mend();
+        office.Line.Reset();
         return isToldToRetry ? await office.SendAsync(request) : reply;
     }
 

@@ -37,7 +37,7 @@ internal sealed class LossyLine : IAsyncDisposable
 
     public void LoseNextCommit() => isArmed = 1;
 
-    public void Mend()
+    public void Reset()
     {
         isArmed = 0;
         HasLost = false;

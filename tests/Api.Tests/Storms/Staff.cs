@@ -26,11 +26,11 @@ internal sealed class Staff(Office office)
             .Assignees.Select(assignee => assignee.Person)
             .Where(person => (item.ClaimedBy ?? person) == person && CanSignIn(person));
 
-    public PersonId HolderOf(WorkItem? item) => Or(item is null ? [] : HoldersOf(item));
+    public PersonId HolderOf(WorkItem? item) => FirstOrAdministrator(item is null ? [] : HoldersOf(item));
 
     /// <summary>An assignee of the case, or else the person who did its last step.</summary>
     public PersonId HandlerOf(CaseState @case) =>
-        Or(
+        FirstOrAdministrator(
             @case
                 .WorkItems.Values.SelectMany(HoldersOf)
                 .Concat(@case.Visits.Values.OrderByDescending(visit => visit.Number).Select(visit => visit.By))
@@ -42,14 +42,14 @@ internal sealed class Staff(Office office)
 
     /// <summary>The holder of one of these posts at the organisation, or at the nearest one above it.</summary>
     public PersonId Nearest(OrganisationId organisation, params string[] roles) =>
-        Or(
+        FirstOrAdministrator(
             from place in office.Tree.AncestorsAt(organisation, office.Today).Prepend(organisation)
             from role in roles
             from post in office.Tree.PostAt(place, role, office.Today)
             select post.Person
         );
 
-    public PersonId Or(IEnumerable<PersonId> people) =>
+    public PersonId FirstOrAdministrator(IEnumerable<PersonId> people) =>
         people.Where(CanSignIn).Cast<PersonId?>().FirstOrDefault() ?? Administrator;
 
     public Viewer ViewerOf(PersonId person) =>

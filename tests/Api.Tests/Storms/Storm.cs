@@ -34,7 +34,7 @@ internal sealed partial class Storm(Desk desk)
     public string[] Often { get; init; } = [];
 
     /// <summary>Every act happens at least once. A long storm lasts a year.</summary>
-    public async Task BlowAsync(int seed, int acts)
+    public async Task RunAsync(int seed, int acts)
     {
         var dice = new Dice(seed);
         Act[] byWeight = [.. Act.All.SelectMany(act => Enumerable.Repeat(act, WeightOf(act)))];

@@ -66,7 +66,7 @@ internal sealed class StormReport(int seed, Desk desk)
     {
         var writing = desk.Office.Routes.Where(route => !route.IsPage && !route.IsRead).ToArray();
         return from sent in desk.Sent
-            group sent by writing.FirstOrDefault(route => route.Takes(sent.Path))?.Pattern into route
+            group sent by writing.FirstOrDefault(route => route.Matches(sent.Path))?.Pattern into route
             orderby route.Key
             let refusals = route.Select(sent => sent.Refusal).OfType<string>().Distinct()
             select $"{route.Count(sent => sent.Refusal is null)}\t{route.Count()}\t{route.Key}\t{string.Join(' ', refusals)}";

@@ -33,7 +33,7 @@ public sealed class StormTests(PostgresServer postgres)
                 route => route.Methods.Except(["GET", "HEAD"]),
                 (route, method) => (Route: route, Method: method)
             )
-            .Where(writing => !desk.Sent.Any(sent => sent.Method == writing.Method && writing.Route.Takes(sent.Path)))
+            .Where(writing => !desk.Sent.Any(sent => sent.Method == writing.Method && writing.Route.Matches(sent.Path)))
             .Select(writing => $"{writing.Method} {writing.Route.Pattern}");
         var unreachable = PageActs.Pages(office.Routes).Where(page => PageActs.EntranceOf(page, office.Routes) is null);
         unsent
@@ -49,7 +49,7 @@ public sealed class StormTests(PostgresServer postgres)
         var storm = new Storm(await Desk.OfAsync(first));
         var replay = new Storm(await Desk.OfAsync(second));
 
-        await storm.BlowAsync(seed: 2, acts: 250);
+        await storm.RunAsync(seed: 2, acts: 250);
         await replay.ReplayAsync(storm.Script.Select(move => Move.Parse($"{move}")));
 
         var events = await storm.EventsAsync();
@@ -129,7 +129,7 @@ public sealed class StormTests(PostgresServer postgres)
         var often = Environment.GetEnvironmentVariable("OFTEN")?.Split(' ') ?? [];
         var storm = new Storm(desk) { OnFindings = report.KeepEvidenceAsync, Often = often };
         var began = Stopwatch.GetTimestamp();
-        await storm.BlowAsync(seed, acts);
+        await storm.RunAsync(seed, acts);
         await report.WriteAsync(storm, Stopwatch.GetElapsedTime(began));
         if (desk.Office.Findings.All is not [var first, ..] findings)
             return null;

@@ -25,7 +25,7 @@ internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
     /// <summary>As it is stored now.</summary>
     public CaseState Case => desk.Cases[about!.Value];
 
-    public Definition Drawing => Office.Reference.Definitions.Find(Case.DefinitionVersion)!;
+    public Definition Definition => Office.Reference.Definitions.Find(Case.DefinitionVersion)!;
 
     public string CasePath => $"/api/cases/{Case.Id}";
 
@@ -48,7 +48,7 @@ internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
         ?? Case.WorkItems.Values.FirstOrDefault();
 
     public bool IsRestricted(WorkItem item) =>
-        Case.Class.IsNeedToKnow() || Drawing.Step(item.Step).Class.IsNeedToKnow();
+        Case.Class.IsNeedToKnow() || Definition.Step(item.Step).Class.IsNeedToKnow();
 
     /// <summary>Without an item it is the key of one that was done long ago.</summary>
     public string KeyOf(WorkItem? item) => new WorkItemKey(Case.Id, item?.Id ?? 2).ToString();

@@ -19,7 +19,7 @@ public class ConnectedHost : AHost, IAsyncLifetime
     private readonly int port = Repository.FreePort();
     private int serial;
 
-    public static string Drawing { get; } =
+    public static string WorkflowJson { get; } =
         File.ReadAllText(Path.Combine(Repository.Root, "tests", "Examples", "drawings", "other-systems.json"));
 
     public GatewayPeer Receiver { get; private set; } = null!;
@@ -32,7 +32,7 @@ public class ConnectedHost : AHost, IAsyncLifetime
     {
         Receiver = await GatewayPeer.StartAsync(port);
         await InitializeAsync();
-        await Get<DefinitionStore>().ImportAsync(Drawing, publish: true);
+        await Get<DefinitionStore>().ImportAsync(WorkflowJson, publish: true);
     }
 
     public override async ValueTask DisposeAsync()

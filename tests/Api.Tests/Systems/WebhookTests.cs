@@ -211,7 +211,7 @@ public abstract class WebhookTests(ConnectedHost host)
     public async Task A_queued_value_is_withheld_once_a_new_version_makes_it_private()
     {
         var definitions = host.Get<DefinitionStore>();
-        var first = Drawing.Replace("filing", "tightened");
+        var first = WorkflowJson.Replace("filing", "tightened");
         await definitions.ImportAsync(first, publish: true);
         var (messageId, _) = await host.FileAsync("tightened");
         var before = definitions.Latest("tightened")!;
@@ -234,7 +234,7 @@ public abstract class WebhookTests(ConnectedHost host)
     [Fact]
     public async Task An_unknown_connection_is_a_warning_in_the_designer_and_a_visible_fault_later()
     {
-        var workflow = Drawing.Replace("filing", "unplugged").Replace("\"archive\"", "\"library\"");
+        var workflow = WorkflowJson.Replace("filing", "unplugged").Replace("\"archive\"", "\"library\"");
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         var checks = await administrator
             .PostAsJsonAsync("/api/designer/checks", new { definition = JsonElement.Parse(workflow) })

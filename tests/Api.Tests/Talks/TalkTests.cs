@@ -273,7 +273,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
                 """Thẩm tra" }, "who": [ { "role": "cell-secretary", "of": "cell" }"""
             );
         await host.Get<DefinitionStore>().ImportAsync(workflow, publish: true);
-        var inspector = new PersonId(await PersonAsync(WaysIn.Insider));
+        var inspector = new PersonId(await PersonAsync(AccessAttempts.Insider));
         var member = (await host.PlainMembersAsync(host.Cell))[0];
         var @case = (
             await Prepare.OpenAboutAsync(RestrictedProcedure.Id, inspector, DemoProvince.MainCell, member)
@@ -283,21 +283,21 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
         var outbox = (await host.GetAsync(Administrator, "/api/outbox")).Items().Length;
 
         (await ColleaguesAsync(Secretary, id)).ShouldBeEmpty("he knows one step, and not who else is in the circle");
-        (await ColleaguesAsync(WaysIn.Insider, id)).ShouldBe([NameOf(Secretary)]);
-        await TryAskAsync(WaysIn.Insider, id, Officer).ProblemAsync(422, "cannot-be-asked");
+        (await ColleaguesAsync(AccessAttempts.Insider, id)).ShouldBe([NameOf(Secretary)]);
+        await TryAskAsync(AccessAttempts.Insider, id, Officer).ProblemAsync(422, "cannot-be-asked");
         await TryAskAsync(Officer, id, Secretary).ProblemAsync(404, "not-found");
-        await AnswerAsync(Secretary, id, await AskAsync(WaysIn.Insider, id, Secretary));
-        await AskAsync(Secretary, id, WaysIn.Insider);
+        await AnswerAsync(Secretary, id, await AskAsync(AccessAttempts.Insider, id, Secretary));
+        await AskAsync(Secretary, id, AccessAttempts.Insider);
 
-        (await InboxAsync(WaysIn.Insider, id)).ShouldBe(["answered", "waiting"], ignoreOrder: true);
+        (await InboxAsync(AccessAttempts.Insider, id)).ShouldBe(["answered", "waiting"], ignoreOrder: true);
         (await host.GetAsync(Administrator, "/api/outbox")).Items().Length.ShouldBe(outbox);
         var mails = await MailsAsync();
-        mails.To(WaysIn.Insider).Length.ShouldBeGreaterThanOrEqualTo(2);
+        mails.To(AccessAttempts.Insider).Length.ShouldBeGreaterThanOrEqualTo(2);
         mails.ShouldAllBe(mail => !mail.Text.Contains(id));
 
         await host.DoAsync(Secretary, "/api/simulation/clock", new { advance = "PT2H" });
 
-        (await InboxAsync(WaysIn.Insider, id)).ShouldBeEmpty();
+        (await InboxAsync(AccessAttempts.Insider, id)).ShouldBeEmpty();
         (await InboxAsync(Secretary, id)).ShouldBe(["colleague-gone"]);
     }
 

@@ -72,8 +72,12 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
         await using var host = await StartAsync();
         var commands = host.Get<CalendarCommands>();
         var recounts = host.Get<Recounts>();
-        var @case = await host.ReceivedAsync(ReceivedOn);
-        var restricted = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
+        var restricted = await host.OpenCeremonyAsync(
+            ReceivedOn,
+            "Người xin vào Đảng 015",
+            SmallProcedures.SecretCeremony
+        );
 
         var (preview, _) = await commands.PreviewRemovalAsync(
             Administrator(host),
@@ -123,7 +127,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
     {
         var host = await scenes.OnceAsync(() => StartAsync());
         var commands = host.Get<CalendarCommands>();
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
 
         (
             await commands.PreviewAsync(
@@ -154,7 +158,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
         await host.Get<Recounts>().RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Moved);
         // new cases use the changed calendar from the start
-        (await DueAsync(host, await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 016"))).ShouldBe(Moved);
+        (await DueAsync(host, await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 016"))).ShouldBe(Moved);
         (await RecountedAsync(host, @case)).ShouldBe(1);
     }
 
@@ -164,7 +168,7 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
         await using var host = await StartAsync(clock: "2027-12-28T08:00");
         var years = host.Get<CalendarYears>();
         var administrator = Administrator(host);
-        var @case = await host.ReceivedAsync(new(2027, 12, 28));
+        var @case = await host.OpenCeremonyAsync(new(2027, 12, 28));
         (await DeadlineAsync()).ShouldBe((new(2028, 2, 16), true), "New Year and five computed days of Tết are off");
         var computed = await years.FormAsync(2028);
         computed.Lines[1].Days.ShouldBe("25/01 - 31/01");
@@ -268,7 +272,7 @@ public sealed class SqliteCalendarChangeTests(SharedScenes scenes) : CalendarCha
         var steps = new FailingSteps();
         await using var host = await StartAsync(steps);
         var calendar = host.Get<CalendarCommands>();
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
         steps.IsOn = true;
         var (change, _) = await calendar.RemoveAsync(
             Administrator(host),
@@ -302,7 +306,7 @@ public sealed class SqliteCalendarChangeTests(SharedScenes scenes) : CalendarCha
                 .Get<CalendarCommands>()
                 .EnterAsync(Administrator(earlier), Off(null, "2028-01-14"), Language.Vietnamese);
             await earlier.Get<Recounts>().RunAsync();
-            @case = await earlier.ReceivedAsync(new(2028, 1, 5));
+            @case = await earlier.OpenCeremonyAsync(new(2028, 1, 5));
             (await DueAsync(earlier, @case)).ShouldBe(new(2028, 2, 17));
         }
 
@@ -347,7 +351,7 @@ public sealed class PostgresCalendarChangeTests(SharedScenes scenes, PostgresSer
         await using var host = await StartAsync(watch);
         var cases = new List<CaseState>();
         for (var i = 0; i < 12; i++)
-            cases.Add(await host.ReceivedAsync(ReceivedOn, $"Người xin vào Đảng {i:000}"));
+            cases.Add(await host.OpenCeremonyAsync(ReceivedOn, $"Người xin vào Đảng {i:000}"));
         watch.Arm(8);
         var change = (CalendarChangeView?)null;
         for (var tries = 0; change is null && tries < 20; tries++)

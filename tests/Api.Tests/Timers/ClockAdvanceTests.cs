@@ -19,7 +19,7 @@ public class ClockAdvanceTests
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00", server.Settings());
-        var @case = await host.ReceivedAsync(LastDayBeforeTet);
+        var @case = await host.OpenCeremonyAsync(LastDayBeforeTet);
         @case.Deadlines.Values.Single().Due.ShouldBe(new DateOnly(2026, 4, 3));
 
         var run = await host.MoveToAsync("2026-04-10T08:00");
@@ -61,7 +61,7 @@ public class ClockAdvanceTests
     public async Task Moving_in_small_steps_or_in_one_sends_the_same_mails()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
-        await host.ReceivedAsync(LastDayBeforeTet);
+        await host.OpenCeremonyAsync(LastDayBeforeTet);
         foreach (
             var day in new[]
             {
@@ -86,8 +86,8 @@ public class ClockAdvanceTests
     public async Task A_step_that_is_done_or_suspended_gets_no_more_reminders()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
-        var @case = await host.ReceivedAsync(LastDayBeforeTet);
-        var suspended = await host.ReceivedAsync(LastDayBeforeTet, "Người xin vào Đảng 015");
+        var @case = await host.OpenCeremonyAsync(LastDayBeforeTet);
+        var suspended = await host.OpenCeremonyAsync(LastDayBeforeTet, "Người xin vào Đảng 015");
         // their first reminders share a commit
         (await host.MoveToAsync("2026-03-23T08:00")).Reminders.ShouldBe(2);
         var suspension = new Suspend("Chờ xác minh", host.Clock.Today) { By = TimersHost.Secretary };
@@ -109,7 +109,7 @@ public class ClockAdvanceTests
     public async Task Without_a_mail_server_mails_stay_and_an_administrator_reads_them()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
-        await host.ReceivedAsync(LastDayBeforeTet);
+        await host.OpenCeremonyAsync(LastDayBeforeTet);
         (await host.MoveToAsync("2026-03-20T08:00")).Mails.ShouldBe(2);
 
         var envelopes = (await host.EnvelopesAsync()).Where(envelope => envelope.Kind != MailKinds.Morning).ToArray();
@@ -143,7 +143,7 @@ public class ClockAdvanceTests
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         for (var i = 0; i < 40; i++)
-            await host.ReceivedAsync(LastDayBeforeTet, $"Người xin vào Đảng {i:000}");
+            await host.OpenCeremonyAsync(LastDayBeforeTet, $"Người xin vào Đảng {i:000}");
         await host.Clock.MoveToAsync(CaseClockAt("2026-03-20T07:30"), host.Get<SettingStore>());
 
         var work = host.Get<DueWork>();

@@ -10,7 +10,7 @@ public sealed class DailyAnchorTests
     {
         await using var host = await TimersHost.StartAsync("2026-01-05T08:00");
         await host.MoveToAsync("2026-01-05T09:00");
-        await host.ReceivedAsync(new(2026, 1, 5));
+        await host.OpenCeremonyAsync(new(2026, 1, 5));
         await host.MoveToAsync("2026-01-06T00:30");
         var anchor = host.Get<DailyAnchor>();
         await anchor.RunDueAsync(host.Clock.Now);

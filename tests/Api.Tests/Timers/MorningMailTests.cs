@@ -62,7 +62,7 @@ public abstract class MorningMailTests
     {
         await using var host = await StartAsync();
         (await host.Get<MailChoices>().SetAsync(host.ViewerOf(TimersHost.Secretary), rhythm, null)).ShouldBeNull();
-        var @case = await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.OpenCeremonyAsync(ReceivedOn);
 
         await host.MoveToAsync("2026-01-30T08:00");
         (await DeliveriesAsync(host, @case)).ShouldHaveSingleItem().Words.ShouldBe(firstReminder);
@@ -76,8 +76,8 @@ public abstract class MorningMailTests
     public async Task A_feed_has_nothing_need_to_know_and_ends_with_the_sessions_of_its_account()
     {
         await using var host = await StartAsync();
-        var ordinary = await host.ReceivedAsync(ReceivedOn);
-        await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
+        var ordinary = await host.OpenCeremonyAsync(ReceivedOn);
+        await host.OpenCeremonyAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
         var feeds = host.Get<CalendarFeeds>();
         var token = (await feeds.RenewAsync(host.ViewerOf(TimersHost.Secretary))).Split('=')[1];
 
@@ -93,7 +93,7 @@ public abstract class MorningMailTests
     public async Task Assignees_are_reminded_on_schedule_superiors_when_overdue_and_nobody_on_a_day_off()
     {
         await using var host = await StartAsync();
-        await host.ReceivedAsync(ReceivedOn);
+        await host.OpenCeremonyAsync(ReceivedOn);
         await host.MoveToAsync("2026-03-10T08:00");
 
         var mornings = await MorningsAsync(host);
@@ -131,7 +131,7 @@ public abstract class MorningMailTests
     public async Task Repeated_or_concurrent_runs_write_one_email_per_person()
     {
         await using var host = await StartAsync();
-        await host.ReceivedAsync(ReceivedOn);
+        await host.OpenCeremonyAsync(ReceivedOn);
         await host.MoveToAsync("2026-02-23T07:31");
         var mails = host.Get<MorningMails>();
         var schedules = host.Get<ScheduleStore>();
@@ -154,7 +154,7 @@ public abstract class MorningMailTests
     public async Task Switching_off_the_digest_keeps_the_emails_about_ones_own_tasks()
     {
         await using var host = await StartAsync();
-        await host.ReceivedAsync(ReceivedOn);
+        await host.OpenCeremonyAsync(ReceivedOn);
         var queries = host.Get<DigestQueries>();
         foreach (var reader in new[] { CommitteeSecretary, TimersHost.Secretary })
             await queries.SwitchAsync(host.ViewerOf(reader), on: false);
@@ -184,7 +184,7 @@ public abstract class MorningMailTests
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
-        await host.ReceivedAsync(ReceivedOn, procedure: SmallProcedures.SecretCeremony);
+        await host.OpenCeremonyAsync(ReceivedOn, procedure: SmallProcedures.SecretCeremony);
         var run = await host.MoveToAsync("2026-02-23T08:00");
 
         var all = await server.MailsAsync(run.Mails);
@@ -212,7 +212,7 @@ public abstract class MorningMailTests
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
-        await host.ReceivedAsync(ReceivedOn, "<b>Người</b> xin 016");
+        await host.OpenCeremonyAsync(ReceivedOn, "<b>Người</b> xin 016");
         var run = await host.MoveToAsync("2026-02-23T08:00");
 
         var mails = await server.MailsAsync(run.Mails);
@@ -253,7 +253,7 @@ public abstract class MorningMailTests
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
-        await host.ReceivedAsync(new DateOnly(2025, 12, 23));
+        await host.OpenCeremonyAsync(new DateOnly(2025, 12, 23));
 
         var run = await host.MoveToAsync("2026-02-06T08:00");
 
@@ -279,7 +279,7 @@ public abstract class MorningMailTests
                 workflow.Replace(SmallProcedures.Ceremony, "designed").Replace("\"TL\"", "\"TN\""),
                 publish: true
             );
-        var @case = await host.ReceivedAsync(ReceivedOn, procedure: "designed");
+        var @case = await host.OpenCeremonyAsync(ReceivedOn, procedure: "designed");
 
         var run = await host.MoveToAsync("2026-01-08T08:00");
 
@@ -348,7 +348,7 @@ public abstract class MorningMailTests
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
         for (var n = 1; n <= 12; n++)
-            await host.ReceivedAsync(ReceivedOn, $"Người {n:00}");
+            await host.OpenCeremonyAsync(ReceivedOn, $"Người {n:00}");
         var run = await host.MoveToAsync("2026-01-06T08:00");
         var mail = (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == TimersHost.Officer.Name);
         mail.Subject.ShouldContain("12 thông báo");
@@ -391,7 +391,7 @@ public abstract class MorningMailTests
         File.Copy(server.Authority, folder.File("authority.pem"));
         await server.DisposeAsync();
         await using var host = await StartAsync(settings);
-        var @case = await host.ReceivedAsync(new DateOnly(2025, 12, 25));
+        var @case = await host.OpenCeremonyAsync(new DateOnly(2025, 12, 25));
         // the mornings of "còn 10 ngày", "còn 5 ngày" and "còn 2 ngày" pass unsent
         (await host.MoveToAsync("2026-02-05T08:00")).Mails.ShouldBe(0);
         (await DeliveriesAsync(host, @case))
@@ -442,7 +442,7 @@ public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMai
     {
         var watch = new DeadFromCommand();
         await using var host = await StartAsync(watch: watch);
-        await host.ReceivedAsync(ReceivedOn);
+        await host.OpenCeremonyAsync(ReceivedOn);
         await host.MoveToAsync("2026-02-23T07:31");
         var mails = host.Get<MorningMails>();
         var morning = CaseClock.Parse("2026-02-23T07:45")!.Value;

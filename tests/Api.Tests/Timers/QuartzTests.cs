@@ -32,7 +32,7 @@ public class QuartzTests
         {
             var account = (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
             await host.Get<AccountStore>().SaveAsync(account with { Email = "slow.officer@demo.example" });
-            await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), mails);
+            await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today), mails);
             await server.MailsAsync(1);
         }
         server.Mails.Count.ShouldBeLessThan(mails, "the host did not wait until all had gone");

@@ -60,7 +60,7 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
 
     private static async Task AJobRunsAsync(TimersHost host, string applicant)
     {
-        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today, applicant), 1);
+        await host.QueueAsync(await host.OpenCeremonyAsync(host.Clock.Today, applicant), 1);
         await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
     }
 

@@ -120,10 +120,10 @@ public abstract class SuggestionTests
     {
         await using var host = await StartAsync();
         await ImportAsync(host, "rating-complaint");
-        var members = Noted.Members(DemoProvince.MainCell, 2);
+        var members = SeededRecords.Members(DemoProvince.MainCell, 2);
         foreach (var (index, member) in members.Index())
         {
-            await Noted.AddAsync(
+            await SeededRecords.AddAsync(
                 host,
                 RecordKinds.Rating,
                 member,
@@ -137,7 +137,7 @@ public abstract class SuggestionTests
                     decisionDate = "2025-12-20",
                 }
             );
-            await Noted.AddAsync(
+            await SeededRecords.AddAsync(
                 host,
                 RecordKinds.Sanction,
                 member,
@@ -175,9 +175,9 @@ public abstract class SuggestionTests
     private static async Task<(MemberRecord First, MemberRecord Second)> PublishAsync(TimersHost host)
     {
         await ImportAsync(host, Commendation);
-        var members = Noted.Members(DemoProvince.MainCell, 3);
+        var members = SeededRecords.Members(DemoProvince.MainCell, 3);
         foreach (var (index, member) in members.Index())
-            await Noted.RateAsync(
+            await SeededRecords.RateAsync(
                 host,
                 member,
                 "excellent",

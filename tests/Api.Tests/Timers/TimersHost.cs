@@ -142,7 +142,7 @@ internal sealed class TimersHost : IAsyncDisposable
     public static Actor Officer => As(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
 
     /// <summary>A case whose decision was received on a day: its ceremony is open, and the officer's notice is in the outbox.</summary>
-    public async Task<CaseState> ReceivedAsync(
+    public async Task<CaseState> OpenCeremonyAsync(
         DateOnly receivedOn,
         string name = "Người xin vào Đảng 014",
         string procedure = SmallProcedures.Ceremony

@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Ways;
 internal sealed class Explorer : IDisposable
 {
     private readonly WalkedOffice office;
-    private readonly Log log;
+    private readonly WalkLog log;
     private readonly Walker walker;
     private readonly ShippedProcedure shipped;
     private readonly Definition procedure;
@@ -23,16 +23,16 @@ internal sealed class Explorer : IDisposable
     /// <summary>Something else to do at a remembered moment.</summary>
     private sealed record Fork(WalkedOffice.Moment From, string Way, Work Work, Func<Task<bool>> TakeAsync);
 
-    public Explorer(WalkedOffice office, ShippedProcedure shipped, Log log)
+    public Explorer(WalkedOffice office, ShippedProcedure shipped, WalkLog log)
     {
         this.office = office;
         this.shipped = shipped;
         this.log = log;
-        procedure = shipped.Drawing;
+        procedure = shipped.Definition;
         walker = new Walker(office, log) { OnArrival = PlanForks };
     }
 
-    public IEnumerable<string> Missing => shipped.Outcomes.Except(shipped.Unreached).Except(log.Taken);
+    public IEnumerable<string> Missing => shipped.Outcomes.Except(shipped.Unreached).Except(log.TakenOutcomes);
 
     public async Task ExploreAsync()
     {
@@ -40,7 +40,7 @@ internal sealed class Explorer : IDisposable
         // a scene may have nobody for whom the procedure has work
         if (log.Sent == 0)
             await WalkAsync(shipped.Demo, []);
-        foreach (var (ground, history) in shipped.Stories())
+        foreach (var (ground, history) in shipped.ScenarioHistories())
         {
             if (OutcomesIn(history).Intersect(Missing).Any())
                 await WalkAsync(ground, history);
@@ -58,7 +58,7 @@ internal sealed class Explorer : IDisposable
 
     public void Dispose() => moments.ForEach(moment => moment.Dispose());
 
-    private async Task WalkAsync(Ground ground, IReadOnlyList<CaseEntry> history)
+    private async Task WalkAsync(StartingPoint ground, IReadOnlyList<CaseEntry> history)
     {
         log.Way = ground.Name;
         await office.BeginAsync(ground, procedure);
@@ -66,7 +66,7 @@ internal sealed class Explorer : IDisposable
             return;
         await FollowAsync(id, history);
         await NoteAsync(id);
-        await walker.CarryAsync(id, @case => !LeadsToMissing(@case));
+        await walker.ProcessAsync(id, @case => !LeadsToMissing(@case));
         await NoteAsync(id);
         await TakeOutcomesAsync();
     }
@@ -81,7 +81,7 @@ internal sealed class Explorer : IDisposable
                 await walker.ActOnCaseAsync((await office.ReadAsync(id)).State, ActOf(raised.Interrupt), raised.Data);
             if (entry.Events.OfType<WorkItemCompleted>().FirstOrDefault() is not { } done)
                 continue;
-            await walker.CarryAsync(id, @case =>
+            await walker.ProcessAsync(id, @case =>
                 @case.WorkItems.Values.Any(item => item.Step == done.Step && item.Pending is null)
             );
             var work = (await walker.WorkInAsync(id)).FirstOrDefault(work => work.Item.Step == done.Step);
@@ -98,7 +98,7 @@ internal sealed class Explorer : IDisposable
             var command => command,
         };
 
-    private static Turn AsInScenario(WorkItemCompleted done, HumanStep step) =>
+    private static FormVariant AsInScenario(WorkItemCompleted done, HumanStep step) =>
         new($"{done.Outcome} as told")
         {
             Outcome = step.Outcomes.FirstOrDefault(outcome => outcome.Id == done.Outcome && !outcome.Computed)?.Id,
@@ -107,15 +107,15 @@ internal sealed class Explorer : IDisposable
             Change = async page =>
             {
                 page.TypeAll("input[type=text][value='Mẫu']");
-                await Turn.TypeAsync(page, "", done.Data);
+                await FormVariant.TypeAsync(page, "", done.Data);
                 await page.ActAsync("recheck");
-                await Turn.TypeAsync(page, "", done.Data);
+                await FormVariant.TypeAsync(page, "", done.Data);
             },
         };
 
     private void PlanForks(Work work, Screen? page)
     {
-        if (work.Drawing.Id != procedure.Id)
+        if (work.Definition.Id != procedure.Id)
             return;
         WalkedOffice.Moment? now = null;
         var step = work.Item.Step;
@@ -127,11 +127,15 @@ internal sealed class Explorer : IDisposable
         // another way may bring the facts that an outcome needs
         var attempt =
             IsMissingAt(step) && work.Item.Pending is null ? log.Way.Split(" > ")[0] + page.TextOf(".obstacle") : "";
-        foreach (var turn in Turn.ToOutcomes(work, page).Where(turn => !log.Taken.Contains($"{step}:{turn.Name}")))
+        foreach (
+            var turn in FormVariant
+                .ToOutcomes(work, page)
+                .Where(turn => !log.TakenOutcomes.Contains($"{step}:{turn.Name}"))
+        )
             Plan(outcomes, turn.Name, () => DoIfMissingAsync(work, turn), attempt);
         foreach (var joining in work.Step.Outcomes.Where(outcome => outcome.Joins is not null))
             Plan(outcomes, $"{joining.Id} a twin", () => JoinTwinAsync(work, joining));
-        foreach (var answer in Turn.ToAnswers(work, page, field => shipped.Reads(step, field.Id)))
+        foreach (var answer in FormVariant.ToAnswers(work, page, field => shipped.Reads(step, field.Id)))
         {
             Plan(answers, answer.Name, () => walker.DoAsync(work, answer));
             foreach (var outcome in work.Step.Outcomes.Where(outcome => !outcome.Computed))
@@ -145,14 +149,14 @@ internal sealed class Explorer : IDisposable
             if (!planned.Add($"{work.Form} {name} {attempt}"))
                 return;
             if (now is null)
-                moments.Add(now = office.Remember());
+                moments.Add(now = office.TakeSnapshot());
             var joint = queue == answers ? ", " : " > ";
             queue.Enqueue(new Fork(now, $"{log.Way}{joint}{step}:{name}", work, take));
         }
     }
 
-    private async Task<bool> DoIfMissingAsync(Work work, Turn turn) =>
-        !log.Taken.Contains($"{work.Item.Step}:{turn.Name}") && await walker.DoAsync(work, turn);
+    private async Task<bool> DoIfMissingAsync(Work work, FormVariant turn) =>
+        !log.TakenOutcomes.Contains($"{work.Item.Step}:{turn.Name}") && await walker.DoAsync(work, turn);
 
     /// <summary>Brings a second case to the same step, so that the first one has a case to join.</summary>
     private async Task<bool> JoinTwinAsync(Work work, Outcome joining)
@@ -160,7 +164,7 @@ internal sealed class Explorer : IDisposable
         if (await walker.StartAsync(procedure, shipped.MainScene) is not { } twin)
             return false;
         await FollowAsync(twin, (await office.ReadAsync(work.Case.Id)).Entries);
-        return await walker.DoAsync(work, new Turn(joining.Id) { Outcome = joining.Id });
+        return await walker.DoAsync(work, new FormVariant(joining.Id) { Outcome = joining.Id });
     }
 
     private async Task<bool> LetTimeRunOutAsync(Work work)
@@ -193,7 +197,7 @@ internal sealed class Explorer : IDisposable
         await ConfirmAsync(id);
         // one more step shows that the case can continue
         var turned = (await office.ReadAsync(id)).State.Version;
-        await walker.CarryAsync(id, @case => @case.Version > turned && !GoesOn(@case));
+        await walker.ProcessAsync(id, @case => @case.Version > turned && !GoesOn(@case));
         await ConfirmAsync(id);
         await NoteAsync(id);
 
@@ -205,12 +209,12 @@ internal sealed class Explorer : IDisposable
     }
 
     private Task<bool> ConfirmAsync(CaseId id) =>
-        walker.CarryAsync(id, @case => @case.WorkItems.Values.All(item => item.Pending is null));
+        walker.ProcessAsync(id, @case => @case.WorkItems.Values.All(item => item.Pending is null));
 
     private async Task NoteAsync(CaseId id)
     {
         var found = await office.ReadAsync(id);
-        log.Taken.UnionWith(OutcomesIn(found.Entries));
+        log.TakenOutcomes.UnionWith(OutcomesIn(found.Entries));
         if (found.State.IsClosed && planned.Add($"read {found.State.Outcome}"))
             await walker.ReadCaseAsync(id);
     }
@@ -223,7 +227,8 @@ internal sealed class Explorer : IDisposable
 
     private IEnumerable<string> StepsWithMissing => Missing.Select(outcome => outcome.Split(':')[0]).Distinct();
 
-    private IEnumerable<string> NewSteps => StepsWithMissing.Except(log.Taken.Select(outcome => outcome.Split(':')[0]));
+    private IEnumerable<string> NewSteps =>
+        StepsWithMissing.Except(log.TakenOutcomes.Select(outcome => outcome.Split(':')[0]));
 
     private bool IsMissingAt(string step) => StepsWithMissing.Contains(step);
 

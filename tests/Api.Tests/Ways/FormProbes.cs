@@ -3,7 +3,7 @@ using AngleSharp.Dom;
 namespace Procedures.Api.Tests.Ways;
 
 /// <summary>What people do to a form before they send it: send it too early, add and remove rows, leave it, skip what is optional.</summary>
-internal sealed class FormProbes(Screen page, Work work, Log log)
+internal sealed class FormProbes(Screen page, Work work, WalkLog log)
 {
     public const string Optional = "(không bắt buộc)";
 

@@ -18,7 +18,7 @@ internal static partial class PageRules
     private const string KeepsLines =
         "textarea, .lines, .summary dd, .facts dd, .opinions p, :is(.paper, .talk) .words, .changes :is(del, ins)";
 
-    public static void OfEveryPage(Screen page, Log log)
+    public static void OfEveryPage(Screen page, WalkLog log)
     {
         log.Pages++;
         if (page.Status != HttpStatusCode.OK)
@@ -48,7 +48,7 @@ internal static partial class PageRules
             ? text.ParentElement?.Closest(KeepsLines) is null
             : text.Data.Contains(TwoLines.Replace('\n', ' '), StringComparison.Ordinal);
 
-    public static void BeforeDeciding(Screen page, Work work, Log log)
+    public static void BeforeDeciding(Screen page, Work work, WalkLog log)
     {
         if (work.Item.Pending is { Outcome: null } && page.Find(".to-confirm .need") is null)
             log.Fault("the second person does not see the result", page.TextOf("h1"));
@@ -76,9 +76,9 @@ internal static partial class PageRules
 
     /// <summary>A scenario types its days as programs write them.</summary>
     private static string AsPagesWrite(string typed) =>
-        DateOnly.TryParseExact(typed, "O", out var day) ? PageDays.Write(day) : typed;
+        DateOnly.TryParseExact(typed, "O", out var day) ? PageDates.Write(day) : typed;
 
-    public static void OnCheckPage(Screen page, IEnumerable<(string Name, string Words)> typed, Log log)
+    public static void OnCheckPage(Screen page, IEnumerable<(string Name, string Words)> typed, WalkLog log)
     {
         var shown = Plain(page.Main.TextContent);
         foreach (
@@ -97,7 +97,7 @@ internal static partial class PageRules
     }
 
     /// <summary>The page names the result, and either the end of the case or who has it now.</summary>
-    public static void AfterSending(Screen page, Work work, FoundCase after, Log log)
+    public static void AfterSending(Screen page, Work work, FoundCase after, WalkLog log)
     {
         if (page.Find(".said.left") is not null)
             return;

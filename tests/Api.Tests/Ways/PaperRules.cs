@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Ways;
 /// <summary>What must hold on every paper that the walker makes. It fills each blank that a page asks for, and leaves none.</summary>
 internal static partial class PaperRules
 {
-    public static void Check(CasePaper paper, string html, FoundCase found, Log log)
+    public static void Check(CasePaper paper, string html, FoundCase found, WalkLog log)
     {
         var name = paper.Definition.Template;
         var text = WithoutHandwriting(html);

@@ -39,11 +39,11 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
             .Select(file => file.Directory!.Name)
             .Order();
 
-    public Definition Drawing { get; } = reference.Definitions.LatestEvenIfOff(id)!;
+    public Definition Definition { get; } = reference.Definitions.LatestEvenIfOff(id)!;
 
     /// <summary>Every outcome of every step, as "step:outcome".</summary>
     public IEnumerable<string> Outcomes =>
-        Drawing
+        Definition
             .Nodes.Values.OfType<HumanStep>()
             .SelectMany(step => step.Outcomes.Select(outcome => $"{step.Id}:{outcome.Id}"));
 
@@ -55,8 +55,8 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
         select line[(id.Length + 1)..],
     ];
 
-    public Ground Demo => Ground.OfDemo(Usual);
-    public Ground MainScene => Ground.OfScene("main scene", Usual, tables);
+    public StartingPoint Demo => StartingPoint.OfDemo(Usual);
+    public StartingPoint MainScene => StartingPoint.OfScene("main scene", Usual, tables);
 
     /// <summary>What is given in the scenario that comes farthest.</summary>
     private ScenarioGiven Usual => field ??= Runs.MaxBy(run => run.Case.State.Visits.Count).Variant.Given;
@@ -82,8 +82,8 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
         var opened = given with { Clock = @case.OpenedAt.Day };
         // a scenario may be set in a cell, where the start page offers only committees
         var isForCommittees =
-            Drawing.Start.For.Contains(OrganisationTypes.GrassrootsCommittee)
-            && !Drawing.Start.For.Contains(OrganisationTypes.Cell);
+            Definition.Start.For.Contains(OrganisationTypes.GrassrootsCommittee)
+            && !Definition.Start.For.Contains(OrganisationTypes.Cell);
         if (isForCommittees && given.Subject?.Organisation is null)
             return opened with { Subject = new(Organisation: "grassroots") };
         if (@case.Organisation != SceneTree.Province)
@@ -96,18 +96,18 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
         };
     }
 
-    public IEnumerable<(Ground Ground, IReadOnlyList<CaseEntry> Story)> Stories() =>
+    public IEnumerable<(StartingPoint Ground, IReadOnlyList<CaseEntry> Story)> ScenarioHistories() =>
         Runs.Select(run =>
-            (Ground.OfScene(run.Variant.En ?? run.Variant.Name, run.Variant.Given, tables), run.Case.Entries)
+            (StartingPoint.OfScene(run.Variant.En ?? run.Variant.Name, run.Variant.Given, tables), run.Case.Entries)
         );
 
-    public IEnumerable<Ground> OtherScenes()
+    public IEnumerable<StartingPoint> OtherScenes()
     {
         var scene = Usual.Scene ?? new();
         foreach (var day in Days)
         {
             var given = Usual with { Clock = day };
-            yield return Ground.OfScene(
+            yield return StartingPoint.OfScene(
                 $"sectional committee {day.Year}",
                 given with
                 {
@@ -115,7 +115,7 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
                 },
                 tables
             );
-            yield return Ground.OfScene(
+            yield return StartingPoint.OfScene(
                 $"grassroots cell {day.Year}",
                 given with
                 {
@@ -123,8 +123,8 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
                 },
                 tables
             );
-            if (Drawing.SubjectKind == Subject.OrganisationKind)
-                yield return Ground.OfScene(
+            if (Definition.SubjectKind == Subject.OrganisationKind)
+                yield return StartingPoint.OfScene(
                     $"committee {day.Year}",
                     given with
                     {

@@ -4,7 +4,7 @@ namespace Procedures.Api.Tests.Ways;
 [Trait("speed", "slow")]
 public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
-    private readonly Walker walker = new(office, new Log());
+    private readonly Walker walker = new(office, new WalkLog());
 
     private ShippedProcedure procedure = null!;
 
@@ -49,7 +49,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         var first = await BeginAsync("admission");
         await OpenAsync(first, "cell-resolution");
         await office.WaitUntilAsync(office.Today.AddDays(1));
-        var second = (await walker.StartAsync(procedure.Drawing, procedure.Demo, "Người Mẫu Hai")).ShouldNotBeNull();
+        var second = (await walker.StartAsync(procedure.Definition, procedure.Demo, "Người Mẫu Hai")).ShouldNotBeNull();
         var page = await OpenAsync(second, "cell-vote");
 
         page.TextOf(".known summary")!.ShouldMatch("Chủ trì .*Thư ký ghi biên bản .*Như kỳ họp trước");
@@ -86,7 +86,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     public async Task A_meeting_shows_who_its_minutes_name_and_its_button_names_the_vote()
     {
         var id = await BeginAsync("branch-congress");
-        await walker.CarryAsync(id, state => state.WorkItems.Values.Any(item => item.Part == "hold"));
+        await walker.ProcessAsync(id, state => state.WorkItems.Values.Any(item => item.Part == "hold"));
         var page = await OpenAsync(id, "congress");
 
         page.TextOf(".known summary")!.ShouldMatch("Chủ trì .*Thư ký ghi biên bản ");
@@ -220,7 +220,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     {
         const string filtered = "/work?step=admission%2Fcell-committee-check";
         var first = await OpenAsync(await BeginAsync("admission"), "cell-committee-check");
-        var second = (await walker.StartAsync(procedure.Drawing, procedure.Demo, "Người Mẫu Hai")).ShouldNotBeNull();
+        var second = (await walker.StartAsync(procedure.Definition, procedure.Demo, "Người Mẫu Hai")).ShouldNotBeNull();
         var page = await OpenAsync(second, "cell-committee-check");
         var step = page.Address;
         await page.OpenAsync(filtered);
@@ -243,13 +243,13 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     private async Task<CaseId> BeginAsync(string id)
     {
         procedure = new ShippedProcedure(id, office.Reference);
-        await office.BeginAsync(procedure.Demo, procedure.Drawing);
-        return (await walker.StartAsync(procedure.Drawing, procedure.Demo)).ShouldNotBeNull();
+        await office.BeginAsync(procedure.Demo, procedure.Definition);
+        return (await walker.StartAsync(procedure.Definition, procedure.Demo)).ShouldNotBeNull();
     }
 
     private async Task<Screen> OpenAsync(CaseId id, string step)
     {
-        (await walker.CarryAsync(id, state => state.WorkItems.Values.Any(item => item.Step == step))).ShouldBeTrue();
+        (await walker.ProcessAsync(id, state => state.WorkItems.Values.Any(item => item.Step == step))).ShouldBeTrue();
         var work = (await walker.WorkInAsync(id)).Single(work => work.Item.Step == step);
         var page = new Screen(await office.BrowserOfAsync(work.Item.Assignees[0].Person), _ => { });
         await page.OpenAsync(work.Address);

@@ -68,7 +68,7 @@ public class WalkedOffice : AHost
     }
 
     /// <summary>Begins anew with the register of a starting point, and with the procedure switched on.</summary>
-    internal async Task BeginAsync(Ground ground, Definition procedure)
+    internal async Task BeginAsync(StartingPoint ground, Definition procedure)
     {
         await BeginWithAsync(
             file => PreparedDatabases.FillAsync(new Dictionary<string, string?> { ["Database:Sqlite"] = file }),
@@ -91,7 +91,10 @@ public class WalkedOffice : AHost
     private async Task SwitchOnAsync(PersonId administrator)
     {
         var signedIn = await Anonymous
-            .PostAsJsonAsync("/api/sign-in", new { userName = Ground.UserName(administrator), password = "demo" })
+            .PostAsJsonAsync(
+                "/api/sign-in",
+                new { userName = StartingPoint.UserName(administrator), password = "demo" }
+            )
             .JsonAsync();
         using var client = Factory.CreateClient();
         client.DefaultRequestHeaders.Authorization = new("Bearer", signedIn.Text("accessToken"));
@@ -111,7 +114,7 @@ public class WalkedOffice : AHost
         ).EnsureSuccessStatusCode();
     }
 
-    internal Moment Remember()
+    internal Moment TakeSnapshot()
     {
         using var live = Open(DatabaseFile);
         var copy = Open(":memory:");

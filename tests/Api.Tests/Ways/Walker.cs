@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Ways;
 /// Processes cases through the HTML pages, as the people who get the work. It reads the stored case only to know whose turn it is,
 /// and to judge what the pages say.
 /// </summary>
-internal sealed class Walker(WalkedOffice office, Log log)
+internal sealed class Walker(WalkedOffice office, WalkLog log)
 {
     private const int MostMoves = 150;
 
@@ -44,7 +44,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
     /// <summary>Is chosen where a start page offers it. Null: the running period.</summary>
     public string? Period { get; init; }
 
-    public Task<CaseId?> StartAsync(Definition procedure, Ground ground, string applicant = Applicant) =>
+    public Task<CaseId?> StartAsync(Definition procedure, StartingPoint ground, string applicant = Applicant) =>
         StartAsync(procedure, ground.Organisation, ground.Member, applicant);
 
     /// <summary>Starts a case from the start list, as the first person who is offered it. Null: nobody can.</summary>
@@ -88,7 +88,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
 
     /// <summary>Takes the main path. False: the case got stuck.</summary>
     /// <param name="isEnough">stops the walk before the case has ended</param>
-    public async Task<bool> CarryAsync(CaseId id, Func<CaseState, bool>? isEnough = null)
+    public async Task<bool> ProcessAsync(CaseId id, Func<CaseState, bool>? isEnough = null)
     {
         for (var move = 0; move < MostMoves; move++)
         {
@@ -127,7 +127,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         // answers that are asked for beside it would come too late
         var campaign = open.FirstOrDefault(work => work.WaitsForSubCases);
         if (work is not null && campaign?.Step is not Consultation)
-            return await DoAsync(work, Turn.Straight);
+            return await DoAsync(work, FormVariant.Default);
         await office.WaitUntilAsync(office.Today);
         if (campaign is not null && !await DoSubCasesAsync(campaign))
             return false;
@@ -155,7 +155,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         {
             var goesOn = mayBeLeft
                 ? await MoveAsync(subCase)
-                : await CarryAsync(subCase, state =>
+                : await ProcessAsync(subCase, state =>
                     state.WorkItems.IsEmpty || state.Parent!.Progress?.Done is not null
                 );
             if (!goesOn)
@@ -166,7 +166,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
     }
 
     /// <summary>Fills in a step and sends it. False: it was refused.</summary>
-    public async Task<bool> DoAsync(Work work, Turn turn)
+    public async Task<bool> DoAsync(Work work, FormVariant turn)
     {
         log.Step = work.Form;
         if (await HolderOfAsync(work) is not { } holder)
@@ -177,14 +177,14 @@ internal sealed class Walker(WalkedOffice office, Log log)
         var page = await OpenAsync(holder, work.Address);
         PageRules.BeforeDeciding(page, work, log);
         OnArrival(work, page);
-        if (turn == Turn.Straight && await ClearObstacleAsync(page) is { } cleared)
+        if (turn == FormVariant.Default && await ClearObstacleAsync(page) is { } cleared)
             return cleared;
         var wasWarned = page.Find(".obstacle") is not null;
         var errors = HasExamples ? await SendExampleAsync(page, work, turn) : await SendAsNewcomerAsync(page, work);
         if (errors is not null)
         {
             log.Refusals[$"{work.Item.Step}:{turn.Name}"] = errors;
-            if (turn == Turn.Straight && !wasWarned)
+            if (turn == FormVariant.Default && !wasWarned)
                 log.Fault("the form is refused", errors);
             return false;
         }
@@ -206,14 +206,14 @@ internal sealed class Walker(WalkedOffice office, Log log)
     {
         if (page.Find(".obstacle a") is { } link)
             return await MoveAsync(CaseAt(link.GetAttribute("href")!));
-        var last = PageDays.In(page.TextOf(".obstacle")).DefaultIfEmpty().Max();
+        var last = PageDates.In(page.TextOf(".obstacle")).DefaultIfEmpty().Max();
         if (last < office.Today)
             return null;
         await office.WaitUntilAsync(last == office.Today ? last.AddDays(1) : last);
         return true;
     }
 
-    private async Task<string?> SendExampleAsync(Screen page, Work work, Turn turn)
+    private async Task<string?> SendExampleAsync(Screen page, Work work, FormVariant turn)
     {
         if (log.Probed.Add(work.Form))
             await ProbeAsync(page, work);
@@ -226,11 +226,11 @@ internal sealed class Walker(WalkedOffice office, Log log)
     private async Task<string?> SendAsNewcomerAsync(Screen page, Work work)
     {
         var newcomer = new Newcomer(page, office.Today);
-        ChooseOutcome(page, work, Turn.Straight);
+        ChooseOutcome(page, work, FormVariant.Default);
         await newcomer.FillAsync();
         for (var corrections = 0; ; corrections++)
         {
-            ChooseOutcome(page, work, Turn.Straight);
+            ChooseOutcome(page, work, FormVariant.Default);
             var errors = await SendAsync(page);
             if (errors is null || corrections == MostCorrections)
                 return errors;
@@ -240,11 +240,11 @@ internal sealed class Walker(WalkedOffice office, Log log)
 
     private async Task ProbeAsync(Screen page, Work work)
     {
-        using var untouched = office.Remember();
+        using var untouched = office.TakeSnapshot();
         var probes = new FormProbes(page, work, log);
-        ChooseOutcome(page, work, Turn.Straight);
+        ChooseOutcome(page, work, FormVariant.Default);
         await probes.TryUnfilledAsync();
-        await FillAsync(page, work, Turn.Straight);
+        await FillAsync(page, work, FormVariant.Default);
         await probes.TryRowsAndDraftAsync();
         if (OnMistake is { } show && await probes.TryOneMistakeAsync() is var (filled, refused))
             show(work, filled, refused);
@@ -253,7 +253,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         await page.OpenAsync(work.Address);
     }
 
-    private static async Task FillAsync(Screen page, Work work, Turn turn)
+    private static async Task FillAsync(Screen page, Work work, FormVariant turn)
     {
         turn.Answer?.Invoke(page);
         ChooseOutcome(page, work, turn);
@@ -263,7 +263,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
         ChooseOutcome(page, work, turn);
     }
 
-    private static void ChooseOutcome(Screen page, Work work, Turn turn)
+    private static void ChooseOutcome(Screen page, Work work, FormVariant turn)
     {
         var offered = page.Outcomes;
         var rounds = work.Item.Pending is null ? work.Case.Visits.GetValueOrDefault(work.Item.Step)?.Count ?? 0 : 0;
@@ -320,7 +320,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
                 continue;
             var page = await OpenAsync(person, link.GetAttribute("href")!);
             page.Type("reason", Reason);
-            await Turn.TypeAsync(page, "", data ?? CaseJson.Empty);
+            await FormVariant.TypeAsync(page, "", data ?? CaseJson.Empty);
             await page.PressAsync(page.Find("form button.main")!);
             if (page.Find("button[value=confirm]") is { } confirm)
                 await page.PressAsync(confirm);

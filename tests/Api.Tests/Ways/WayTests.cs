@@ -37,15 +37,15 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
     public async Task The_main_way_leads_from_the_start_list_to_the_end(string id)
     {
         var procedure = new ShippedProcedure(id, office.Reference);
-        var log = new Log { Way = "the demo" };
+        var log = new WalkLog { Way = "the demo" };
         var pages = new StepPages(id);
         var walker = new Walker(office, log) { OnArrival = pages.Keep, OnMistake = pages.KeepMistake };
 
         var demo = procedure.Demo;
-        await office.BeginAsync(demo, procedure.Drawing);
+        await office.BeginAsync(demo, procedure.Definition);
 
-        var @case = await walker.StartAsync(procedure.Drawing, demo);
-        if (@case is { } started && await walker.CarryAsync(started))
+        var @case = await walker.StartAsync(procedure.Definition, demo);
+        if (@case is { } started && await walker.ProcessAsync(started))
             await walker.ReadCaseAsync(started);
         else if (!log.Faults.Any())
             log.Fault("no way on", log.Refusals.Values.LastOrDefault());
@@ -61,12 +61,12 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
     public async Task Typed_line_breaks_are_kept_on_every_page_and_paper_of_a_case(string id)
     {
         var procedure = new ShippedProcedure(id, office.Reference);
-        var log = new Log { Way = "two lines" };
+        var log = new WalkLog { Way = "two lines" };
         var walker = new Walker(office, log) { TypesLines = true };
-        await office.BeginAsync(procedure.Demo, procedure.Drawing);
+        await office.BeginAsync(procedure.Demo, procedure.Definition);
 
-        var @case = (await walker.StartAsync(procedure.Drawing, procedure.Demo)).ShouldNotBeNull();
-        await walker.CarryAsync(@case);
+        var @case = (await walker.StartAsync(procedure.Definition, procedure.Demo)).ShouldNotBeNull();
+        await walker.ProcessAsync(@case);
         await walker.ReadCaseAsync(@case);
 
         log.Faults.ShouldBeEmpty();
@@ -76,7 +76,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
     public async Task Every_outcome_of_every_step_can_be_taken(string id)
     {
         var procedure = new ShippedProcedure(id, office.Reference);
-        var log = new Log();
+        var log = new WalkLog();
         using var explorer = new Explorer(office, procedure, log);
 
         await explorer.ExploreAsync();
@@ -92,7 +92,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         }
         log.Report(
             "all-ways",
-            $"{id}\t{log.Sent}\t{log.Pages}\t{procedure.Outcomes.Count()}\t{procedure.Outcomes.Except(log.Taken).Count()}"
+            $"{id}\t{log.Sent}\t{log.Pages}\t{procedure.Outcomes.Count()}\t{procedure.Outcomes.Except(log.TakenOutcomes).Count()}"
         );
     }
 
@@ -101,13 +101,13 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
     {
         var procedure = new ShippedProcedure("cell-merge", office.Reference);
         var shown = new Dictionary<string, string>();
-        var walker = new Walker(office, new Log())
+        var walker = new Walker(office, new WalkLog())
         {
             OnArrival = (work, page) => shown.TryAdd(work.Item.Step, page is null ? "" : Screen.Words(page.Main)),
         };
-        await office.BeginAsync(procedure.Demo, procedure.Drawing);
+        await office.BeginAsync(procedure.Demo, procedure.Definition);
 
-        await walker.CarryAsync((await walker.StartAsync(procedure.Drawing, procedure.Demo)).ShouldNotBeNull());
+        await walker.ProcessAsync((await walker.StartAsync(procedure.Definition, procedure.Demo)).ShouldNotBeNull());
 
         shown["answer"].ShouldContain("Chi bộ có đồng ý sáp nhập không?");
         shown["answer"].ShouldContain("Nơi gửi: Đảng bộ xã Mẫu 01.");
@@ -116,7 +116,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         shown["decision-vote"].ShouldMatch(@"\d+ đảng viên về Chi bộ thôn Mẫu");
     }
 
-    private static void CheckWeight(string procedure, StepPages pages, Log log)
+    private static void CheckWeight(string procedure, StepPages pages, WalkLog log)
     {
         foreach (var (work, fields) in pages.All.Where(page => page.Fields > MostFieldsOfPage))
             log.Fault("a page opens with too many fields", $"{work.Form}: {fields}");

@@ -6,14 +6,14 @@ using Procedures.Steps;
 namespace Procedures.Api.Tests.Ways;
 
 /// <summary>An open work item with its case.</summary>
-internal sealed record Work(CaseState Case, Definition Drawing, WorkItem Item)
+internal sealed record Work(CaseState Case, Definition Definition, WorkItem Item)
 {
-    public HumanStep Step => Drawing.Step(Item.Step);
+    public HumanStep Step => Definition.Step(Item.Step);
     public string Address => $"/work-items/{new WorkItemKey(Case.Id, Item.Id)}";
 
     /// <summary>Names the form: a step has one for each part, and one for the second person.</summary>
     public string Form =>
-        $"{Drawing.Id}/{Item.Step} {Item.Part}{(Item.Pending is null ? "" : " confirmation")}".TrimEnd();
+        $"{Definition.Id}/{Item.Step} {Item.Part}{(Item.Pending is null ? "" : " confirmation")}".TrimEnd();
 
     public bool WaitsForSubCases => Step is SubCases && (Step.IsUnattended || Item.Part == SubCases.Adjusting);
 }

@@ -16,9 +16,9 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         var url = await sharedDemo.UrlAsync();
         var blueprint = Blueprint.OfEveryKind() with { Name = "Đủ loại bước, vẽ bằng chuột" };
         await DrawAndPublishAsync(url, blueprint);
-        var official = await (await Official.AtAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
         var @case = await official.StartAsync(blueprint.Name, "Người xin vào Đảng 117");
-        await official.DoAsync(await official.ItemAsync(@case));
+        await official.CompleteAsync(await official.TakeNextTaskAsync(@case));
         await official.Page.GotoAsync($"/cases/{@case}");
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(blueprint.Step("opinion").Name);
     }
@@ -30,18 +30,18 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         var election = Blueprint.OfSmallElection();
         var procedure = await DrawAndPublishAsync(url, election, SimulateElectionAsync);
 
-        var official = await (await Official.AtAsync(browser, url)).SignInAsync(OrganisationOfficer);
+        var official = await (await Official.CreateAsync(browser, url)).SignInAsync(OrganisationOfficer);
         var page = official.Page;
         var @case = await official.StartAsync(procedure, cell: 4);
-        await official.OpenAsync(await official.ItemAsync(@case));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(@case));
         await page.Locator("[data-all]").ClickAsync();
         await page.Locator("a[href='#agenda']").ClickAsync();
-        await page.LeaveAsync(() => page.Locator("main button[value=send]:visible").First.ClickAsync());
+        await page.RunAndWaitForLoadAsync(() => page.Locator("main button[value=send]:visible").First.ClickAsync());
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        await page.LeaveAsync(() => page.Locator("main form button.main").ClickAsync());
+        await page.RunAndWaitForLoadAsync(() => page.Locator("main form button.main").ClickAsync());
         await page.GotoAsync($"/work?step={procedure}/elect");
         await Assertions.Expect(page.Locator("main .tasks")).ToContainTextAsync("Danh sách bầu cử");
-        await official.CarryAsync(@case);
+        await official.ProcessCaseAsync(@case);
         await page.GotoAsync($"/cases/{@case}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã bầu chi ủy");
     }
@@ -64,9 +64,9 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         var admission = Blueprint.Of("admission") with { Name = "Kết nạp, vẽ bằng chuột" };
         await DrawAndPublishAsync(app.Url, admission);
 
-        var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
         var @case = await official.StartAsync(admission.Name, "Người xin vào Đảng 014");
-        await official.CarryAsync(@case);
+        await official.ProcessCaseAsync(@case);
         await official.SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync($"/cases/{@case}");
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync("Đã kết nạp");
@@ -83,7 +83,7 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
     /// <param name="simulate">runs in the simulator before publishing</param>
     private async Task<string> DrawAndPublishAsync(string url, Blueprint blueprint, Func<IPage, Task>? simulate = null)
     {
-        var designer = await Drawer.AtAsync(browser, url);
+        var designer = await DesignerDriver.CreateAsync(browser, url);
         var page = designer.Page;
         var errors = new List<string>();
         page.Console += (_, message) =>
@@ -92,7 +92,7 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
                 errors.Add($"{message.Text} {message.Location}");
         };
         page.PageError += (_, error) => errors.Add(error);
-        var id = await MouseDrawer.DrawAsync(designer, blueprint);
+        var id = await MouseBuilder.DrawAsync(designer, blueprint);
         blueprint.Differences(await designer.DraftAsync(id)).ShouldBeEmpty();
 
         if (simulate is not null)
@@ -105,11 +105,11 @@ public sealed class MouseJourney(Browser browser, DemoApp sharedDemo) : IClassFi
         await designer.OpenAsync(id);
         await designer.UnfoldAllAsync();
         await Assertions.Expect(designer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
-        await Assertions.Expect(designer.Pluses).ToHaveCountAsync(blueprint.Lines.Count);
+        await Assertions.Expect(designer.InsertButtons).ToHaveCountAsync(blueprint.Lines.Count);
         var problems = page.Locator(".problems-bar [role=status]");
         await Assertions.Expect(problems).ToHaveTextAsync(new Regex("Không có lỗi|nên xem"));
         await Assertions.Expect(problems).Not.ToContainTextAsync("phải sửa");
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
 
         await page.Locator(".ways-on").GetByRole(AriaRole.Link, new() { Name = "Công bố" }).ClickAsync();
         await page.GetByLabel("Lý do").FillAsync("Vẽ từ một bản trống.");

@@ -76,13 +76,13 @@ internal sealed record Blueprint
         var expected = Normalise(shipped);
         var actual = Normalise(JsonNode.Parse(draft.GetRawText())!.AsObject());
         // like a position, the designer adds this hint for the layout by itself
-        foreach (var step in Steps.Where(step => step.MainWay is null))
+        foreach (var step in Steps.Where(step => step.MainPath is null))
             actual["root"]!["activities"]![step.Id]?["metadata"]!.AsObject().Remove("mainWay");
         if (IgnoresNotation)
         {
             // only Elsa Studio reads the name of the flowchart
             expected["root"]!["name"] ??= actual["root"]!["name"]!.DeepClone();
-            Compare("", Notation.Plain(expected), Notation.Plain(actual), differences);
+            Compare("", Notation.Normalise(expected), Notation.Normalise(actual), differences);
         }
         else
             Compare("", expected, actual, differences);
@@ -96,7 +96,7 @@ internal sealed record Blueprint
         return new(
             from,
             port,
-            steps.Single(step => step.Id == from).WordsOf(port),
+            steps.Single(step => step.Id == from).PortLabel(port),
             line["target"]!["activity"]!.GetValue<string>()
         );
     }
@@ -186,13 +186,13 @@ internal sealed record BlueprintStep(
 )
 {
     public JsonNode? Phase { get; private init; }
-    public JsonNode? MainWay { get; private init; }
+    public JsonNode? MainPath { get; private init; }
 
     /// <summary>The value of a property, without Elsa's wrapping; null when it has none.</summary>
     public JsonNode? this[string property] => Inputs.FirstOrDefault(input => input.Input.Property == property)?.Value;
 
     /// <summary>The assignee input of an unattended step, which must be set to "nobody". Otherwise null.</summary>
-    public StepInput? ForNobody =>
+    public StepInput? UnassignedInput =>
         Kind.Unattended is not null && this["who"] is null
             ? Kind.Inputs.Single(input => input.Property == "who")
             : null;
@@ -225,12 +225,12 @@ internal sealed record BlueprintStep(
         )
         {
             Phase = metadata["phase"],
-            MainWay = metadata["mainWay"],
+            MainPath = metadata["mainWay"],
         };
     }
 
     /// <summary>The label of a port on the step's card.</summary>
-    internal string WordsOf(string port) =>
+    internal string PortLabel(string port) =>
         Kind.TypeName == "Elsa.FlowDecision"
             ? port == "True"
                 ? "Đúng"
@@ -258,7 +258,7 @@ internal sealed record BlueprintStep(
 internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
 {
     /// <summary>Simple properties share the section "Chung" (General). The others have their own sections.</summary>
-    public bool IsPlain =>
+    public bool IsInGeneralSection =>
         Input.Property
             is not ("connection" or "deadline" or "grades" or "meeting" or "names" or "points" or "threshold")
             && Input.Editor
@@ -297,4 +297,4 @@ internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
 }
 
 /// <summary>A connection from one step's port to another step.</summary>
-internal sealed record BlueprintLine(string From, string Port, string PortWords, string To);
+internal sealed record BlueprintLine(string From, string Port, string PortLabel, string To);

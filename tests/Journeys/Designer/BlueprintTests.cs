@@ -50,13 +50,13 @@ public sealed class BlueprintTests
     {
         Admission.Steps.Count.ShouldBe(55);
         Admission.Lines.Count.ShouldBe(89);
-        Admission.Lines.Single(line => line is { From: "cell-vote", To: "cell-resolution" }).PortWords.ShouldBe("Đạt");
+        Admission.Lines.Single(line => line is { From: "cell-vote", To: "cell-resolution" }).PortLabel.ShouldBe("Đạt");
         Admission
             .Lines.Single(line => line is { From: "has-sectional", To: "sectional-appraisal" })
-            .PortWords.ShouldBe("Đúng");
+            .PortLabel.ShouldBe("Đúng");
         Admission
             .Lines.Single(line => line is { From: "ceremony", To: "late-ceremony-consent" })
-            .PortWords.ShouldBe("Quá hạn");
+            .PortLabel.ShouldBe("Quá hạn");
         Admission.Step("prepare")["branches"]!.AsArray().Count.ShouldBe(3);
     }
 

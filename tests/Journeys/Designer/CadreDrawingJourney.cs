@@ -18,7 +18,7 @@ public sealed class CadreDrawingJourney(Browser browser, DemoApp sharedDemo) : I
     {
         var shipped = Blueprint.Of(procedure);
         var blueprint = shipped with { Name = $"Vẽ lại: {shipped.Name}", IgnoresNotation = true };
-        var designer = await Drawer.AtAsync(browser, await sharedDemo.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await sharedDemo.UrlAsync());
         var page = designer.Page;
         var errors = new List<string>();
         page.PageError += (_, error) => errors.Add(error);
@@ -29,9 +29,9 @@ public sealed class CadreDrawingJourney(Browser browser, DemoApp sharedDemo) : I
         if (matters.Any(matter => matter.GetProperty("id").ValueEquals(procedure)))
             blueprint.Procedure["matter"] ??= procedure;
 
-        var id = await MouseDrawer.DrawAsync(designer, blueprint);
+        var id = await MouseBuilder.DrawAsync(designer, blueprint);
         await designer.OpenAsync(id);
-        await designer.KeysAsync("Control+k");
+        await designer.PressKeysAsync("Control+k");
         var file = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByText("Lưu quy trình thành tệp", new() { Exact = true }).ClickAsync()
         );

@@ -12,10 +12,10 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
     public async Task An_approval_is_inserted_and_published_in_20_clicks(bool updatesScenarios)
     {
         await using var app = await DemoApp.StartAsync();
-        var designer = await Drawer.AtAsync(browser, app.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         var page = designer.Page;
         var effort = new Effort();
-        var user = new Newcomer(page, effort);
+        var user = new CountingUser(page, effort);
         await designer.OpenAsync("member-discipline");
         await user.PressAsync(designer.Step("cell-vote").Locator("[aria-expanded]"));
         await user.PressAsync(designer.Step("cell-in-time").GetByTitle("Chèn bước sau “Đúng”"));
@@ -46,8 +46,8 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
         await user.PressAsync(publish);
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đang chờ người thứ hai duyệt");
 
-        var secretary = await (await Official.AtAsync(browser, app.Url)).SignInAsync("bithu.tinh");
-        var approver = new Newcomer(secretary.Page, effort);
+        var secretary = await (await Official.CreateAsync(browser, app.Url)).SignInAsync("bithu.tinh");
+        var approver = new CountingUser(secretary.Page, effort);
         await approver.PressAsync(secretary.Page.GetByRole(AriaRole.Link, new() { Name = "Công bố" }));
         await approver.PressAsync("Đồng ý");
         await Assertions.Expect(secretary.Page.Locator("main")).ToContainTextAsync("Đã duyệt");
@@ -67,38 +67,38 @@ public sealed class ChangeJourney(Browser browser, DemoApp sharedDemo)
     public async Task Deleting_a_step_first_warns_about_what_depends_on_it()
     {
         await using var app = await DemoApp.StartAsync();
-        var designer = await Drawer.AtAsync(browser, app.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         await designer.OpenAsync("member-discipline");
-        await designer.KeysAsync("Control+2");
+        await designer.PressKeysAsync("Control+2");
         var step = designer.Page.Locator("[data-row=cell-decision]");
         await step.ClickAsync();
-        await designer.KeysAsync("Delete");
+        await designer.PressKeysAsync("Delete");
         await Assertions.Expect(designer.Page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("Ngày ký quyết định");
         await designer.Page.GetByRole(AriaRole.Button, new() { Name = "Giữ lại" }).ClickAsync();
         await Assertions.Expect(step).ToBeVisibleAsync();
 
-        await designer.KeysAsync("Delete");
+        await designer.PressKeysAsync("Delete");
         await designer.Page.GetByRole(AriaRole.Button, new() { Name = "Vẫn xóa" }).ClickAsync();
         await Assertions.Expect(step).ToHaveCountAsync(0);
-        await designer.KeysAsync("Control+z");
+        await designer.PressKeysAsync("Control+z");
         await Assertions.Expect(step).ToBeVisibleAsync();
     }
 
     [Fact]
     public async Task A_step_is_copied_after_typing_and_pasted_into_another_procedure()
     {
-        var designer = await Drawer.AtAsync(browser, await sharedDemo.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await sharedDemo.UrlAsync());
         await designer.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
-        await designer.BeginAsync("Chép đi");
+        await designer.CreateProcedureAsync("Chép đi");
         await designer.DragKindAsync("Thực hiện");
-        await designer.NameAsync("Soạn thư");
+        await designer.RenameStepAsync("Soạn thư");
         await designer.Card("Soạn thư").Locator(".card-name").ClickAsync();
-        await designer.KeysAsync("Control+c");
+        await designer.PressKeysAsync("Control+c");
         await designer.Page.GetByText("Đã chép 1 bước").WaitForAsync();
-        await designer.SavedAsync();
-        await designer.BeginAsync("Dán vào");
+        await designer.WaitUntilSavedAsync();
+        await designer.CreateProcedureAsync("Dán vào");
         await designer.Card("Bắt đầu").Locator(".card-name").ClickAsync();
-        await designer.KeysAsync("Control+v");
+        await designer.PressKeysAsync("Control+v");
         await Assertions.Expect(designer.Card("Soạn thư")).ToBeVisibleAsync();
     }
 }

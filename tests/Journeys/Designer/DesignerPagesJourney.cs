@@ -14,7 +14,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
     [InlineData(360, Traits = ["part", "designer"])]
     public async Task The_pages_of_the_designer_are_accessible(int width)
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync(), width);
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync(), width);
         await designer.Page.GotoAsync("/designer");
         await designer.Page.Locator(".procedures").WaitForAsync();
         await ShouldBeAccessibleAndFitAsync(designer);
@@ -23,7 +23,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await ShouldBeAccessibleAndFitAsync(designer);
         await designer.Step("cell-vote").ClickAsync(new() { Button = MouseButton.Right });
         await ShouldBeAccessibleAndFitAsync(designer);
-        await designer.KeysAsync("Escape");
+        await designer.PressKeysAsync("Escape");
         await designer.Page.Keyboard.PressAsync("Control+2");
         await designer.Page.Locator("[data-row=cell-vote]").ClickAsync();
         await ShouldBeAccessibleAndFitAsync(designer);
@@ -37,7 +37,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await ShouldBeAccessibleAndFitAsync(designer);
     }
 
-    private static async Task ShouldBeAccessibleAndFitAsync(Drawer designer)
+    private static async Task ShouldBeAccessibleAndFitAsync(DesignerDriver designer)
     {
         await designer.Page.ShouldBeAccessibleAsync();
         await designer.Page.ShouldFitItsWidthAsync();
@@ -47,7 +47,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
     public async Task The_designer_reports_an_error_while_editing_and_simulates_the_fixed_draft()
     {
         await using var demo = await DemoApp.StartAsync();
-        var designer = await Drawer.AtAsync(browser, demo.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, demo.Url);
         var page = designer.Page;
         await designer.OpenAsync("admission");
         await page.Keyboard.PressAsync("Control+2");
@@ -58,12 +58,12 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
 
         // delete the path after the vote
         await page.Locator("[data-row=cell-vote]").FocusAsync();
-        await designer.KeysAsync("ArrowDown", "Delete");
+        await designer.PressKeysAsync("ArrowDown", "Delete");
         await Assertions.Expect(errors.Filter(new() { HasText = "biểu quyết từng người một" })).Not.ToHaveCountAsync(0);
         await ShouldBeAccessibleAndFitAsync(designer);
-        await designer.KeysAsync("Control+z");
+        await designer.PressKeysAsync("Control+z");
         await Assertions.Expect(errors).ToHaveCountAsync(0);
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
 
         // simulate the draft step by step
         await page.GotoAsync("/designer/admission/simulator");
@@ -82,7 +82,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_user_who_is_not_an_administrator_cannot_open_the_designer()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync());
+        var official = await Official.CreateAsync(browser, await app.UrlAsync());
         await official.SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync("/designer/admission");
         await Assertions.Expect(official.Page.Locator("#designer")).ToHaveCountAsync(0);
@@ -92,7 +92,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
     [Fact, Trait("part", "designer")]
     public async Task A_workflow_of_200_steps_can_be_edited_and_the_time_per_edit_is_logged()
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
         await designer.Page.GotoAsync("/designer");
         await designer.Page.Locator(".procedures").WaitForAsync();
         await designer
@@ -118,13 +118,13 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         var before = await BusySecondsAsync(cdp);
         for (var edit = 1; edit <= Edits; edit++)
         {
-            await designer.KeysAsync("Delete");
+            await designer.PressKeysAsync("Delete");
             await Assertions.Expect(designer.Cards).ToHaveCountAsync(200 - edit);
         }
         var busy = await BusySecondsAsync(cdp) - before;
 
         Console.WriteLine($"200 steps, deleting one: {busy * 1000 / Edits:0} ms of the page's thread");
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
         (await designer.LinesOfAsync("two-hundred")).ShouldContain("step-35:done>step-56");
     }
 

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>A large procedure is read and changed on its diagram.</summary>
 [Trait("needs", "browser")]
-[Collection<WithOwnDrawings>]
+[Collection<WithOwnWorkflows>]
 public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
 {
     private const string Discipline = "member-discipline";
@@ -13,7 +13,7 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
     [Fact]
     public async Task A_side_path_unfolds_and_a_chip_leads_to_a_far_step()
     {
-        var designer = await Drawer.AtAsync(browser, await sharedDemo.UrlAsync(), 360);
+        var designer = await DesignerDriver.CreateAsync(browser, await sharedDemo.UrlAsync(), 360);
         var page = designer.Page;
         await designer.OpenAsync(Discipline);
         await Assertions.Expect(designer.Step("cell-vote")).ToBeVisibleAsync();
@@ -21,7 +21,7 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
         await designer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
         await designer.Step("cell-decision").GetByText("(14)").ClickAsync();
         await Assertions.Expect(designer.Step("announce").Locator("[data-highlighted=true]")).ToBeInViewportAsync();
-        (await page.CutLabelsAsync()).ShouldBeEmpty();
+        (await page.OverflowingLabelsAsync()).ShouldBeEmpty();
         (await page.Locator(".canvas").EvaluateAsync<int>("box => box.scrollWidth - box.clientWidth")).ShouldBe(0);
         await page.ShouldSuitBothWidthsAsync();
 
@@ -33,17 +33,17 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
     public async Task Inserting_a_step_updates_the_saved_positions_and_one_undo_reverts_both()
     {
         await using var app = await DemoApp.StartAsync();
-        var designer = await Drawer.AtAsync(browser, app.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         await designer.OpenAsync(Discipline);
         var before = await PositionAsync(designer, "announce");
         var above = await PositionAsync(designer, "verify");
         await InsertAsync(designer);
-        await designer.KeysAsync("Control+1");
+        await designer.PressKeysAsync("Control+1");
         // the edit alone leaves the steps above it in place, but the layout uses smaller boxes than the shipped file
         await Eventually.TrueAsync(async () => await PositionAsync(designer, "verify") != above);
-        await designer.KeysAsync("Control+z");
+        await designer.PressKeysAsync("Control+z");
         await Assertions.Expect(designer.Card("Thực hiện")).ToHaveCountAsync(0);
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
         (await PositionAsync(designer, "announce")).ShouldBe(before);
     }
 
@@ -51,22 +51,22 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
     public async Task A_rename_by_one_editor_is_merged_with_a_step_added_by_another()
     {
         await using var app = await DemoApp.StartAsync();
-        var first = await Drawer.AtAsync(browser, app.Url);
-        var second = await Drawer.AtAsync(browser, app.Url);
+        var first = await DesignerDriver.CreateAsync(browser, app.Url);
+        var second = await DesignerDriver.CreateAsync(browser, app.Url);
         await first.OpenAsync(Discipline);
-        await first.KeysAsync("Control+i");
+        await first.PressKeysAsync("Control+i");
         await first.Inspector.GetByLabel("Tên quy trình", new() { Exact = true }).FillAsync("Kỷ luật");
-        await first.SavedAsync();
+        await first.WaitUntilSavedAsync();
         await second.OpenAsync(Discipline);
 
         await first.UnfoldAllAsync();
         await first.Step("screen").ClickAsync();
-        await first.NameAsync("Xem trước");
-        await first.SavedAsync();
+        await first.RenameStepAsync("Xem trước");
+        await first.WaitUntilSavedAsync();
 
         await DraftJourney.TakeOverAsync(second);
         await InsertAsync(second);
-        await second.SavedAsync();
+        await second.WaitUntilSavedAsync();
         await Assertions.Expect(second.Page.Locator("dialog")).ToHaveCountAsync(0);
         await Assertions.Expect(second.Step("screen")).ToContainTextAsync("Xem trước");
         (await second.LinesOfAsync(Discipline)).ShouldContain("cell-in-time:True>thuc-hien");
@@ -75,7 +75,7 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
     [Fact]
     public async Task An_official_sees_the_phases_as_the_progress_of_a_case_and_reads_the_procedure()
     {
-        var official = await (await Official.AtAsync(browser, await sharedDemo.UrlAsync(), 360)).SignInAsync(
+        var official = await (await Official.CreateAsync(browser, await sharedDemo.UrlAsync(), 360)).SignInAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -88,14 +88,14 @@ public sealed class DiagramJourney(Browser browser, DemoApp sharedDemo)
         await Assertions.Expect(page.Locator("#by-phase")).ToContainTextAsync("VI. Kết nạp");
     }
 
-    private static async Task InsertAsync(Drawer designer)
+    private static async Task InsertAsync(DesignerDriver designer)
     {
         await designer.UnfoldAllAsync();
         await designer.Step("cell-in-time").GetByTitle("Chèn bước sau “Đúng”").ClickAsync();
         await designer.PickAsync("Thực hiện");
     }
 
-    private static async Task<(int X, int Y)> PositionAsync(Drawer designer, string id)
+    private static async Task<(int X, int Y)> PositionAsync(DesignerDriver designer, string id)
     {
         var steps = (await designer.DraftAsync(Discipline))
             .GetProperty("root")

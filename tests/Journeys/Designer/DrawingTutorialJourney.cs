@@ -3,7 +3,7 @@ using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>A newcomer with an English browser follows the tutorial "Draw and publish a procedure".</summary>
+/// <summary>A newcomer with an English browser follows the tutorial "Design and publish a procedure".</summary>
 [Trait("needs", "browser")]
 public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
@@ -15,7 +15,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
     public async Task Following_the_tutorial_publishes_a_procedure_and_starts_a_case()
     {
         var page = await browser.NewPageAsync(await app.UrlAsync(), locale: "en-GB");
-        var user = new Newcomer(page, new Effort());
+        var user = new CountingUser(page, new Effort());
         await page.GotoAsync("/");
         await user.PressAsync(tutorial["Open the designer"]);
         await user.PressAsync("Back to procedures");
@@ -33,15 +33,15 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Version 1 is published");
 
         await new Official(page, await app.UrlAsync()).SignInAsync(Accounts.CellSecretary);
-        await page.GetByRole(AriaRole.Link, new() { Name = tutorial["Report"], Exact = true }).First.ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = tutorial["New case"], Exact = true }).First.ClickAsync();
         await user.PressAsync(page.GetByRole(AriaRole.Link, new() { Name = Name }).First);
-        await user.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = tutorial["Start the case"] }));
+        await user.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = tutorial["Create case"] }));
         await Assertions.Expect(page.GetByLabel("Purpose")).ToBeVisibleAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Main)).ToContainTextAsync("Ask for the hall");
         tutorial.ShouldHaveBeenFollowed();
     }
 
-    private async Task DrawAsync(Newcomer user)
+    private async Task DrawAsync(CountingUser user)
     {
         var page = user.Page;
         var dialog = page.Locator("dialog");
@@ -67,7 +67,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await user.FillAsync(tutorial["Complete within"], "5", inspector);
 
         await AddAsync("Finish", "Answered");
-        await user.PressAsync(tutorial["Connect all 2 here"], inspector);
+        await user.PressAsync(tutorial["Connect both here"], inspector);
 
         async Task AddAsync(string kind, string name)
         {
@@ -77,7 +77,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
 
         async Task AssignToAsync(string post)
         {
-            await OpenSectionAsync("Who handles it");
+            await OpenSectionAsync("Assignee");
             await user.ChooseAsync(tutorial["Post"], post, inspector.Locator("li[data-path='who[0]']"));
         }
 

@@ -5,13 +5,13 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-[Collection<WithOwnDrawings>]
+[Collection<WithOwnWorkflows>]
 public sealed class ElsaImportJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task An_imported_Elsa_file_becomes_a_draft_with_a_list_of_steps_to_fix()
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
         await designer.Page.GotoAsync("/designer");
         await designer.Page.Locator(".procedures").WaitForAsync();
         await designer

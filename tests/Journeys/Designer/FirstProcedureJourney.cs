@@ -30,8 +30,8 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         var secretary = await SignInAsync(url, Accounts.CellSecretary, "/cases", effort);
         var @case = await SendAsync(secretary);
 
-        using var api = new Onlooker(url);
-        var next = (await api.NextAsync(@case)).ShouldNotBeNull("somebody above has it now");
+        using var api = new DemoApi(url);
+        var next = (await api.NextTaskAsync(@case)).ShouldNotBeNull("somebody above has it now");
         var officer = await SignInAsync(url, next.User, "/work", effort);
         await AnswerAsync(officer);
 
@@ -46,7 +46,7 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         effort.Entries.ShouldBeLessThanOrEqualTo(MostEntries);
     }
 
-    private static async Task DrawAsync(Newcomer user)
+    private static async Task DrawAsync(CountingUser user)
     {
         var page = user.Page;
         var dialog = user.Page.Locator("dialog");
@@ -104,7 +104,7 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         }
     }
 
-    private static async Task PublishAsync(Newcomer user)
+    private static async Task PublishAsync(CountingUser user)
     {
         var page = user.Page;
         await user.PressAsync("Công bố", page.Locator(".ways-on"));
@@ -115,7 +115,7 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
     }
 
     /// <summary>Opens the case and sends the proposal with its file; returns the case's id.</summary>
-    private static async Task<string> SendAsync(Newcomer user)
+    private static async Task<string> SendAsync(CountingUser user)
     {
         var page = user.Page;
         await user.PressAsync("Lập hồ sơ", page.GetByRole(AriaRole.Main));
@@ -133,13 +133,13 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
                 Buffer = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n"),
             }
         );
-        await page.LeaveAsync(() => user.PressAsync(page.Locator("main button[value=send]")));
+        await page.RunAndWaitForLoadAsync(() => user.PressAsync(page.Locator("main button[value=send]")));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         return @case;
     }
 
     /// <summary>Finds the proposal in the inbox, checks its text and attachment, and approves it.</summary>
-    private static async Task AnswerAsync(Newcomer user)
+    private static async Task AnswerAsync(CountingUser user)
     {
         var page = user.Page;
         await user.PressAsync(
@@ -153,15 +153,15 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
             .ToBeVisibleAsync();
         await user.PressAsync(main.Locator(".folded > summary", new() { HasText = "Thêm ý kiến" }));
         await user.FillAsync("Ý kiến (không bắt buộc)", "Đã đưa vào kế hoạch quý II");
-        await page.LeaveAsync(() =>
+        await page.RunAndWaitForLoadAsync(() =>
             user.PressAsync(main.GetByRole(AriaRole.Button, new() { NameRegex = ApproveLabel() }))
         );
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
     }
 
-    private async Task<Newcomer> SignInAsync(string url, string userName, string path, Effort effort)
+    private async Task<CountingUser> SignInAsync(string url, string userName, string path, Effort effort)
     {
-        var official = await (await Official.AtAsync(browser, url)).SignInAsync(userName);
+        var official = await (await Official.CreateAsync(browser, url)).SignInAsync(userName);
         await official.Page.GotoAsync(path);
         return new(official.Page, effort);
     }

@@ -24,13 +24,13 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp sharedDemo)
 
     private async Task ShouldShowOnlyVietnameseAsync(string url, IEnumerable<string> procedures, int every = 1)
     {
-        var designer = await Drawer.AtAsync(browser, url);
+        var designer = await DesignerDriver.CreateAsync(browser, url);
         var steps = designer.Page.Locator(".outline .step");
         var foreignTexts = new List<string>();
         foreach (var id in procedures)
         {
             await designer.OpenAsync(id);
-            await designer.KeysAsync("Control+2");
+            await designer.PressKeysAsync("Control+2");
             await steps.First.ClickAsync();
             await designer.Inspector.WaitForAsync();
             var texts = await steps.EvaluateAllAsync<string[]>(ReadInspectors, every);

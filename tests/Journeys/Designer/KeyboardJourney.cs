@@ -35,8 +35,8 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
     private async Task DrawAsync(string url, Blueprint blueprint)
     {
         var keyboard = await SignInAsync(url, Accounts.Administrator);
-        var designer = new Drawer(keyboard.Page);
-        var builder = new KeyboardDrawer(keyboard, blueprint);
+        var designer = new DesignerDriver(keyboard.Page);
+        var builder = new KeyboardBuilder(keyboard, blueprint);
 
         var id = await CreateProcedureAsync(keyboard, blueprint);
         await keyboard.PressAsync("Control+2");
@@ -49,7 +49,7 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
                 .ToList();
             if (missingLines.Count == 0)
                 continue;
-            await builder.StandOnAsync(step);
+            await builder.FocusStepAsync(step);
             foreach (var line in missingLines)
             {
                 await builder.ConnectAsync(line, line.To);
@@ -57,22 +57,22 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
             }
         }
         await builder.FinishProcedureAsync();
-        await builder.BackToDrawingAsync();
-        await builder.CommandAsync("Xếp lại vị trí cho Elsa Studio và BPMN");
+        await builder.ReturnToOutlineAsync();
+        await builder.RunCommandAsync("Xếp lại vị trí cho Elsa Studio và BPMN");
         await Assertions.Expect(designer.Page.Locator(".designer > [aria-live]")).ToHaveTextAsync("Đã xếp lại vị trí");
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
         blueprint.Differences(await designer.DraftAsync(id)).ShouldBeEmpty();
         await keyboard.PressAsync("Control+m");
         await Assertions.Expect(designer.Page.Locator(".problems-bar")).Not.ToContainTextAsync("phải sửa");
         await Assertions.Expect(designer.Page.Locator(".problems-bar")).Not.ToContainTextAsync("Đang kiểm tra");
 
-        await builder.CommandAsync("Công bố");
+        await builder.RunCommandAsync("Công bố");
         await Assertions.Expect(designer.Page).ToHaveURLAsync(new Regex("/publish$"));
         await Assertions.Expect(designer.Page.GetByLabel("Lý do")).ToBeVisibleAsync();
         await keyboard.TabToAsync("Lý do");
         await keyboard.TypeAsync("Vẽ lại bằng bàn phím");
         await keyboard.PressAsync("Tab", "Space", "Tab");
-        (await keyboard.HereAsync()).Name.ShouldBe("Công bố");
+        (await keyboard.ReadFocusAsync()).Name.ShouldBe("Công bố");
         await keyboard.PressAsync("Enter");
         await Assertions.Expect(designer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
         var published = await designer.DraftAsync(id, "Published");
@@ -80,9 +80,9 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
         blueprint.Differences(published).ShouldBeEmpty();
     }
 
-    private async Task<KeyboardHand> SignInAsync(string url, string user)
+    private async Task<KeyboardUser> SignInAsync(string url, string user)
     {
-        var keyboard = new KeyboardHand(await browser.NewPageAsync(url));
+        var keyboard = new KeyboardUser(await browser.NewPageAsync(url));
         await keyboard.Page.GotoAsync("/sign-in");
         await keyboard.TypeAsync(user, await keyboard.TabToAsync("Tên đăng nhập"));
         await keyboard.TypeAsync("demo", await keyboard.TabToAsync("Mật khẩu"));
@@ -103,14 +103,14 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
         await keyboard.TypeAsync("10/03/1998", await keyboard.TabToAsync("Ngày sinh"));
         await FollowAsync(keyboard, "Lập hồ sơ");
         await FollowAsync(keyboard, "Điền mẫu");
-        await FollowAsync(keyboard, blueprint.Step(first).WordsOf("accept"));
+        await FollowAsync(keyboard, blueprint.Step(first).PortLabel("accept"));
         await Assertions
             .Expect(keyboard.Page.GetByRole(AriaRole.Heading, new() { Name = blueprint.Step(next).Name }))
             .ToBeVisibleAsync();
     }
 
     /// <summary>Presses a link or a button and waits for the page it leads to.</summary>
-    private static async Task FollowAsync(KeyboardHand keyboard, string name)
+    private static async Task FollowAsync(KeyboardUser keyboard, string name)
     {
         await keyboard.TabToAsync(name);
         var arrived = new TaskCompletionSource();
@@ -123,11 +123,11 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
         await keyboard.PressAsync("Enter");
         await arrived.Task.WaitAsync(TimeSpan.FromMinutes(1));
         keyboard.Page.FrameNavigated -= Arrive;
-        await keyboard.Page.LoadedAsync();
+        await keyboard.Page.WaitUntilLoadedAsync();
     }
 
     /// <summary>Creates an empty procedure and returns its id.</summary>
-    private static async Task<string> CreateProcedureAsync(KeyboardHand keyboard, Blueprint blueprint)
+    private static async Task<string> CreateProcedureAsync(KeyboardUser keyboard, Blueprint blueprint)
     {
         await keyboard.Page.GotoAsync("/designer");
         await keyboard.Page.Locator(".procedures").WaitForAsync();
@@ -141,8 +141,8 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
 
     /// <summary>Adds each step through its first incoming line, and returns those lines.</summary>
     private static async Task<HashSet<BlueprintLine>> DrawStepsAsync(
-        KeyboardHand keyboard,
-        KeyboardDrawer builder,
+        KeyboardUser keyboard,
+        KeyboardBuilder builder,
         Blueprint blueprint
     )
     {
@@ -152,16 +152,16 @@ public sealed class KeyboardJourney(Browser browser, DemoApp sharedDemo) : IClas
         {
             var laterSteps = StepIdsAfter(blueprint, step);
             var line = blueprint.Lines.First(incoming => incoming.To == step.Id && drawnSteps.Contains(incoming.From));
-            await builder.StandOnAsync(blueprint.Step(line.From));
+            await builder.FocusStepAsync(blueprint.Step(line.From));
             await builder.ConnectAsync(line, $"Bước mới: {step.Kind.Name.Vi}");
             await ShouldAnnounceAsync(keyboard.Page, $"Đã thêm bước {step.Kind.Name.Vi}");
-            await builder.StepAsync(step, laterSteps);
-            await builder.BackToDrawingAsync();
+            await builder.FillStepAsync(step, laterSteps);
+            await builder.ReturnToOutlineAsync();
             drawnLines.Add(line);
             drawnSteps.Add(step.Id);
         }
         foreach (var step in blueprint.Steps)
-            await builder.CompleteAsync(step, StepIdsAfter(blueprint, step));
+            await builder.FillDeferredInputsAsync(step, StepIdsAfter(blueprint, step));
         return drawnLines;
     }
 

@@ -6,7 +6,7 @@ namespace Procedures.Journeys.Designer;
 internal static class Legibility
 {
     /// <summary>The labels that overflow their card or chip, in the widest common font or in the tallest.</summary>
-    public static async Task<string[]> CutLabelsAsync(this IPage page)
+    public static async Task<string[]> OverflowingLabelsAsync(this IPage page)
     {
         var inWideFont = await OverflowingAsync(page);
         await page.EvaluateAsync("""() => document.documentElement.style.setProperty('--text', '"Noto Sans"')""");

@@ -14,7 +14,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_post_shows_its_current_holder_in_each_unit_and_warns_of_vacancies()
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
         await OpenStepAsync(designer, "sponsor-statements", "who");
         var holders = designer.Inspector.Locator(".holders");
         await Assertions.Expect(holders).ToContainTextAsync("Hôm nay, ");
@@ -33,7 +33,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(holders.Locator("strong")).Not.ToHaveTextAsync(before);
 
         // choosing a vacant post shows a warning
-        await designer.BeginAsync("Chức danh chưa có người");
+        await designer.CreateProcedureAsync("Chức danh chưa có người");
         await designer.Page.Keyboard.PressAsync("Control+1");
         await designer.DragKindAsync("Thực hiện");
         await designer.Inspector.Locator("[data-path=who] > summary").ClickAsync();
@@ -53,7 +53,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_deadline_and_its_reminders_are_shown_as_real_dates_over_Tet()
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
         await OpenStepAsync(designer, "opinions", "deadline");
         var dates = designer.Inspector.Locator(".real-dates");
         await Assertions.Expect(dates).ToContainTextAsync("Đến hạn 23/01/2026");
@@ -73,16 +73,16 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
     public async Task A_comment_pinned_to_a_step_is_saved_with_its_author_and_its_removal_can_be_undone()
     {
         const string Comment = "Chờ hướng dẫn mới của Ban Tổ chức";
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        var id = await designer.BeginAsync("Ghim ghi chú");
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
+        var id = await designer.CreateProcedureAsync("Ghim ghi chú");
         await designer.DragKindAsync("Thực hiện");
-        await designer.NameAsync("Soát hồ sơ");
+        await designer.RenameStepAsync("Soát hồ sơ");
         await designer.Inspector.Locator("[data-path='metadata.comments'] > summary").ClickAsync();
         await designer.Inspector.GetByLabel("Ghi chú cho người cùng thiết kế").FillAsync(Comment);
         await designer.Inspector.GetByRole(AriaRole.Button, new() { Name = "Ghim vào bước" }).ClickAsync();
         await Assertions.Expect(designer.Inspector.Locator(".notes li")).ToContainTextAsync(Comment);
         await Assertions.Expect(designer.Card("Soát hồ sơ").GetByTitle("1 ghi chú")).ToBeVisibleAsync();
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
         await designer.Page.ShouldBeAccessibleAsync();
 
         // it is in the file, with its author
@@ -111,7 +111,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(designer.Inspector.Locator(".notes li")).ToContainTextAsync(Comment);
     }
 
-    private static async Task OpenStepAsync(Drawer designer, string step, string section)
+    private static async Task OpenStepAsync(DesignerDriver designer, string step, string section)
     {
         await designer.OpenAsync("admission");
         await designer.Page.Keyboard.PressAsync("Control+2");

@@ -6,7 +6,7 @@ namespace Procedures.Journeys.Designer;
 // The procedure's own properties.
 internal sealed partial class MouseInspector
 {
-    public async Task ProcedureAsync()
+    public async Task BeginProcedureAsync()
     {
         var procedure = blueprint.Procedure;
         await FillTextAsync("description", blueprint.Description);
@@ -43,7 +43,7 @@ internal sealed partial class MouseInspector
     }
 
     /// <summary>Fills in the procedure's properties that refer to steps.</summary>
-    public async Task ProcedureOfStepsAsync()
+    public async Task FinishProcedureAsync()
     {
         var procedure = blueprint.Procedure;
         // a new workflow has a default case title and a withdrawal, which are removed here

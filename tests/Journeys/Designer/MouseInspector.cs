@@ -22,7 +22,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         // outcomes, body and form first: the other properties depend on them
         foreach (
             var input in step
-                .Inputs.Where(property => !property.IsPlain)
+                .Inputs.Where(property => !property.IsInGeneralSection)
                 .OrderBy(property =>
                     property.Input.Editor switch
                     {
@@ -36,13 +36,13 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             await OpenAsync($"details.section[data-path=\"{input.Input.Property}\"]");
             await EditAsync(input, input.Input.Property, step);
         }
-        if (step.ForNobody is { } who)
+        if (step.UnassignedInput is { } who)
         {
             await OpenAsync($"details.section[data-path=\"{who.Property}\"]");
             await SetCheckedAsync($"{who.Property}.none", true);
         }
         await PhaseAsync(step);
-        var plain = step.Inputs.Where(property => property.IsPlain).ToList();
+        var plain = step.Inputs.Where(property => property.IsInGeneralSection).ToList();
         if (plain.Count == 0)
             return;
         await OpenAsync(SectionSelector("Chung"));
@@ -558,13 +558,13 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
 
     private async Task PhaseAsync(BlueprintStep step)
     {
-        if (step is { Phase: null, MainWay: null })
+        if (step is { Phase: null, MainPath: null })
             return;
         await OpenAsync(SectionSelector("Giai đoạn"));
         if (step.Phase is not null)
             await FillTextObjectAsync("metadata.phase", step.Phase);
-        if (step.MainWay is not null)
-            await SelectAsync("metadata.mainWay", step.MainWay);
+        if (step.MainPath is not null)
+            await SelectAsync("metadata.mainWay", step.MainPath);
     }
 
     private async Task MailAsync(string path, JsonNode mail)

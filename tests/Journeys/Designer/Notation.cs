@@ -7,7 +7,7 @@ namespace Procedures.Journeys.Designer;
 internal static class Notation
 {
     /// <summary>Removes empty properties, and unwraps constant numbers and booleans from <c>value</c>.</summary>
-    public static JsonNode? Plain(JsonNode? node) =>
+    public static JsonNode? Normalise(JsonNode? node) =>
         node switch
         {
             JsonObject { Count: 1 } term
@@ -16,9 +16,9 @@ internal static class Notation
             JsonObject owner => new JsonObject(
                 owner
                     .Where(property => !IsEmpty(property.Value))
-                    .Select(property => KeyValuePair.Create(property.Key, Plain(property.Value)))
+                    .Select(property => KeyValuePair.Create(property.Key, Normalise(property.Value)))
             ),
-            JsonArray items => new JsonArray([.. items.Select(Plain)]),
+            JsonArray items => new JsonArray([.. items.Select(Normalise)]),
             _ => node?.DeepClone(),
         };
 

@@ -10,10 +10,10 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
     [Fact]
     public async Task A_field_is_added_to_a_form_and_its_paper_then_published_and_unpublished_in_20_clicks()
     {
-        var designer = await Drawer.AtAsync(browser, await demo.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await demo.UrlAsync());
         var page = designer.Page;
         var effort = new Effort();
-        var user = new Newcomer(page, effort);
+        var user = new CountingUser(page, effort);
         await page.GotoAsync("/designer/admission");
 
         await user.PressAsync(designer.Step("decision"));
@@ -27,14 +27,14 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         await page.Keyboard.PressAsync("Control+End");
         await page.Keyboard.TypeAsync(" Lễ tại [Nơi]");
         await Assertions.Expect(page.Locator(".paper-side")).ToContainTextAsync("không có trường [Nơi]");
-        await designer.KeysAsync([.. Enumerable.Repeat("Backspace", "[Nơi]".Length)]);
+        await designer.PressKeysAsync([.. Enumerable.Repeat("Backspace", "[Nơi]".Length)]);
         await user.PressAsync("Chèn trường", page.Locator(".passage-tools"));
         await page.Keyboard.TypeAsync("nơi làm lễ");
         await user.PressAsync(page.Locator("dialog dialog").GetByText("Nơi làm lễ"));
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("Điều lệ Đảng. Lễ tại [Nơi làm lễ]");
         await page.ShouldSuitBothWidthsAsync();
         await user.PressAsync("Xong", page.Locator("dialog"));
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
 
         await user.PressAsync("Công bố");
         await Assertions.Expect(page.Locator(".changes").First).ToContainTextAsync("Lễ tại [Nơi làm lễ]");
@@ -60,9 +60,9 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
     [Fact]
     public async Task The_largest_diagram_fits_one_screen_and_the_simulator_runs_to_a_chosen_step()
     {
-        var designer = await Drawer.AtAsync(browser, await demo.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await demo.UrlAsync());
         var page = designer.Page;
-        var user = new Newcomer(page, new());
+        var user = new CountingUser(page, new());
         await page.SetViewportSizeAsync(1280, 800);
         // the journeys' own font is far wider than that of Windows, Android or a Mac
         await page.AddInitScriptAsync(

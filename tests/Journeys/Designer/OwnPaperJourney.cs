@@ -14,9 +14,9 @@ public sealed class OwnPaperJourney(Browser browser)
     public async Task A_custom_procedure_issues_a_decision_without_blanks()
     {
         await using var app = await DemoApp.StartAsync();
-        var designer = await Drawer.AtAsync(browser, app.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         var page = designer.Page;
-        var user = new Newcomer(page, new());
+        var user = new CountingUser(page, new());
         await page.GotoAsync("/designer");
         await user.PressAsync("Quy trình mới");
         await user.FillAsync("Tên quy trình", Name);
@@ -29,7 +29,7 @@ public sealed class OwnPaperJourney(Browser browser)
         await user.ChooseAsync("Ở", "Đảng ủy (chi ủy) cơ sở");
         await WriteDecisionAsync(user);
         await user.PressAsync("Kết thúc", page.Locator(".palette"));
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
 
         await user.PressAsync("Chạy thử");
         for (var entryCount = 1; entryCount <= 2; entryCount++)
@@ -64,7 +64,7 @@ public sealed class OwnPaperJourney(Browser browser)
         paper.ShouldNotContain("……");
     }
 
-    private static async Task WriteDecisionAsync(Newcomer user)
+    private static async Task WriteDecisionAsync(CountingUser user)
     {
         var page = user.Page;
         await OpenSectionAsync(user, "Văn bản");
@@ -89,28 +89,28 @@ public sealed class OwnPaperJourney(Browser browser)
     /// <returns>the words of the issued paper</returns>
     private async Task<string> IssueAsync(string url)
     {
-        var official = await (await Official.AtAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
-        var user = new Newcomer(page, new());
+        var user = new CountingUser(page, new());
         await page.GotoAsync("/cases/start");
         await user.PressAsync(Name, page.GetByRole(AriaRole.Main));
         await user.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ", Exact = true }));
         var @case = await page.StartedCaseAsync();
         await page.GetByLabel("Việc cần hỗ trợ").FillAsync("sửa nhà văn hóa");
-        await page.LeaveAsync(() => user.PressAsync(page.Locator("main button[value=send]")));
-        await official.CarryAsync(@case);
+        await page.RunAndWaitForLoadAsync(() => user.PressAsync(page.Locator("main button[value=send]")));
+        await official.ProcessCaseAsync(@case);
         await page.GotoAsync($"/cases/{@case}?tab=papers");
         await user.PressAsync("Quyết định", page.GetByRole(AriaRole.Main));
         return await page.Locator(".paper").InnerTextAsync();
     }
 
-    private static async Task AddStepAsync(Newcomer user, string kind, string post)
+    private static async Task AddStepAsync(CountingUser user, string kind, string post)
     {
         await user.PressAsync(kind, user.Page.Locator(".palette"));
         await OpenSectionAsync(user, "Ai xử lý");
         await user.ChooseAsync("Chức danh", post);
     }
 
-    private static Task OpenSectionAsync(Newcomer user, string section) =>
+    private static Task OpenSectionAsync(CountingUser user, string section) =>
         user.PressAsync(user.Page.Locator(".section-title").GetByText(section, new() { Exact = true }));
 }

@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>Exports a diagram as an image, and a procedure's description as a Word or PDF file.</summary>
 [Trait("needs", "browser")]
-[Collection<WithOwnDrawings>]
+[Collection<WithOwnWorkflows>]
 public sealed class PictureJourney(Browser browser, DemoApp app)
 {
     private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
@@ -16,7 +16,7 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_flowchart_is_saved_as_svg_with_every_step_and_as_png()
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
         await designer.OpenAsync("admission");
         var steps = (await designer.DraftAsync("admission", "Published"))
             .GetProperty("root")
@@ -53,7 +53,7 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Printing_leads_to_the_description_and_its_files()
     {
-        var designer = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await app.UrlAsync());
         var page = designer.Page;
         await designer.OpenAsync("recognition");
         await page.GetByRole(AriaRole.Button, new() { Name = "Bản in", Exact = true }).ClickAsync();
@@ -65,14 +65,14 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
         }
     }
 
-    private static async Task CommandAsync(Drawer designer, string command)
+    private static async Task CommandAsync(DesignerDriver designer, string command)
     {
         await designer.Page.Keyboard.PressAsync("Control+k");
         await designer.Page.GetByRole(AriaRole.Combobox, new() { Name = "Lệnh" }).FillAsync(command);
         await designer.Page.Keyboard.PressAsync("Enter");
     }
 
-    private static async Task<byte[]> DownloadAsync(Drawer designer, string command, string extension)
+    private static async Task<byte[]> DownloadAsync(DesignerDriver designer, string command, string extension)
     {
         var download = await designer.Page.RunAndWaitForDownloadAsync(() => CommandAsync(designer, command));
         download.SuggestedFilename.ShouldStartWith("admission-");

@@ -19,7 +19,7 @@ public sealed class PublishingJourney(Browser browser)
     public async Task Publishing_a_shorter_deadline_updates_the_due_dates_emails_and_history_of_moved_cases()
     {
         await using var app = await DemoApp.StartAsync();
-        var official = await Official.AtAsync(browser, app.Url);
+        var official = await Official.CreateAsync(browser, app.Url);
         var page = official.Page;
         var early = await AdvanceToStatementsAsync(official, app.Url, "Người xin vào Đảng 201");
         await MoveClockAsync(official, "13/01/2026");
@@ -31,7 +31,7 @@ public sealed class PublishingJourney(Browser browser)
         var otherDeadlines = await OtherDeadlinesAsync(app.Url, early);
 
         // ten working days become five: another rule is chosen, and its real dates are shown
-        var designer = await Drawer.AtAsync(browser, app.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         await designer.OpenAsync("admission");
         await designer.Page.Keyboard.PressAsync("Control+2");
         await designer.Page.Locator($"[data-row={Statements}]").DblClickAsync();
@@ -50,7 +50,7 @@ public sealed class PublishingJourney(Browser browser)
             .Expect(designer.Inspector.Locator("[data-path=deadline] .section-summary"))
             .ToHaveTextAsync("5 ngày làm việc");
         await Assertions.Expect(designer.Inspector.Locator(".real-dates")).ToContainTextAsync("20/01/2026");
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
 
         // the preview shows the changes, the cases to move and the effect on them
         await OpenPublishPageAsync(designer, "admission");
@@ -147,7 +147,7 @@ public sealed class PublishingJourney(Browser browser)
 
         // once somebody has acted under the new version, it cannot be unpublished
         await official.SignInAsync(Accounts.CellSecretary);
-        await official.DoAsync(await ItemAsync(app.Url, early));
+        await official.CompleteAsync(await ItemAsync(app.Url, early));
         await designer.Page.ReloadAsync();
         await Assertions
             .Expect(
@@ -184,7 +184,7 @@ public sealed class PublishingJourney(Browser browser)
     public async Task A_case_whose_step_vanished_moves_to_the_step_that_is_chosen_for_it()
     {
         await using var app = await DemoApp.StartAsync();
-        var designer = await Drawer.AtAsync(browser, app.Url);
+        var designer = await DesignerDriver.CreateAsync(browser, app.Url);
         await designer.Page.GotoAsync("/designer");
         await designer.Page.Locator(".procedures").WaitForAsync();
         await designer
@@ -204,7 +204,7 @@ public sealed class PublishingJourney(Browser browser)
         await PublishAsync(designer, "Bản đầu tiên");
         await Assertions.Expect(designer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
 
-        var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync("/cases/start/request");
         await official.Page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync("Người làm đơn 211");
         await official.Page.GetByLabel("Ngày sinh").FillAsync("10/03/1998");
@@ -215,7 +215,7 @@ public sealed class PublishingJourney(Browser browser)
         await designer.OpenAsync("request");
         await designer.Page.Keyboard.PressAsync("Control+2");
         await designer.Page.Locator("[data-row=take]").DblClickAsync();
-        await designer.NameAsync("Tiếp nhận đơn và vào sổ");
+        await designer.RenameStepAsync("Tiếp nhận đơn và vào sổ");
         await designer.Inspector.GetByText("Thiết lập khác").ClickAsync();
         await designer
             .Inspector.Locator(".section > summary")
@@ -224,7 +224,7 @@ public sealed class PublishingJourney(Browser browser)
         await designer.Inspector.GetByLabel("Mã bước").FillAsync("enter");
         await designer.Page.Keyboard.PressAsync("Tab");
         await designer.Page.Locator("[data-row=enter]").WaitForAsync();
-        await designer.SavedAsync();
+        await designer.WaitUntilSavedAsync();
         await OpenPublishPageAsync(designer, "request");
         await Assertions.Expect(designer.Page.Locator(".changes")).ToContainTextAsync("Bỏ bước “Nhận đơn”");
         await designer
@@ -244,14 +244,14 @@ public sealed class PublishingJourney(Browser browser)
             .Expect(designer.Page.GetByRole(AriaRole.Status))
             .ToContainTextAsync("1 hồ sơ đã chuyển sang bản mới");
 
-        await official.CarryAsync(id);
+        await official.ProcessCaseAsync(id);
         await official.Page.GotoAsync($"/cases/{id}");
         await Assertions.Expect(official.Page.Locator("main .head")).ToContainTextAsync("Đã vào sổ");
         await official.Page.GotoAsync($"/cases/{id}?tab=history");
         await Assertions.Expect(official.Page.Locator(".history")).ToContainTextAsync("Tiếp nhận đơn và vào sổ");
     }
 
-    private static async Task OpenPublishPageAsync(Drawer designer, string id)
+    private static async Task OpenPublishPageAsync(DesignerDriver designer, string id)
     {
         await designer.Page.GotoAsync($"/designer/{id}/publish");
         await designer
@@ -259,14 +259,14 @@ public sealed class PublishingJourney(Browser browser)
             .WaitForAsync();
     }
 
-    private static async Task PublishAsync(Drawer designer, string reason)
+    private static async Task PublishAsync(DesignerDriver designer, string reason)
     {
         await designer.Page.GetByLabel("Lý do").FillAsync(reason);
         await designer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
         await designer.Page.Locator("form button[type=submit]").ClickAsync();
     }
 
-    private static async Task ShouldSuitBothWidthsAsync(Drawer designer)
+    private static async Task ShouldSuitBothWidthsAsync(DesignerDriver designer)
     {
         foreach (var width in (int[])[360, 1280])
         {
@@ -281,12 +281,12 @@ public sealed class PublishingJourney(Browser browser)
     {
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync(applicant);
-        using var api = new Onlooker(url);
+        using var api = new DemoApi(url);
         while (FindOpenTask(await api.CaseAsync(id), Statements) is null)
         {
-            var next = (await api.NextAsync(id)).ShouldNotBeNull();
+            var next = (await api.NextTaskAsync(id)).ShouldNotBeNull();
             await official.SignInAsync(next.User);
-            await official.DoAsync(next.Item);
+            await official.CompleteAsync(next.Item);
         }
         return id;
     }
@@ -323,7 +323,7 @@ public sealed class PublishingJourney(Browser browser)
 
     private static async Task<string?> DueAsync(string url, string id)
     {
-        using var api = new Onlooker(url);
+        using var api = new DemoApi(url);
         return FindOpenTask(await api.CaseAsync(id), Statements)
             .ShouldNotBeNull()
             .GetProperty("deadline")
@@ -333,14 +333,14 @@ public sealed class PublishingJourney(Browser browser)
 
     private static async Task<string> ItemAsync(string url, string id)
     {
-        using var api = new Onlooker(url);
+        using var api = new DemoApi(url);
         return FindOpenTask(await api.CaseAsync(id), Statements).ShouldNotBeNull().GetProperty("id").GetString()!;
     }
 
     /// <summary>The case's deadlines, except the one that the test changes.</summary>
     private static async Task<string[]> OtherDeadlinesAsync(string url, string id)
     {
-        using var api = new Onlooker(url);
+        using var api = new DemoApi(url);
         return
         [
             .. (await api.CaseAsync(id))

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>A shipped workflow opens without errors, shows only Vietnamese, and renders in another BPMN tool.</summary>
 [Trait("needs", "browser")]
-[Collection<WithOwnDrawings>]
+[Collection<WithOwnWorkflows>]
 public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
 {
     [Fact]
@@ -27,7 +27,7 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
     [Fact]
     public async Task BPMN_from_elsewhere_becomes_a_draft_with_a_report()
     {
-        var designer = await Drawer.AtAsync(browser, await sharedDemo.UrlAsync());
+        var designer = await DesignerDriver.CreateAsync(browser, await sharedDemo.UrlAsync());
         var page = designer.Page;
         await page.GotoAsync("/designer");
         await page.Locator(".procedures").WaitForAsync();
@@ -44,7 +44,7 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
     /// <param name="reimport">whether each file is imported again, which overwrites the draft</param>
     private async Task ReadAndExportAsync(string url, IEnumerable<string> procedures, bool reimport = false)
     {
-        var designer = await Drawer.AtAsync(browser, url);
+        var designer = await DesignerDriver.CreateAsync(browser, url);
         var page = designer.Page;
         var viewer = await browser.NewPageAsync(url, 1280);
         await viewer.AddScriptTagAsync(
@@ -63,14 +63,14 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
         {
             await designer.OpenAsync(id);
             await Assertions.Expect(page.Locator(".problems-bar")).ToHaveTextAsync("Không có lỗi");
-            await designer.KeysAsync("Control+1");
+            await designer.PressKeysAsync("Control+1");
             await designer.UnfoldAllAsync();
             await ShouldBeLegibleAsync(page, id);
             (await page.CrossingLinesAsync()).ShouldBeEmpty(id);
-            await designer.KeysAsync("Control+2");
+            await designer.PressKeysAsync("Control+2");
             await ShouldBeLegibleAsync(page, id);
 
-            await designer.KeysAsync("Control+k");
+            await designer.PressKeysAsync("Control+k");
             var file = await page.RunAndWaitForDownloadAsync(() =>
                 page.GetByText("Lưu quy trình thành tệp BPMN").ClickAsync()
             );
@@ -105,7 +105,7 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp sharedDemo)
     private static async Task ShouldBeLegibleAsync(IPage page, string id)
     {
         Spelling.ForeignWordsIn(await page.Locator("main").InnerTextAsync()).ShouldBeEmpty(id);
-        (await page.CutLabelsAsync()).ShouldBeEmpty(id);
+        (await page.OverflowingLabelsAsync()).ShouldBeEmpty(id);
     }
 
     private const string DrawBpmn = """

@@ -26,7 +26,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
     public async Task A_step_drawn_in_Elsa_Studio_is_published_and_completed_in_a_case()
     {
         await using var app = await DemoApp.StartAsync();
-        var studio = await Engineer.AtAsync(browser, app.Url);
+        var studio = await StudioDriver.CreateAsync(browser, app.Url);
         await studio.ImportAsync(Unfinished);
         var bytes = await CountBytesAsync(studio.Page);
         var clock = Stopwatch.StartNew();
@@ -45,7 +45,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         await studio.ConnectAsync("request", "pass-on", step);
         await studio.PublishAsync(refused: true);
         await Assertions
-            .Expect(studio.Sentences.Filter(new() { HasText = "Bước “Task1” chưa có người xử lý." }))
+            .Expect(studio.Notifications.Filter(new() { HasText = "Bước “Task1” chưa có người xử lý." }))
             .ToBeVisibleAsync();
 
         await studio.ConnectAsync(step, "done", "finished");
@@ -55,36 +55,36 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         await studio.Page.GetByRole(AriaRole.Tab, new() { Name = "Common" }).ClickAsync();
         await studio.FillAsync("Display text", "Xác minh thêm");
         await studio.PublishAsync();
-        await Assertions.Expect(studio.Sentences.Filter(new() { HasText = "published" })).ToBeVisibleAsync();
+        await Assertions.Expect(studio.Notifications.Filter(new() { HasText = "published" })).ToBeVisibleAsync();
         (await studio.LinesOfAsync("verified")).ShouldBe(
             ["start:Done>request", $"request:pass-on>{step}", $"{step}:done>finished"],
             ignoreOrder: true
         );
 
-        var official = await Official.AtAsync(browser, app.Url);
+        var official = await Official.CreateAsync(browser, app.Url);
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAsync("Xác minh trước khi xong", "Người xin nghỉ 301");
-        await official.CarryAsync(id, until: step);
-        await studio.WatchAsync(id);
+        await official.ProcessCaseAsync(id, until: step);
+        await studio.OpenCaseAsync(id);
         await Assertions
             .Expect(studio.JournalOf("Xác minh thêm"))
             .ToHaveTextAsync(["Xác minh thêm Thực hiện - Started", "Xác minh thêm Thực hiện - Suspended"]);
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync("Xác minh thêm");
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync("Hỏi người giới thiệu trước");
-        await official.CarryAsync(id);
+        await official.ProcessCaseAsync(id);
         // the open page updates automatically
         await Assertions
             .Expect(studio.JournalOf("Xác minh thêm").Filter(new() { HasText = "Completed" }))
             .ToHaveCountAsync(1);
         await Assertions.Expect(studio.Page.Locator("main")).Not.ToContainTextAsync("Người xin nghỉ 301");
-        studio.Wrong.ShouldBeEmpty();
+        studio.Errors.ShouldBeEmpty();
     }
 
     [Fact, Trait("part", "designer")]
     public async Task A_procedure_saved_in_Elsa_Studio_loses_nothing_and_is_opened_by_the_designer()
     {
-        var studio = await Engineer.AtAsync(browser, await app.UrlAsync());
+        var studio = await StudioDriver.CreateAsync(browser, await app.UrlAsync());
         var copy = JsonNode.Parse((await studio.DraftAsync("recognition")).GetRawText())!;
         copy["definitionId"] = "recognition-in-studio";
         await studio.ImportAsync(copy.ToJsonString());
@@ -93,28 +93,28 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         await Assertions
             .Expect(studio.Steps)
             .ToHaveCountAsync(before.GetProperty("root").GetProperty("activities").GetArrayLength());
-        var step = await studio.SelectTaskInSightAsync();
+        var step = await studio.SelectVisibleTaskAsync();
         await studio.FillAsync("Hướng dẫn", "Viết tay, có chữ ký");
         var after = await studio.DraftAsync("recognition-in-studio");
         Normalise(after, step).ShouldBe(Normalise(before, step));
         Step(after, step).GetProperty("instructions").GetString().ShouldBe("Viết tay, có chữ ký");
 
         await studio.Page.GotoAsync("/designer/recognition-in-studio");
-        var designer = new Drawer(studio.Page);
+        var designer = new DesignerDriver(studio.Page);
         await designer.Page.Locator(".designer").WaitForAsync();
         await designer.Page.Keyboard.PressAsync("Control+2");
         await designer.Page.Locator($"[data-row={step}]").ClickAsync();
         await Assertions
             .Expect(designer.Inspector.GetByLabel("Hướng dẫn", new() { Exact = true }))
             .ToHaveValueAsync("Viết tay, có chữ ký");
-        studio.Wrong.ShouldBeEmpty();
+        studio.Errors.ShouldBeEmpty();
     }
 
     [Fact, Trait("part", "designer")]
     public async Task The_demo_opens_Elsa_Studio_at_the_start_of_the_admission_and_in_English()
     {
         const string Renamed = "readmission-check";
-        var studio = await Engineer.VisitAsync(browser, await app.UrlAsync());
+        var studio = await StudioDriver.OpenFromDemoAsync(browser, await app.UrlAsync());
         var before = await studio.DraftAsync("admission");
         var english = Step(before, Renamed).GetProperty("en").GetProperty("displayText").GetString()!;
 
@@ -132,7 +132,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         NamesIn(after, "en").Except(NamesIn(before, "en")).ShouldBe(["Check the earlier membership"]);
         after.GetProperty("name").GetString().ShouldBe("Kết nạp đảng viên");
         after.GetRawText().ShouldNotContain("InVietnamese");
-        studio.Wrong.ShouldBeEmpty();
+        studio.Errors.ShouldBeEmpty();
 
         static IEnumerable<string?> NamesIn(JsonElement definition, string property) =>
             from step in definition.GetProperty("root").GetProperty("activities").EnumerateArray()
@@ -142,7 +142,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
     [Fact]
     public async Task An_expired_session_prompts_for_a_sign_in_and_the_edit_is_then_saved()
     {
-        var studio = await Engineer.AtAsync(browser, await app.UrlAsync());
+        var studio = await StudioDriver.CreateAsync(browser, await app.UrlAsync());
         await studio.ImportAsync(
             Unfinished.Replace("\"verified\"", "\"signed-out-in-studio\"", StringComparison.Ordinal)
         );
@@ -158,7 +158,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         );
         signInTab.Url.ShouldContain("/sign-in");
         await new Official(signInTab, await app.UrlAsync()).SignInOnPageAsync(Accounts.Administrator);
-        await studio.SavedAfterAsync(() => dialog.GetByRole(AriaRole.Button).ClickAsync());
+        await studio.RunAndWaitForSaveAsync(() => dialog.GetByRole(AriaRole.Button).ClickAsync());
         (await studio.DraftAsync("signed-out-in-studio"))
             .GetProperty("name")
             .GetString()

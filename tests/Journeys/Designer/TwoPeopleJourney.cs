@@ -16,15 +16,15 @@ public sealed class TwoPeopleJourney(Browser browser)
     {
         await using var app = await DemoApp.StartAsync();
         await MakeAdministratorAsync(app.Url);
-        var first = await Drawer.AtAsync(browser, app.Url);
+        var first = await DesignerDriver.CreateAsync(browser, app.Url);
         await first.Page.Clock.InstallAsync();
-        var id = await first.BeginAsync("Hai người một bản vẽ");
+        var id = await first.CreateProcedureAsync("Hai người một bản vẽ");
         await first.DragKindAsync("Thực hiện");
-        await first.NameAsync("Việc của người thứ nhất");
-        await first.SavedAsync();
+        await first.RenameStepAsync("Việc của người thứ nhất");
+        await first.WaitUntilSavedAsync();
 
-        var officer = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Officer);
-        var second = new Drawer(officer.Page);
+        var officer = await (await Official.CreateAsync(browser, app.Url)).SignInAsync(Officer);
+        var second = new DesignerDriver(officer.Page);
         await second.OpenAsync(id);
         var banner = second.Page.GetByRole(AriaRole.Alert);
         await Assertions.Expect(banner).ToContainTextAsync("đang sửa quy trình này. Đồng chí chỉ xem được.");
@@ -47,8 +47,8 @@ public sealed class TwoPeopleJourney(Browser browser)
 
         await banner.GetByRole(AriaRole.Button, new() { Name = "Sửa thay" }).ClickAsync();
         await Assertions.Expect(banner).ToHaveCountAsync(0);
-        await second.NameAsync("Việc của người thứ hai");
-        await second.SavedAsync();
+        await second.RenameStepAsync("Việc của người thứ hai");
+        await second.WaitUntilSavedAsync();
 
         // the first editor finds out when their lock is due for renewal
         await first.Page.Clock.FastForwardAsync(31_000);

@@ -18,11 +18,11 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         const string secretary = "bithu.o23";
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Restricted));
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.WithPrivateField));
-        using var server = new Village(await app.UrlAsync(), secretary);
+        using var server = new SecretaryApi(await app.UrlAsync(), secretary);
         var restricted = await server.StartAsync(FieldProcedure.Restricted, "Người xin vào Đảng 831");
         var withPrivate = await server.StartAsync(FieldProcedure.WithPrivateField, "Người xin vào Đảng 832");
         var sentEarlier = await server.StartAsync(FieldProcedure.WithPrivateField, "Người xin vào Đảng 833");
-        await server.Api.DoAsync(sentEarlier, secretary, new { card = Private });
+        await server.Api.CompleteAsync(sentEarlier, secretary, new { card = Private });
         await using var phone = new Phone(browser, await app.UrlAsync());
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
@@ -31,7 +31,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         await page.GotoAsync($"/cases/{restricted.Split('-')[0]}/comment");
         await page.Locator("main textarea").FillAsync(Restricted);
         await page.GotoAsync($"/work-items/{restricted}");
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         await page.GetByLabel("Ghi chú").FillAsync(Restricted);
         await page.Locator("[name='upload.photo']").SetInputFilesAsync(Phone.Photo(Restricted));
         await phone.ScanAsync(Phone.Photo(Restricted));
@@ -40,7 +40,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         var stored = await phone.StorageAsync();
         stored.ShouldContain("Người xin vào Đảng 833");
         new[] { Restricted, restricted, Private, "Đảng 831" }.Where(stored.Contains).ShouldBeEmpty();
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
         await Expect(page.Locator("h1")).ToHaveTextAsync("Xem lại");
 
         await page.GotoAsync($"/work-items/{withPrivate}");
@@ -53,7 +53,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
 
         await page.GotoAsync("/device");
         (await DeclineToSignOutAsync(phone)).ShouldContain("Người xin vào Đảng 832");
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
         await Expect(phone.Unsent).ToContainTextAsync("Chưa xong");
         (await server.ValueAsync(withPrivate, "card")).GetString().ShouldBe(Private, "a draft without it keeps it");
         await phone.PressAsync("Đăng xuất");
@@ -65,7 +65,7 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
     [Fact, Trait("part", "field")]
     public async Task Unsent_work_is_neither_shown_to_nor_sent_as_the_next_person()
     {
-        using var server = new Village(await app.UrlAsync(), "bithu.o24");
+        using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o24");
         await using var phone = new Phone(browser, await app.UrlAsync());
         var item = await LeaveUnsentWorkAsync(phone, server, "bithu.o24");
 
@@ -87,11 +87,11 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
     [Fact, Trait("part", "field")]
     public async Task The_phone_of_a_closed_account_is_cleared_at_its_next_contact()
     {
-        using var server = new Village(await app.UrlAsync(), "bithu.o27");
+        using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o27");
         await using var phone = new Phone(browser, await app.UrlAsync());
         await LeaveUnsentWorkAsync(phone, server, "bithu.o27");
         var person = (await server.Api.ReadAsync("/api/me")).GetProperty("person");
-        await server.Api.AskAsync(
+        await server.Api.RequestAsync(
             Accounts.Administrator,
             HttpMethod.Post,
             $"/api/users/{person}/disable",
@@ -109,24 +109,24 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         await using var demo = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Offline:Enabled"] = "false" }
         );
-        using var server = new Village(demo.Url, Accounts.CellSecretary);
+        using var server = new SecretaryApi(demo.Url, Accounts.CellSecretary);
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Accounts.CellSecretary);
         await phone.Page.GotoAsync("/device");
         await Expect(phone.Page.Locator("main")).ToContainTextAsync("không cho lưu việc trên máy");
         await phone.Page.GotoAsync($"/work-items/{await server.MeetingAsync()}");
 
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         await phone.Page.Locator("[data-all]").ClickAsync();
 
         await Expect(phone.Note).ToContainTextAsync("Đừng đóng trang");
         (await phone.StorageAsync()).ShouldBeEmpty();
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
         await Expect(phone.Note).ToContainTextAsync("Máy chủ đã lưu nháp");
     }
 
     /// <summary>Afterwards the phone has a signal, and nobody is signed in.</summary>
-    private async Task<string> LeaveUnsentWorkAsync(Phone phone, Village server, string secretary)
+    private async Task<string> LeaveUnsentWorkAsync(Phone phone, SecretaryApi server, string secretary)
     {
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
         var item = await server.StartAsync(FieldProcedure.Ordinary, $"Người xin vào Đảng 8{secretary[^2..]}");
@@ -136,13 +136,13 @@ public sealed class LostPhoneJourney(Browser browser, DemoApp app)
         await TypeWithoutSignalAsync(phone);
         (await phone.StorageAsync()).ShouldContain(Ordinary);
         await phone.RestartAsync();
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
         return item;
     }
 
     private static async Task TypeWithoutSignalAsync(Phone phone)
     {
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         await phone.Page.GetByLabel("Ghi chú").FillAsync(Ordinary);
         await Expect(phone.Note).ToContainTextAsync("Đã giữ trên máy này");
     }

@@ -17,18 +17,18 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     {
         const string secretary = "bithu.o23";
         const string conclusion = "Sửa cầu treo trước mùa mưa";
-        using var server = new Village(await app.UrlAsync(), secretary);
+        using var server = new SecretaryApi(await app.UrlAsync(), secretary);
         var meeting = await server.MeetingAsync();
         await using var phone = new Phone(browser, await app.UrlAsync());
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
         await phone.Page.ShouldFitItsWidthAsync();
 
-        phone.Signal.Become(Reception.Stalled);
+        phone.Signal.SetReception(Reception.Stalled);
         await phone.Page.GotoAsync("/work");
         await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Sinh hoạt chi bộ" }).ClickAsync();
         await Expect(phone.Page.Locator(".copy-note")).ToBeVisibleAsync();
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         await FillMeetingAsync(phone, conclusion);
         await phone.PressSendAsync();
         await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
@@ -38,7 +38,7 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await Expect(phone.Page.Locator("[name='f.conclusion']")).ToHaveValueAsync(conclusion);
         await phone.Page.GotoAsync("/cases");
         await Expect(phone.Unsent).ToContainTextAsync("Chưa gửi: Sinh hoạt chi bộ");
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
         await Expect(phone.Unsent).ToContainTextAsync("Đăng nhập lại");
         await phone.SignInAsync(secretary);
         await ConfirmAsync(phone);
@@ -52,9 +52,9 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     [Fact]
     public async Task A_first_visit_to_a_step_loads_at_most_80_kB_compressed()
     {
-        using var server = new Village(await app.UrlAsync(), "bithu.o24");
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
-        await official.BecomeAsync("bithu.o24");
+        using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o24");
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), Widths.Phone);
+        await official.SwitchUserAsync("bithu.o24");
         var responses = new List<IResponse>();
         official.Page.Response += (_, response) => responses.Add(response);
 
@@ -80,15 +80,15 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     public async Task An_offline_meeting_keeps_the_date_on_which_it_was_typed()
     {
         await using var demo = await DemoApp.StartAsync();
-        using var server = new Village(demo.Url, Accounts.CellSecretary);
+        using var server = new SecretaryApi(demo.Url, Accounts.CellSecretary);
         await server.Api.HoldMeetingAsync(new { });
-        await server.Api.MoveToAsync("2026-02-02T09:00");
+        await server.Api.MoveClockAsync("2026-02-02T09:00");
         var meeting = await server.MeetingAsync();
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Accounts.CellSecretary);
         await phone.MarkAsOwnAsync();
 
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         await phone.Page.Clock.SetSystemTimeAsync(TimeProvider.System.GetUtcNow().AddDays(1).UtcDateTime);
         await phone.Page.GotoAsync($"/work-items/{meeting}");
         await Expect(phone.Page.Locator("[name='f.meetingDate']")).ToHaveValueAsync("03/02/2026");
@@ -96,8 +96,8 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await phone.PressSendAsync();
         await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
         await phone.Page.GotoAsync("/device");
-        await server.Api.MoveToAsync("2026-02-05");
-        phone.Signal.Become(Reception.Good);
+        await server.Api.MoveClockAsync("2026-02-05");
+        phone.Signal.SetReception(Reception.Good);
         await ConfirmAsync(phone);
 
         (await server.ValueAsync(meeting, "meetingDate")).GetString().ShouldBe("2026-02-03");
@@ -108,13 +108,13 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     {
         const string secretary = "bithu.o25";
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        using var server = new Village(await app.UrlAsync(), secretary);
+        using var server = new SecretaryApi(await app.UrlAsync(), secretary);
         var disputed = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 821");
         var undisputed = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 822");
         await using var phone = new Phone(browser, await app.UrlAsync());
         await phone.SignInAsync(secretary);
         await phone.MarkAsOwnAsync();
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         foreach (var item in new[] { disputed, undisputed })
         {
             await phone.Page.GotoAsync($"/work-items/{item}");
@@ -126,9 +126,9 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         }
         await phone.Page.GotoAsync("/device");
         var atDesk = new { data = new { note = "Gõ ở xã" } };
-        await server.Api.AskAsync(secretary, HttpMethod.Put, $"/api/work-items/{disputed}/draft", atDesk);
+        await server.Api.RequestAsync(secretary, HttpMethod.Put, $"/api/work-items/{disputed}/draft", atDesk);
 
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
 
         await Expect(phone.Unsent.Locator("[data-state=arrived]")).ToContainTextAsync("822");
         await phone.Unsent.Locator("[data-state=failed] a").ClickAsync();
@@ -146,13 +146,13 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await using var demo = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = SmallRating.Folder }
         );
-        using var server = new Village(demo.Url, Accounts.CellSecretary);
+        using var server = new SecretaryApi(demo.Url, Accounts.CellSecretary);
         var openTask = await server.StartAsync(SmallRating.Id, "Người xin vào Đảng 824");
         var completedTask = await server.StartAsync(SmallRating.Id, "Người xin vào Đảng 825");
         await using var phone = new Phone(browser, demo.Url);
         await phone.SignInAsync(Accounts.CellSecretary);
         await phone.MarkAsOwnAsync();
-        phone.Signal.Become(Reception.Cut);
+        phone.Signal.SetReception(Reception.Cut);
         await phone.Page.Locator("a[href^='/work/sheets/small-papers']").ClickAsync();
         await Expect(phone.Page.Locator(".copy-note")).ToBeVisibleAsync();
         await phone.PressAsync("Tất cả xong đúng hạn");
@@ -161,9 +161,9 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
         await phone.PressSendAsync();
         await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
         await phone.Page.GotoAsync("/device");
-        await server.Api.DoAsync(completedTask, Accounts.CellSecretary);
+        await server.Api.CompleteAsync(completedTask, Accounts.CellSecretary);
 
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
 
         await Expect(phone.Unsent).ToContainTextAsync("người khác đã ghi trước");
         (await server.IsDoneAsync(openTask)).ShouldBeTrue();
@@ -177,9 +177,9 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     public async Task A_draft_that_an_earlier_release_left_in_the_browser_is_sent()
     {
         await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        using var server = new Village(await app.UrlAsync(), "bithu.o28");
+        using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o28");
         var item = await server.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 823");
-        var page = (await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync("bithu.o28")).Page;
+        var page = (await (await Official.CreateAsync(browser, await app.UrlAsync())).SignInAsync("bithu.o28")).Page;
         await page.EvaluateAsync(
             """
             path => localStorage.setItem(
@@ -199,10 +199,10 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
     [Fact, Trait("part", "field")]
     public async Task The_printed_form_has_the_order_of_the_page_and_its_code_leads_to_the_step()
     {
-        using var server = new Village(await app.UrlAsync(), "bithu.o24");
+        using var server = new SecretaryApi(await app.UrlAsync(), "bithu.o24");
         var meeting = await server.MeetingAsync();
-        var official = await Official.AtAsync(browser, await app.UrlAsync());
-        await official.BecomeAsync("bithu.o24");
+        var official = await Official.CreateAsync(browser, await app.UrlAsync());
+        await official.SwitchUserAsync("bithu.o24");
         using var folder = new TemporaryFolder();
 
         var pdf = await official.Page.APIRequest.GetAsync($"/work-items/{meeting}/pack/pdf");

@@ -73,7 +73,7 @@ internal sealed class Phone(Browser browser, string hostUrl) : IAsyncDisposable
         if (context is null)
             await RestartAsync();
         // cookies do not depend on the port, so this needs no signal
-        await new Official(Page, hostUrl).BecomeAsync(user);
+        await new Official(Page, hostUrl).SwitchUserAsync(user);
     }
 
     public async Task MarkAsOwnAsync()

@@ -13,7 +13,7 @@ internal enum Reception
     Stalled,
 
     /// <summary>The server handles a POST request, but the response is lost.</summary>
-    DropsAnswers,
+    DropsResponses,
 }
 
 /// <summary>A TCP proxy that simulates a phone's signal. Its faults also affect the service worker.</summary>
@@ -35,9 +35,9 @@ internal sealed class Signal : IDisposable
 
     public string Url { get; }
 
-    public int DroppedAnswers => droppedResponses;
+    public int DroppedResponses => droppedResponses;
 
-    public void Become(Reception next)
+    public void SetReception(Reception next)
     {
         reception = next;
         if (next != Reception.Cut)
@@ -49,7 +49,7 @@ internal sealed class Signal : IDisposable
     public void Dispose()
     {
         listener.Dispose();
-        Become(Reception.Cut);
+        SetReception(Reception.Cut);
     }
 
     private async Task AcceptAsync()
@@ -84,7 +84,7 @@ internal sealed class Signal : IDisposable
 
         bool ShouldForwardResponse(byte[] bytes)
         {
-            var isDropped = isPost && reception == Reception.DropsAnswers;
+            var isDropped = isPost && reception == Reception.DropsResponses;
             if (isDropped)
                 Interlocked.Increment(ref droppedResponses);
             return !isDropped;

@@ -18,7 +18,7 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
     private static readonly Reception[] Receptions =
     [
         Reception.Good,
-        Reception.DropsAnswers,
+        Reception.DropsResponses,
         .. Enum.GetValues<Reception>(),
     ];
 
@@ -33,7 +33,7 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
     public async Task Each_step_and_photo_arrives_exactly_once_or_is_shown_as_unsent(int seed)
     {
         await using var demo = await DemoApp.StartWithAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
-        using var server = new Village(demo.Url, Secretary);
+        using var server = new SecretaryApi(demo.Url, Secretary);
         var items = new List<string>();
         while (items.Count < Steps)
             items.Add(await server.StartAsync(FieldProcedure.Ordinary, NameOf(items.Count)));
@@ -45,7 +45,7 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
         foreach (var (number, item) in items.Index())
         {
             await RecordAsync(phone, item, random);
-            phone.Signal.Become(Reception.Cut);
+            phone.Signal.SetReception(Reception.Cut);
             await RestartAsync(phone, "/device");
             foreach (var (sentNumber, sentItem) in items.Take(number + 1).Index())
                 if (!await server.IsDoneAsync(sentItem))
@@ -54,7 +54,7 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
                         )
                         .ToBeVisibleAsync();
         }
-        phone.Signal.Become(Reception.Good);
+        phone.Signal.SetReception(Reception.Good);
 
         await Expect(phone.Unsent.Locator(".note:not([data-state=arrived])")).ToHaveCountAsync(0);
         foreach (var item in items)
@@ -66,8 +66,8 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
             var photo = await phone.Page.APIRequest.GetAsync($"/files/{file}");
             (await photo.BodyAsync()).ShouldBe(Phone.Photo(item).Buffer);
         }
-        log.WriteLine($"Seed {seed}: {phone.Signal.DroppedAnswers} answers were dropped.");
-        phone.Signal.DroppedAnswers.ShouldBePositive();
+        log.WriteLine($"Seed {seed}: {phone.Signal.DroppedResponses} answers were dropped.");
+        phone.Signal.DroppedResponses.ShouldBePositive();
         phone.ScriptErrors.ShouldBeEmpty();
     }
 
@@ -95,7 +95,7 @@ public sealed class WeakSignalJourney(Browser browser, ITestOutputHelper log)
         // the shortest pause is the time that a person needs to close the browser
         Task ChangeSignalAsync()
         {
-            phone.Signal.Become(Receptions[random.Next(Receptions.Length)]);
+            phone.Signal.SetReception(Receptions[random.Next(Receptions.Length)]);
             return Task.Delay(random.Next(300, LongestPauseMilliseconds));
         }
 

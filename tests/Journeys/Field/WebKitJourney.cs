@@ -12,7 +12,7 @@ public sealed class WebKitJourney(DemoApp app)
     [Fact]
     public async Task A_meeting_with_a_photo_is_recorded_without_a_signal_in_the_engine_of_Safari()
     {
-        using var server = new Village(await app.UrlAsync(), Secretary);
+        using var server = new SecretaryApi(await app.UrlAsync(), Secretary);
         var meeting = await server.MeetingAsync();
         using var folder = new TemporaryFolder();
         await File.WriteAllBytesAsync(folder.File("anh.jpg"), Phone.Photo(Conclusion).Buffer);
@@ -25,7 +25,7 @@ public sealed class WebKitJourney(DemoApp app)
         await webKit.ClickAsync("[data-device] button");
         await webKit.WaitForAsync("Ready for work without a signal");
 
-        signal.Become(Reception.Cut);
+        signal.SetReception(Reception.Cut);
         await webKit.ClickAsync($".copies a[href$='{meeting}']");
         await webKit.WaitForAsync("Offline copy");
         await webKit.ClickAsync("label:has([name='f.length'][value='90'])");
@@ -39,7 +39,7 @@ public sealed class WebKitJourney(DemoApp app)
         await webKit.OpenAsync($"{signal.Url}/work");
         await webKit.WaitForAsync("Not sent:");
 
-        signal.Become(Reception.Good);
+        signal.SetReception(Reception.Good);
         await webKit.ClickAsync(".unsent [data-state=unfinished] a");
         await webKit.ClickAsync("#leave-blank");
         await webKit.ClickAsync("main form button.main");

@@ -45,7 +45,7 @@ internal static class PageChecks
     /// <summary>The page is accessible and fits, on a phone and at a desk. It is left at the width that it had.</summary>
     public static async Task ShouldSuitBothWidthsAsync(this IPage page)
     {
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
         var originalSize = page.ViewportSize!;
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
@@ -63,7 +63,7 @@ internal static class PageChecks
     /// </summary>
     public static async Task ShouldBeAccessibleAsync(this IPage page)
     {
-        await page.PaperShownAsync();
+        await page.WaitForPreviewAsync();
         var layout = (await page.EvaluateAsync<string>(StructureScript), page.ViewportSize?.Width);
         var passedLayouts = PassedLayouts.GetOrCreateValue(page);
         if (passedLayouts.Contains(layout))

@@ -19,18 +19,18 @@ internal static class PageWaits
         """;
 
     /// <summary>Waits until the page has loaded. After a delayed submission, it waits for the next page.</summary>
-    public static Task LoadedAsync(this IPage page) =>
+    public static Task WaitUntilLoadedAsync(this IPage page) =>
         UntilAsync(
             page,
             "() => document.documentElement.dataset.left === undefined && document.readyState === 'complete'"
         );
 
     /// <summary>The form that was sent last has stayed on its page, so no next page is awaited.</summary>
-    public static Task StayAsync(this IPage page) =>
+    public static Task CancelNavigationWaitAsync(this IPage page) =>
         page.EvaluateAsync("() => delete document.documentElement.dataset.left");
 
     /// <summary>The paper beside a form arrives after the page, and also when the window grows wide. It moves the form.</summary>
-    public static async Task PaperShownAsync(this IPage page)
+    public static async Task WaitForPreviewAsync(this IPage page)
     {
         if (await page.Locator("[data-preview]").CountAsync() == 0)
             return;
@@ -40,11 +40,11 @@ internal static class PageWaits
     }
 
     /// <summary>Runs an action that navigates or reloads, and waits until the new page has loaded.</summary>
-    public static async Task LeaveAsync(this IPage page, Func<Task> action)
+    public static async Task RunAndWaitForLoadAsync(this IPage page, Func<Task> action)
     {
         await page.EvaluateAsync("() => { document.documentElement.dataset.left = ''; }");
         await action();
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
     }
 
     private static async Task UntilAsync(IPage page, string condition)

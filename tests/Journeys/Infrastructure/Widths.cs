@@ -7,11 +7,11 @@ public static class Widths
         Desk = 1280;
 
     /// <summary>A journey runs at phone width. The test part "desk" also runs it at desktop width.</summary>
-    public static IEnumerable<TheoryDataRow<int>> Walked =>
+    public static IEnumerable<TheoryDataRow<int>> ForJourney =>
         [new(Phone), new TheoryDataRow<int>(Desk).WithTrait("part", "desk")];
 
     /// <summary>The same for a long journey, whose phone run belongs to the test part "journeys".</summary>
-    public static IEnumerable<TheoryDataRow<int>> WalkedLong =>
+    public static IEnumerable<TheoryDataRow<int>> ForLongJourney =>
         [
             new TheoryDataRow<int>(Phone).WithTrait("part", "journeys"),
             new TheoryDataRow<int>(Desk).WithTrait("part", "desk"),

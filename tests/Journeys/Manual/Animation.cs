@@ -12,13 +12,13 @@ internal sealed class Animation(IPage page, string name) : IDisposable
 
     public async Task AddFrameAsync()
     {
-        if (Screenshots.AreWanted)
+        if (Screenshots.AreEnabled)
             await page.ScreenshotAsync(new() { Path = folder.File($"{frames++:000}.png") });
     }
 
     public async Task SaveAsync()
     {
-        if (!Screenshots.AreWanted)
+        if (!Screenshots.AreEnabled)
             return;
         var target = Screenshots.PathOf($"{name}.gif");
         var paths = new Dictionary<string, string?> { ["target"] = target, ["frames"] = folder.Path };

@@ -22,7 +22,7 @@ public sealed partial class GuideJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" }
         );
-        var official = await Official.AtAsync(browser, app.Url, width: 1000);
+        var official = await Official.CreateAsync(browser, app.Url, width: 1000);
         var page = official.Page;
 
         await official.SignInAsync(Accounts.CellSecretary);
@@ -114,7 +114,7 @@ public sealed partial class GuideJourney(Browser browser)
     private async Task FollowLinkAsync(IPage page, string link)
     {
         await page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).First.ClickAsync();
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
         await VisitAsync(page);
     }
 
@@ -131,7 +131,7 @@ public sealed partial class GuideJourney(Browser browser)
             visitedText.ShouldContain(name, customMessage: post);
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
-        if (!Screenshots.AreWanted)
+        if (!Screenshots.AreEnabled)
             (
                 await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(one => one.naturalWidth)")
             ).ShouldAllBe(width => width > 0, post);
@@ -144,7 +144,7 @@ public sealed partial class GuideJourney(Browser browser)
     private static async Task SaveScreenshotAsync(IPage page, string name, string from, string to)
     {
         await Assertions.Expect(page.Locator(to).First).ToBeVisibleAsync();
-        if (!Screenshots.AreWanted)
+        if (!Screenshots.AreEnabled)
             return;
         var main = (await page.Locator("main").BoundingBoxAsync())!;
         var first = (await page.Locator(from).First.BoundingBoxAsync())!;

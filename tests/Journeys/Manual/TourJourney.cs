@@ -20,7 +20,7 @@ public sealed class TourJourney(Browser browser)
         await ShouldShowAsync(".drawn", picture: "case");
         await page.GotoAsync("/work");
         await ShouldShowAsync(".tasks", picture: "inbox");
-        await page.PictureAsync("inbox-360", width: 360);
+        await page.SaveScreenshotAsync("inbox-360", width: 360);
 
         await EnterAsync(DemoDoor.Leader);
         await page.GotoAsync("/cases?procedure=admission&state=finished");
@@ -45,14 +45,15 @@ public sealed class TourJourney(Browser browser)
             await ClickAsync($"[name=door][value={door}]");
         }
 
-        Task ClickAsync(string selector) => page.LeaveAsync(() => page.Locator(selector).First.ClickAsync());
+        Task ClickAsync(string selector) =>
+            page.RunAndWaitForLoadAsync(() => page.Locator(selector).First.ClickAsync());
 
         async Task ShouldShowAsync(string selector, string picture)
         {
             await Assertions.Expect(page.Locator(selector).First).ToBeVisibleAsync();
             await page.WaitForLoadStateAsync(LoadState.NetworkIdle);
             await page.EvaluateAsync("() => scrollTo(0, 0)");
-            await page.PictureAsync(picture, height: 900);
+            await page.SaveScreenshotAsync(picture, height: 900);
         }
     }
 }

@@ -16,42 +16,42 @@ public sealed class WelcomeJourney(Browser browser)
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" };
         await using var demo = await AppHost.StartAsync(settings);
         var page = await browser.NewPageAsync(demo.Url, locale: "en-GB");
-        var tutorial = new Tutorial("carry-a-case");
+        var tutorial = new Tutorial("process-a-case");
         using var animation = new Animation(page, "admission");
 
         await page.GotoAsync("/");
         await page.ShouldSuitBothWidthsAsync();
-        await page.PictureAsync("welcome", height: 900);
+        await page.SaveScreenshotAsync("welcome", height: 900);
         await animation.AddFrameAsync();
         await OpenAsync("Admission", "for admission?");
         await ProcessCaseAsync(page, tutorial, animation.AddFrameAsync);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Admitted");
         await animation.SaveAsync();
 
-        await PressAsync(page, tutorial["Pick another one"]);
-        await OpenAsync("Branch congress", "Elect the committee: Counting", picture: "congress");
+        await PressAsync(page, tutorial["Choose another case"]);
+        await OpenAsync("Cell congress", "Elect the committee: Counting", picture: "congress");
         await PressAsync(page, tutorial["Demo"]);
         await OpenAsync("Quality rating", "Hold the cell's review and vote", picture: "rating");
         await PressAsync(page, tutorial["Demo"]);
-        await OpenAsync("Discipline review", "Hold the cell's disciplinary vote");
+        await OpenAsync("Disciplinary review", "Hold the cell's disciplinary vote");
         await ProcessCaseAsync(page, tutorial, addFrame: () => Task.CompletedTask);
-        await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is over");
+        await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is finished");
 
-        await OpenFromStartPageAsync(page, tutorial["Open his page"], "Overview", picture: "leader");
-        await OpenFromStartPageAsync(page, tutorial["Read his brief"], "Weekly brief", picture: "brief");
-        await OpenFromStartPageAsync(page, tutorial["Move the clock 3 days"], "Move the demo's clock");
+        await OpenFromStartPageAsync(page, tutorial["Open the dashboard"], "Dashboard", picture: "leader");
+        await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Weekly brief", picture: "brief");
+        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Move the demo's clock");
         await PressAsync(page, tutorial["Read the leader's email"]);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bithu.congty");
         await Assertions.Expect(page.Locator("h1")).ToContainTextAsync("Người xin vào Đảng 044");
         await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("07/01/2026");
-        await page.PictureAsync("reminder");
+        await page.SaveScreenshotAsync("reminder");
         tutorial.ShouldHaveBeenFollowed();
 
         async Task OpenAsync(string card, string heading, string? picture = null)
         {
             var entry = page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = tutorial[card] });
-            await page.LeaveAsync(() => entry.GetByText(tutorial["Open as cell secretary"]).ClickAsync());
+            await page.RunAndWaitForLoadAsync(() => entry.GetByText(tutorial["Open as cell secretary"]).ClickAsync());
             await ShouldShowAsync(page, heading, picture);
         }
     }
@@ -65,17 +65,17 @@ public sealed class WelcomeJourney(Browser browser)
             await addFrame();
             if (await page.GetByText(tutorial["Fill in an example"]).IsVisibleAsync())
                 await PressAsync(page, "Fill in an example");
-            await official.SendAsync();
+            await official.SubmitAsync();
             (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
-            var isOver = await bar.GetByText("This case is over").IsVisibleAsync();
+            var isOver = await bar.GetByText("This case is finished").IsVisibleAsync();
             if (step == 0)
                 await page.ShouldSuitBothWidthsAsync();
             if (step == 0 || isOver)
                 await addFrame();
             if (isOver)
                 return;
-            var continueButton = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my step"]));
-            await page.LeaveAsync(() => continueButton.ClickAsync());
+            var continueButton = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my task"]));
+            await page.RunAndWaitForLoadAsync(() => continueButton.ClickAsync());
         }
     }
 
@@ -90,11 +90,11 @@ public sealed class WelcomeJourney(Browser browser)
     {
         await Assertions.Expect(page.Locator("h1")).ToContainTextAsync(heading);
         if (picture is not null)
-            await page.PictureAsync(picture, height: 900);
+            await page.SaveScreenshotAsync(picture, height: 900);
     }
 
     private static Task PressAsync(IPage page, string label) =>
-        page.LeaveAsync(() =>
+        page.RunAndWaitForLoadAsync(() =>
             page.Locator("a, button").Filter(new() { HasTextRegex = new($@"^\s*{label}") }).First.ClickAsync()
         );
 }

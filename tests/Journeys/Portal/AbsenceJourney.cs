@@ -8,11 +8,11 @@ public sealed class AbsenceJourney(Browser browser)
 {
     private const string Substitute = "phobithu.thon1";
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task During_an_absence_tasks_go_to_the_substitute_and_unfinished_ones_return_afterwards(int width)
     {
         await using var demo = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
         var first = await official.StartAdmissionAsync("Người xin vào Đảng 801");
         var second = await official.StartAdmissionAsync("Người xin vào Đảng 802");
@@ -39,28 +39,28 @@ public sealed class AbsenceJourney(Browser browser)
         await Assertions
             .Expect(page.GetByText("vì đồng chí được phân công thay bí thư chi bộ đang vắng").First)
             .ToBeVisibleAsync();
-        using (var api = new Onlooker(demo.Url))
+        using (var api = new DemoApi(demo.Url))
         {
-            var item = (await api.NextAsync(first))!.Value;
+            var item = (await api.NextTaskAsync(first))!.Value;
             item.User.ShouldBe(Substitute);
-            await official.DoAsync(item.Item);
+            await official.CompleteAsync(item.Item);
         }
         await page.GotoAsync($"/cases/{first}?tab=history");
         await Assertions.Expect(page.GetByText("làm thay.").First).ToBeVisibleAsync();
 
         await MoveClockAsync(official, "17/01/2026");
-        using (var api = new Onlooker(demo.Url))
-            (await api.NextAsync(second))!.Value.User.ShouldBe(Accounts.CellSecretary);
+        using (var api = new DemoApi(demo.Url))
+            (await api.NextTaskAsync(second))!.Value.User.ShouldBe(Accounts.CellSecretary);
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync("/work");
         await Assertions.Expect(page.GetByText("Người xin vào Đảng 802").First).ToBeVisibleAsync();
     }
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task An_administrator_gives_an_account_and_a_post_and_the_new_user_chooses_a_password(int width)
     {
         await using var demo = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
         var page = official.Page;
         await page.GotoAsync("/administration/users");
         await page.ShouldSuitBothWidthsAsync();
@@ -129,6 +129,6 @@ public sealed class AbsenceJourney(Browser browser)
     private static async Task SearchAsync(IPage page)
     {
         await page.Locator("main").GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }).ClickAsync();
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
     }
 }

@@ -9,20 +9,20 @@ namespace Procedures.Journeys.Portal;
 public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     private async Task<Official> SecretaryAsync(int width) =>
-        await (await Official.AtAsync(browser, await app.UrlAsync(), width)).SignInAsync(Accounts.CellSecretary);
+        await (await Official.CreateAsync(browser, await app.UrlAsync(), width)).SignInAsync(Accounts.CellSecretary);
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_scan_is_uploaded_and_an_administrator_repairs_a_failed_step(int width)
     {
         await using var demo = await ScanProcedure.StartAsync();
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
         await page.GotoAsync("/cases/start/scan");
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync("Người xin vào Đảng 301");
         await page.GetByLabel("Ngày sinh").FillAsync("10/03/1998");
         await official.PressAsync("Lập hồ sơ");
         var id = await page.StartedCaseAsync();
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
 
         // a wrong file type shows an error at the field and keeps the other values
         await official.UnfoldAsync();
@@ -39,7 +39,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.Locator("main button[value=send]").ClickAsync();
         await Assertions.Expect(page.Locator(".attachment .error")).ToContainTextAsync("Chỉ nhận tệp PDF");
         await Assertions.Expect(page.Locator(".typing")).ToContainTextAsync("Có tệp không gửi được");
-        await page.StayAsync();
+        await page.CancelNavigationWaitAsync();
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn");
         await page.ShouldSuitBothWidthsAsync();
 
@@ -70,10 +70,10 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         var download = await page.APIRequest.GetAsync((await attachmentLink.GetAttributeAsync("href"))!);
         (await download.BodyAsync()).ShouldBe(scan);
         download.Headers["content-disposition"].ShouldStartWith("attachment");
-        await official.SendAsync();
+        await official.SubmitAsync();
         await Assertions.Expect(page.Locator(".note.late")).ToContainTextAsync("Hồ sơ có lỗi");
 
-        await official.BecomeAsync(Accounts.Administrator);
+        await official.SwitchUserAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/trouble");
         await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main table a").First.ClickAsync();
@@ -95,25 +95,25 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bỏ qua bước gặp trục trặc");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Danh sách đã đúng, không cần ghi");
 
-        await official.CarryAsync(id);
+        await official.ProcessCaseAsync(id);
         await page.GotoAsync($"/cases/{id}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã nhận");
-        await official.BecomeAsync(Accounts.Administrator);
+        await official.SwitchUserAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/trouble");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Không có hồ sơ nào có lỗi");
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task Undoing_a_submitted_step_reopens_its_form_with_the_same_values(int width)
     {
         var official = await SecretaryAsync(width);
         var page = official.Page;
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 302-{width}");
-        await official.DoAsync(await official.ItemAsync(id));
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.CompleteAsync(await official.TakeNextTaskAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await official.PressAsync("Điền mẫu");
         await page.GetByLabel("Ngày").First.FillAsync("04/01/2026");
-        await official.SendAsync();
+        await official.SubmitAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Sửa bước vừa gửi" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "làm lại bước này" }).ClickAsync();
         await page.ShouldSuitBothWidthsAsync();
@@ -129,7 +129,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
             .ToHaveCountAsync(0);
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_suspended_case_is_resumed_after_an_invalid_date_is_corrected(int width)
     {
         var official = await SecretaryAsync(width);
@@ -155,7 +155,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.GetByLabel("Ngày xảy ra").FillAsync("05/01/2026");
         await official.PressAsync("Giải quyết tiếp");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("được giải quyết tiếp");
-        await official.DoAsync(await official.ItemAsync(id));
+        await official.CompleteAsync(await official.TakeNextTaskAsync(id));
     }
 
     [Fact]
@@ -163,8 +163,8 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
     {
         var official = await SecretaryAsync(1280);
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 314");
-        await official.BringAsync(id, until: "cell-resolution");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.AdvanceToAsync(id, until: "cell-resolution");
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         var paper = official.Page.Locator(".paper-beside .paper");
         await Assertions.Expect(paper).ToContainTextAsync("Người xin vào Đảng 314");
         await Assertions.Expect(paper).Not.ToContainTextAsync(new Regex(@"Số \d+-NQ/CB"));
@@ -175,22 +175,22 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.Page.ShouldSuitBothWidthsAsync();
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_paper_is_previewed_before_it_is_issued_and_a_running_deadline_extended_once(int width)
     {
         var official = await SecretaryAsync(width);
         var page = official.Page;
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 304-{width}");
-        await official.BringAsync(id, until: "cell-resolution");
-        var item = await official.ItemAsync(id);
-        await official.OpenAsync(item);
+        await official.AdvanceToAsync(id, until: "cell-resolution");
+        var item = await official.TakeNextTaskAsync(id);
+        await official.OpenTaskAsync(item);
         await official.PressAsync("Xem trước văn bản");
         await Assertions.Expect(page.Locator(".errors a[href$='#f-resolutionDate']")).ToHaveCountAsync(1);
-        await official.OpenAsync(item);
+        await official.OpenTaskAsync(item);
         await official.PressAsync("Điền mẫu");
         await official.PressAsync("Xem trước văn bản");
         // read the recorded count, because another case may already have set the attendance for that date
-        using var api = new Onlooker(await app.UrlAsync());
+        using var api = new DemoApi(await app.UrlAsync());
         var vote = (await api.CaseAsync(id))
             .GetProperty("votes")
             .EnumerateArray()
@@ -201,7 +201,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator("article.paper")).ToContainTextAsync("Căn cứ Điều lệ Đảng");
         await page.ShouldSuitBothWidthsAsync();
         await page.Locator("main .acts .main").ClickAsync();
-        await official.DoAsync(item);
+        await official.CompleteAsync(item);
 
         await page.GotoAsync($"/cases/{id}?tab=papers");
         await page.ShouldSuitBothWidthsAsync();
@@ -210,7 +210,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await page.ShouldSuitBothWidthsAsync();
 
         // the secretary of the body that will decide extends the statutory span
-        await official.BecomeAsync("bithu.xa01");
+        await official.SwitchUserAsync("bithu.xa01");
         await page.GotoAsync($"/cases/{id}");
         await page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" }).ClickAsync();
         await page.GetByLabel("Gia hạn thêm (ngày làm việc)").FillAsync("31");
@@ -228,13 +228,13 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" })).ToHaveCountAsync(0);
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_withdrawal_can_be_reviewed_and_edited_before_it_is_confirmed(int width)
     {
         var official = await SecretaryAsync(width);
         var page = official.Page;
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 305-{width}");
-        await official.DoAsync(await official.ItemAsync(id));
+        await official.CompleteAsync(await official.TakeNextTaskAsync(id));
         await page.GotoAsync($"/cases/{id}/withdraw");
         await page.GetByLabel("Đưa ra khỏi danh sách").CheckAsync();
         await official.PressAsync("Tiếp tục");
@@ -255,12 +255,12 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Theo đơn <b>đề nghị</b>");
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_recognition_moves_with_its_member_and_asks_the_receiving_cell_for_a_helper(int width)
     {
         // the test moves a member, so it needs its own demo
         await using var demo = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync("tochuc.xa01");
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync("tochuc.xa01");
         var page = official.Page;
         await page.GotoAsync("/cases?procedure=recognition");
         await page.Locator("main table a").First.ClickAsync();
@@ -269,10 +269,10 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
             .Split('\n')
             .First(line => line.Contains("Mẫu", StringComparison.Ordinal))
             .Trim();
-        await official.BecomeAsync(Accounts.Administrator);
+        await official.SwitchUserAsync(Accounts.Administrator);
         await page.GotoAsync($"/cases/{id}/move");
         await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thôn 3");
-        await page.LeaveAsync(() => page.Keyboard.PressAsync("Enter"));
+        await page.RunAndWaitForLoadAsync(() => page.Keyboard.PressAsync("Enter"));
         await page.GetByRole(AriaRole.Radio, new() { Name = "Chi bộ thôn 3" }).CheckAsync();
         await page.GetByLabel("Lý do").FillAsync("Chuyển sinh hoạt đảng");
         await official.PressAsync("Tiếp tục");

@@ -10,13 +10,13 @@ public sealed class AdmissionJourney(Browser browser)
     public async Task An_applicant_is_admitted_and_a_year_later_recognised_through_the_pages_without_script()
     {
         await using var app = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, app.Url, javaScript: false)).SignInOnPageAsync(
+        var official = await (await Official.CreateAsync(browser, app.Url, javaScript: false)).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
 
         var admission = await official.StartAsync("Có người muốn vào Đảng", "Người xin vào Đảng 014");
-        await official.CarryAsync(admission);
+        await official.ProcessCaseAsync(admission);
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/cases/{admission}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã kết nạp");
@@ -45,7 +45,7 @@ public sealed class AdmissionJourney(Browser browser)
         page.Url.ShouldNotContain("nguoi");
         await page.Locator("main table a").First.ClickAsync();
         var recognition = new Uri(page.Url).Segments[2].TrimEnd('/');
-        await official.CarryAsync(recognition);
+        await official.ProcessCaseAsync(recognition);
         await page.GotoAsync($"/cases/{recognition}");
         await Assertions
             .Expect(page.Locator("main .head"))
@@ -62,7 +62,7 @@ public sealed class AdmissionJourney(Browser browser)
         foreach (var width in (int[])[1280, 360])
         {
             var reader = (
-                await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.Administrator)
+                await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(Accounts.Administrator)
             ).Page;
             await reader.GotoAsync("/administration/outbox");
             await reader.Locator("main table a[href^='/administration/outbox/']").First.ClickAsync();

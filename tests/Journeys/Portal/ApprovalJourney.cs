@@ -5,11 +5,11 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class ApprovalJourney(Browser browser)
 {
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task The_post_of_an_inspection_head_is_given_by_two_people(int width)
     {
         await using var demo = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.Administrator);
         var page = official.Page;
         var main = page.Locator("main");
         const string inspector = "/administration/users/44";

@@ -9,7 +9,7 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class CampaignJourney(Browser browser)
 {
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task An_officer_launches_a_campaign_and_reminds_the_units_that_are_late(int width)
     {
         await using var app = await DemoApp.StartWithAsync(
@@ -17,14 +17,14 @@ public sealed class CampaignJourney(Browser browser)
             CampaignProcedures.CampaignJson()
         );
         var (officer, id) = await CreateCampaignAsync(app.Url);
-        var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(officer);
+        var official = await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(officer);
         var page = official.Page;
-        await official.DoAsync(await official.ItemAsync(id));
+        await official.CompleteAsync(await official.TakeNextTaskAsync(id));
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await Assertions.Expect(page.GetByText("hồ sơ sẽ được mở")).ToBeVisibleAsync();
         await page.ShouldSuitBothWidthsAsync();
-        await official.SendAsync();
+        await official.SubmitAsync();
 
         await page.GotoAsync("/campaigns");
         await page.ShouldSuitBothWidthsAsync();
@@ -58,7 +58,7 @@ public sealed class CampaignJourney(Browser browser)
         await page.ShouldSuitBothWidthsAsync();
 
         // below a grassroots committee there are no units: its late cells are ticked one by one
-        await official.BecomeAsync("tochuc.trungtam");
+        await official.SwitchUserAsync("tochuc.trungtam");
         await page.GotoAsync($"/campaigns/{id}");
         await page.ShouldSuitBothWidthsAsync();
         await page.Locator("input.pick").First.CheckAsync();
@@ -66,7 +66,7 @@ public sealed class CampaignJourney(Browser browser)
         await official.PressAsync("Gửi 1 thư");
         await Assertions.Expect(page.GetByText("Đã gửi 1 thư nhắc.")).ToBeVisibleAsync();
 
-        await official.BecomeAsync(Accounts.CellSecretary);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/campaigns/{id}");
         await page.ShouldSuitBothWidthsAsync();
         await Assertions.Expect(page.Locator(".steps li").First).ToContainTextAsync("Có lịch");

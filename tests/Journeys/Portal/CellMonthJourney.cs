@@ -20,20 +20,20 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         MostTaps = 40;
     private static readonly string[] Absentees = ["Mẫu 0013", "Mẫu 0014"];
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task A_month_of_a_cell_secretary_takes_less_than_ten_minutes(int width)
     {
         await using var demo = await DemoApp.StartAsync();
-        using var api = new Onlooker(demo.Url);
+        using var api = new DemoApi(demo.Url);
         var proposalId = await PrepareJanuaryAsync(api);
         var effort = new Effort();
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
         await official.Page.GotoAsync("/work");
-        var user = new Newcomer(official.Page, effort);
+        var user = new CountingUser(official.Page, effort);
 
         await InviteAsync(user);
         var transfer = await StartTransferAsync(user);
-        await api.MoveToAsync("2026-02-04");
+        await api.MoveClockAsync("2026-02-04");
         await EnterMeetingAsync(user);
         await InformAbsenteesAsync(user);
         var seconds = effort.Seconds(forms: 4);
@@ -43,12 +43,12 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         );
 
         // January's proposal is finished, the new one is sent, and the transfer waits for its letter
-        await api.MoveToAsync("2026-02-05");
+        await api.MoveClockAsync("2026-02-05");
         (await api.CaseAsync(proposalId)).GetProperty("state").GetString().ShouldBe("finished");
-        (await api.NextAsync((await api.CasesAsync("proposal")).Single(id => id != proposalId)))
+        (await api.NextTaskAsync((await api.CaseIdsAsync("proposal")).Single(id => id != proposalId)))
             .ShouldNotBeNull()
             .Step.ShouldBe("handle");
-        (await api.NextAsync(transfer)).ShouldNotBeNull().Step.ShouldBe("letter");
+        (await api.NextTaskAsync(transfer)).ShouldNotBeNull().Step.ShouldBe("letter");
         taps.ShouldBeLessThanOrEqualTo(MostTaps);
         seconds.ShouldBeLessThan(MostMinutes * 60);
     }
@@ -56,7 +56,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
     /// <summary>
     /// Puts two tasks, the reply to a proposal and a resolution on February's agenda. Returns the proposal's id.
     /// </summary>
-    private static async Task<string> PrepareJanuaryAsync(Onlooker api)
+    private static async Task<string> PrepareJanuaryAsync(DemoApi api)
     {
         await api.HoldMeetingAsync(
             new
@@ -65,11 +65,11 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
                 tasks = new[] { new { task = "Dọn đường thôn" }, new { task = "Rà soát hộ nghèo" } },
             }
         );
-        await api.MoveToAsync("2026-01-12");
-        var proposalId = (await api.CasesAsync("proposal")).ShouldHaveSingleItem();
-        var replyTask = (await api.NextAsync(proposalId)).ShouldNotBeNull("the level above has the proposal");
-        await api.DoAsync(replyTask.Item, replyTask.User, new { reply = Reply });
-        await api.BeginAsync(
+        await api.MoveClockAsync("2026-01-12");
+        var proposalId = (await api.CaseIdsAsync("proposal")).ShouldHaveSingleItem();
+        var replyTask = (await api.NextTaskAsync(proposalId)).ShouldNotBeNull("the level above has the proposal");
+        await api.CompleteAsync(replyTask.Item, replyTask.User, new { reply = Reply });
+        await api.StartCaseAsync(
             PropagandaOfficer,
             "dissemination",
             Accounts.MainCommittee,
@@ -77,26 +77,26 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
             new { about = Resolution, secret = false },
             new { rural = ResolutionSummary }
         );
-        await api.MoveToAsync("2026-01-26");
-        await api.AwaitOnAgendaAsync(Resolution);
+        await api.MoveClockAsync("2026-01-26");
+        await api.WaitForAgendaItemAsync(Resolution);
         return proposalId;
     }
 
     /// <summary>The date, the place and the agenda are already filled in.</summary>
-    private static async Task InviteAsync(Newcomer user)
+    private static async Task InviteAsync(CountingUser user)
     {
         await user.PressAsync("Sinh hoạt chi bộ: Chuẩn bị, triệu tập");
         await Assertions.Expect(user.Content()).ToContainTextAsync(Resolution);
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.SendAsync();
     }
 
-    private static async Task<string> StartTransferAsync(Newcomer user)
+    private static async Task<string> StartTransferAsync(CountingUser user)
     {
         var page = user.Page;
         await user.GoToAsync("Báo việc");
         await user.PressAsync("Chuyển đi nơi khác", user.Content());
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.AnswerAsync(LeavingMember);
         await user.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ", Exact = true }));
         var @case = await page.StartedCaseAsync();
@@ -105,12 +105,12 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         await user.AnswerAsync("^Chi bộ thôn 3 ");
         await user.PressAsync("Chọn");
         await user.FillAsync("Đã đóng đảng phí đến hết tháng", "1/2026");
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.SendAsync();
         return @case;
     }
 
-    private static async Task EnterMeetingAsync(Newcomer user)
+    private static async Task EnterMeetingAsync(CountingUser user)
     {
         var page = user.Page;
         var main = user.Content();
@@ -129,7 +129,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
                 page.GetByRole(AriaRole.Radiogroup, new() { NameRegex = new($"^Lý do vắng của .* {name}$") })
             );
         }
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.PressAsync(page.GetByRole(AriaRole.Link, new() { Name = "Tiếp tục", Exact = true }));
 
         // the answer and the resolution are there to be read out
@@ -148,12 +148,12 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         await user.FillAsync("Kết luận (không bắt buộc)", "Vận động 12 hộ góp đất làm đường thôn.");
         await user.PressAsync(page.Locator("summary", new() { HasText = "Kiến nghị với cấp trên" }));
         await user.FillAsync("Kiến nghị với cấp trên (không bắt buộc)", LampsProposal);
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.SendAsync();
     }
 
     /// <summary>Records how each absentee was informed of the resolution.</summary>
-    private static async Task InformAbsenteesAsync(Newcomer user)
+    private static async Task InformAbsenteesAsync(CountingUser user)
     {
         var page = user.Page;
         await user.GoToAsync("Việc của tôi");
@@ -168,7 +168,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
             )
         )
             await user.AnswerAsync("^Qua điện thoại$", row);
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.SendAsync();
     }
 }

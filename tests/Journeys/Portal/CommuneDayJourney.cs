@@ -26,7 +26,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         ("bithu.thon6", 17, "Lắp đèn đường thôn 6"),
     ];
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task An_officer_with_sixty_cells_finishes_the_daily_tasks_in_fifteen_minutes(int width)
     {
         var (demo, files) = await DemoApp.StartOnAsync(
@@ -38,15 +38,15 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         await using var app = demo;
         await PrepareAsync(app.Url);
         var effort = new Effort();
-        var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Officer);
+        var official = await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(Officer);
         var page = official.Page;
-        var user = new Newcomer(official.Page, effort);
+        var user = new CountingUser(official.Page, effort);
 
         foreach (var (_, _, text) in Proposals)
         {
             await OpenTaskAsync(user, text);
             await user.FillAsync("Trả lời", Reply, page.Locator("main form"));
-            await user.CheckAsync();
+            await user.CheckPageAsync();
             await user.SendAsync();
         }
 
@@ -54,13 +54,13 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         await page.GetByRole(AriaRole.Textbox, new() { NameRegex = new("^Số phiếu báo của nơi đến") })
             .FillAsync("12-PB/ĐU");
         effort.Entries++;
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.SendAsync();
 
         await user.GoToAsync("Đợt công tác");
         await user.PressAsync(user.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
         await Assertions.Expect(page.Locator(".headline")).ToContainTextAsync($"0/{Cells}");
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         var workbook = await page.RunAndWaitForDownloadAsync(() => user.PressAsync("Tải về Excel"));
         workbook.SuggestedFilename.ShouldEndWith(".xlsx");
         // the first cell is overdue, and its case shows the open task and its assignee
@@ -78,7 +78,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     }
 
     /// <summary>Opens a task from the inbox by its subject.</summary>
-    private static async Task OpenTaskAsync(Newcomer user, string subject)
+    private static async Task OpenTaskAsync(CountingUser user, string subject)
     {
         await user.GoToAsync("Việc của tôi");
         await user.PressAsync(
@@ -95,11 +95,11 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     /// </summary>
     private static async Task PrepareAsync(string url)
     {
-        using var api = new Onlooker(url);
+        using var api = new DemoApi(url);
         // 18 of the demo's cells already take part
         for (var hamlet = 15; hamlet < 15 + Cells - 18; hamlet++)
             await CreateCellAsync(api, hamlet);
-        await api.BeginAsync(
+        await api.StartCaseAsync(
             ProvincialOfficer,
             CampaignProcedures.Campaign,
             Accounts.MainCell,
@@ -107,10 +107,10 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
             new { name = "Đại hội chi bộ" },
             new { }
         );
-        await api.MoveToAsync("2026-10-19");
+        await api.MoveClockAsync("2026-10-19");
         foreach (var (secretary, cell, text) in Proposals)
-            await api.BeginAsync(secretary, "proposal", cell, null, new { text });
-        await api.BeginAsync(
+            await api.StartCaseAsync(secretary, "proposal", cell, null, new { text });
+        await api.StartCaseAsync(
             Accounts.CellSecretary,
             "transfer",
             Accounts.MainCell,
@@ -126,9 +126,9 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     }
 
     /// <summary>A cell of three members, the first of whom leads it.</summary>
-    private static async Task CreateCellAsync(Onlooker api, int hamlet)
+    private static async Task CreateCellAsync(DemoApi api, int hamlet)
     {
-        var newCell = await api.AskAsync(
+        var newCell = await api.RequestAsync(
             Officer,
             HttpMethod.Post,
             "/api/organisations",
@@ -156,10 +156,12 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
                 officialDate = "15/04/1999",
             };
             people.Add(
-                (await api.AskAsync(Officer, HttpMethod.Post, "/api/members", person)).GetProperty("person").GetInt32()
+                (await api.RequestAsync(Officer, HttpMethod.Post, "/api/members", person))
+                    .GetProperty("person")
+                    .GetInt32()
             );
         }
-        await api.DoWithTwoPeopleAsync(
+        await api.RequestAndApproveAsync(
             $"/api/users/{people[0]}/posts",
             new
             {

@@ -13,21 +13,21 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_congress_with_a_tie_and_a_second_ballot_is_counted_and_its_minutes_are_printed()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync());
-        await official.BecomeAsync(OrganisationOfficer);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync());
+        await official.SwitchUserAsync(OrganisationOfficer);
         var page = official.Page;
         var congress = await official.StartAsync("branch-congress", cell: 4);
-        await official.BringAsync(congress, until: "elect-committee");
+        await official.AdvanceToAsync(congress, until: "elect-committee");
 
         // the list: four names for three seats
-        await official.OpenAsync(await official.ItemAsync(congress));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Số dư 1/1");
         await ShouldSuitBothWidthsAsync(page);
-        await official.SendAsync();
+        await official.SubmitAsync();
 
         // a tie for the last seat is shown while typing
-        await official.OpenAsync(await official.ItemAsync(congress));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         var votes = page.Locator(".typed input[name$='.for']");
         var ballots = int.Parse(
             await page.Locator("[name='f.valid']").InputValueAsync(),
@@ -41,7 +41,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await SendAndConfirmAsync(official, congress);
 
         // the second ballot is between the two
-        await official.OpenAsync(await official.ItemAsync(congress));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Bầu lại giữa những người bằng phiếu");
         await Assertions.Expect(votes).ToHaveCountAsync(2);
         await votes.Nth(0).FillAsync($"{ballots / 2 + 1}");
@@ -77,11 +77,11 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
     /// <summary>The second teller confirms if they have an account. Otherwise the signed paper is enough.</summary>
     private static async Task SendAndConfirmAsync(Official official, string congress)
     {
-        await official.SendAsync();
+        await official.SubmitAsync();
         (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        await official.OpenAsync(await official.ItemAsync(congress));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(congress));
         if (await official.Page.Locator("[name=straight][value=confirm]").CountAsync() == 0)
             return;
-        await official.SendAsync();
+        await official.SubmitAsync();
     }
 }

@@ -13,11 +13,11 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
     [Fact]
     public async Task One_page_of_each_kind_is_accessible_and_fits()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), Widths.Phone);
         var consoleErrors = CollectConsoleErrors(official.Page);
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 119");
-        var item = await official.ItemAsync(id);
+        var item = await official.TakeNextTaskAsync(id);
 
         await VisitAsync(
             official.Page,
@@ -33,10 +33,10 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         consoleErrors.ShouldBeEmpty();
     }
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task Every_page_is_accessible_and_fits(int width)
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
         var consoleErrors = CollectConsoleErrors(page);
 
@@ -54,16 +54,18 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             "/cases/start/admission",
             "/cases/start/recognition"
         );
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await page.ShouldSuitBothWidthsAsync();
-        await official.ToLastPartAsync();
+        await official.GoToLastScreenAsync();
         await page.Locator("main button[value=send]").ClickAsync();
         await page.ShouldSuitBothWidthsAsync();
         // the phone run completes the steps in the browser, and the desktop run uses the faster API
         await (
-            width == 360 ? official.CarryAsync(id, until: "cell-vote") : official.BringAsync(id, until: "cell-vote")
+            width == 360
+                ? official.ProcessCaseAsync(id, until: "cell-vote")
+                : official.AdvanceToAsync(id, until: "cell-vote")
         );
-        var item = await official.ItemAsync(id);
+        var item = await official.TakeNextTaskAsync(id);
         await VisitAsync(
             page,
             "/work",
@@ -133,7 +135,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         await page.Locator("main table a").First.ClickAsync();
         await page.ShouldSuitBothWidthsAsync();
 
-        await official.OpenAsync(item);
+        await official.OpenTaskAsync(item);
         await official.PressAsync("Điền mẫu");
         await page.Locator("main button[value=send]").ClickAsync();
         await page.ShouldSuitBothWidthsAsync();

@@ -14,18 +14,18 @@ public sealed class ExaminationJourney(Browser browser)
     public async Task A_re_marked_paper_wins_the_place(int width)
     {
         await using var app = await DemoApp.StartAsync();
-        using var api = new Onlooker(app.Url, Officer);
-        var official = await Official.AtAsync(browser, app.Url, width);
-        official.Watcher = Officer;
+        using var api = new DemoApi(app.Url, Officer);
+        var official = await Official.CreateAsync(browser, app.Url, width);
+        official.CaseReader = Officer;
         var page = official.Page;
         await official.SignInAsync(Officer);
         await page.GotoAsync("/cases/start/recruitment");
         await official.PressAsync("Lập hồ sơ");
         var id = await page.StartedCaseAsync();
-        await official.CarryAsync(id, until: "applications");
-        await api.MoveToAsync("2026-02-05");
+        await official.ProcessCaseAsync(id, until: "applications");
+        await api.MoveClockAsync("2026-02-05");
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await ImportCsvAsync(
             official,
             "Số báo danh;Họ và tên;Ngày sinh;Số định danh;Vị trí dự tuyển;Ngày nộp phiếu;Điểm ưu tiên",
@@ -36,11 +36,13 @@ public sealed class ExaminationJourney(Browser browser)
                 )
         );
         await ShouldShowAsync("duplicate", "Dòng 61 (dòng 62 của tệp) – Số báo danh: trùng với dòng 7.");
-        await page.LeaveAsync(() => page.GetByRole(AriaRole.Button, new() { Name = "Bỏ dòng này" }).ClickAsync());
-        await official.SendAsync();
-        await official.CarryAsync(id, until: "round-two");
+        await page.RunAndWaitForLoadAsync(() =>
+            page.GetByRole(AriaRole.Button, new() { Name = "Bỏ dòng này" }).ClickAsync()
+        );
+        await official.SubmitAsync();
+        await official.ProcessCaseAsync(id, until: "round-two");
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await ImportCsvAsync(
             official,
             "Số báo danh;Điểm viết",
@@ -50,26 +52,26 @@ public sealed class ExaminationJourney(Browser browser)
         await OpenFileBoxAsync(page);
         var download = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Tải bảng về để điền").ClickAsync());
         download.SuggestedFilename.ShouldStartWith("diem-vong-2");
-        await official.SendAsync();
-        await api.MoveToAsync("2026-02-23");
+        await official.SubmitAsync();
+        await api.MoveClockAsync("2026-02-23");
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await page.GetByLabel("Tìm trong danh sách").FillAsync("mau 42");
-        await page.LeaveAsync(() => page.Keyboard.PressAsync("Enter"));
+        await page.RunAndWaitForLoadAsync(() => page.Keyboard.PressAsync("Enter"));
         await page.GetByLabel("Ngày nhận đơn").FillAsync("21/02/2026");
         await page.GetByLabel("Điểm viết chấm lại").FillAsync("73");
-        await official.EndWithAsync("changed");
+        await official.SubmitOutcomeAsync("changed");
         await ShouldShowAsync("remark", "Chỉ nhận đơn phúc khảo đến hết ngày 20/02/2026.");
         await page.GetByLabel("Ngày nhận đơn").FillAsync("20/02/2026");
-        await official.EndWithAsync("changed");
+        await official.SubmitOutcomeAsync("changed");
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await page.GetByText("Người được chọn: 1").ClickAsync();
         await ShouldShowAsync("ranking", "73 + 5 = 78");
-        await official.CarryAsync(id, until: "hiring");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.ProcessCaseAsync(id, until: "hiring");
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await ShouldShowAsync("hiring", "Họ và tên: Nguyễn Thị Mẫu 42");
-        await official.CarryAsync(id);
+        await official.ProcessCaseAsync(id);
         await ShouldShowAsync("end", "Đã tuyển xong");
 
         async Task ShouldShowAsync(string picture, string words)
@@ -101,7 +103,7 @@ public sealed class ExaminationJourney(Browser browser)
     private static async Task ImportCsvAsync(Official official, string header, IEnumerable<string> rows)
     {
         var page = official.Page;
-        await official.ToLastPartAsync();
+        await official.GoToLastScreenAsync();
         await OpenFileBoxAsync(page);
         var file = new FilePayload
         {
@@ -110,6 +112,6 @@ public sealed class ExaminationJourney(Browser browser)
             Buffer = Encoding.UTF8.GetBytes(string.Join('\n', rows.Prepend(header))),
         };
         await page.GetByLabel("Tệp Excel hoặc CSV").SetInputFilesAsync(file);
-        await page.LeaveAsync(() => page.GetByText("Đọc tệp").ClickAsync());
+        await page.RunAndWaitForLoadAsync(() => page.GetByText("Đọc tệp").ClickAsync());
     }
 }

@@ -10,12 +10,13 @@ namespace Procedures.Journeys.Portal;
 /// An office sets up an empty installation, without demo mode, and takes its first admission as far as the certified
 /// CV. The test logs the minutes and clicks.
 /// </summary>
+[Trait("needs", "browser")]
 public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 {
     private const string PasswordPrefix = "mot cau de nho cua toi ",
         Applicant = "Người xin vào Đảng 001";
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning(int width)
     {
         var stopwatch = Stopwatch.StartNew();
@@ -90,7 +91,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         {
             clicks++;
             await target.ClickAsync();
-            await page.LoadedAsync();
+            await page.WaitUntilLoadedAsync();
         }
 
         // signs in with the one-time password and sets a new one

@@ -58,7 +58,7 @@ public sealed class ForgottenPasswordJourney(Browser browser, ITestOutputHelper 
 
     private async Task RegisterEmailAsync(AppHost app, SmtpPeer smtp)
     {
-        var secretary = await Official.AtAsync(browser, app.Url, 360);
+        var secretary = await Official.CreateAsync(browser, app.Url, 360);
         await secretary.SignInAsync(Accounts.CellSecretary);
         var page = secretary.Page;
         await page.GotoAsync("/work");

@@ -12,9 +12,9 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
     [InlineData(360, "Đảng bộ Công ty Chè Mẫu 01")]
     public async Task An_officer_enters_missing_figures_with_their_source_and_locks_them(int width, string unit)
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        await official.BecomeAsync("tochuc.xa01");
+        await official.SwitchUserAsync("tochuc.xa01");
         await page.GotoAsync("/figures/forms?period=2025-H2&form=3");
         await page.GetByRole(AriaRole.Link, new() { Name = unit, Exact = true }).ClickAsync();
 

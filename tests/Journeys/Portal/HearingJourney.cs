@@ -30,15 +30,17 @@ public sealed class HearingJourney(Browser browser, DemoApp app)
     {
         await app.PublishAsync(Json);
         var url = await app.UrlAsync();
-        await HearAsync(await Official.AtAsync(browser, url), "Đỗ Thị Lan");
-        await HearAsync(await Official.AtAsync(browser, url, 360, javaScript: false), "Đỗ Văn Minh");
+        await HearAsync(await Official.CreateAsync(browser, url), "Đỗ Thị Lan");
+        await HearAsync(await Official.CreateAsync(browser, url, 360, javaScript: false), "Đỗ Văn Minh");
     }
 
     private static async Task HearAsync(Official official, string name)
     {
         var page = official.Page;
-        await official.BecomeAsync(Accounts.CellSecretary);
-        await official.OpenAsync(await official.ItemAsync(await official.StartAsync("Nghe trình bày", name)));
+        await official.SwitchUserAsync(Accounts.CellSecretary);
+        await official.OpenTaskAsync(
+            await official.TakeNextTaskAsync(await official.StartAsync("Nghe trình bày", name))
+        );
         await page.ShouldFitItsWidthAsync();
         await Assertions.Expect(page.GetByText("Đã mời 0/3 lần")).ToBeVisibleAsync();
         await official.OpenOutcomeAsync("defer");
@@ -48,7 +50,7 @@ public sealed class HearingJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Ngày nghe").FillAsync("05/01/2026");
         await page.GetByLabel("Người nghe").SelectOptionAsync(new SelectOptionValue { Index = 1 });
         await page.GetByLabel("Nơi lưu biên bản").FillAsync("Tủ hồ sơ chi bộ");
-        await official.EndWithAsync("absent");
+        await official.SubmitOutcomeAsync("absent");
         await Assertions
             .Expect(page.Locator(".errors"))
             .ToContainTextAsync("Mới có 0/3 lần mời có giấy tờ chứng minh; mời đủ rồi mới ghi vắng mặt.");
@@ -57,7 +59,7 @@ public sealed class HearingJourney(Browser browser, DemoApp app)
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.GetByText("Đã mời 3/3 lần")).ToBeVisibleAsync();
         await page.ShouldFitItsWidthAsync();
-        await official.SendAsync();
+        await official.SubmitAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
     }
 }

@@ -15,8 +15,8 @@ public sealed class InboxJourney(Browser browser)
     {
         await using var demo = await DemoApp.StartAsync();
         await SeedAsync(demo.Url);
-        await WorkAsync(await Official.AtAsync(browser, demo.Url), "0001", "0002", hasJavaScript: true);
-        await WorkAsync(await Official.AtAsync(browser, demo.Url, 360, javaScript: false), "0003", "0004");
+        await WorkAsync(await Official.CreateAsync(browser, demo.Url), "0001", "0002", hasJavaScript: true);
+        await WorkAsync(await Official.CreateAsync(browser, demo.Url, 360, javaScript: false), "0003", "0004");
     }
 
     private static async Task WorkAsync(

@@ -7,11 +7,11 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class LeaderJourney(Browser browser)
 {
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_leader_follows_up_an_overdue_task_in_three_taps_and_sees_the_reply(int width)
     {
         await using var demo = await StartAsync();
-        var leader = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync("bithu.tinh");
+        var leader = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync("bithu.tinh");
         var page = leader.Page;
         await page.GotoAsync("/brief");
 
@@ -24,7 +24,7 @@ public sealed class LeaderJourney(Browser browser)
         await leader.PressAsync("Gửi đôn đốc");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã đôn đốc");
 
-        var assignee = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
+        var assignee = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
         await TapAsync(assignee.Page.Locator("main"), "đôn đốc");
         await assignee.Page.GetByLabel("Lý do chậm").FillAsync("Chờ xác minh");
         await assignee.Page.GetByLabel("Hẹn xong ngày").FillAsync("32/1/2026");
@@ -41,7 +41,7 @@ public sealed class LeaderJourney(Browser browser)
     public async Task The_pages_of_a_leader_suit_both_widths_and_a_unit_prints_on_one_sheet()
     {
         await using var demo = await StartAsync();
-        var page = (await (await Official.AtAsync(browser, demo.Url, 1280)).SignInAsync("bithu.tinh")).Page;
+        var page = (await (await Official.CreateAsync(browser, demo.Url, 1280)).SignInAsync("bithu.tinh")).Page;
         string[] addresses =
         [
             "/",
@@ -77,6 +77,6 @@ public sealed class LeaderJourney(Browser browser)
     {
         await within.Page.ShouldSuitBothWidthsAsync();
         await within.GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync();
-        await within.Page.LoadedAsync();
+        await within.Page.WaitUntilLoadedAsync();
     }
 }

@@ -7,12 +7,12 @@ namespace Procedures.Journeys.Portal;
 [Collection<WithShortInboxes>]
 public sealed class ListJourney(Browser browser, DemoApp app)
 {
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task Exporting_members_keeps_the_filter_and_is_recorded_in_the_audit_log(int width)
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        await official.BecomeAsync(Accounts.CellSecretary);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         await page.GotoAsync("/members?state=official");
         var download = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Tải về Excel" }).ClickAsync()
@@ -20,7 +20,7 @@ public sealed class ListJourney(Browser browser, DemoApp app)
         download.SuggestedFilename.ShouldStartWith("dang-vien_chi-bo-thon-1_");
         new Uri(page.Url).PathAndQuery.ShouldBe("/members?state=official");
 
-        await official.BecomeAsync(Accounts.Administrator);
+        await official.SwitchUserAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/protocol");
         await page.GetByRole(AriaRole.Link, new() { Name = "Danh sách đã tải về" }).ClickAsync();
         await Assertions

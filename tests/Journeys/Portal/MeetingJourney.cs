@@ -77,15 +77,15 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
     /// <summary>Records January's meeting with these tasks, and moves the clock to the day after February's.</summary>
     private static async Task HoldJanuaryAsync(string url, params string[] tasks)
     {
-        using var api = new Onlooker(url);
+        using var api = new DemoApi(url);
         await api.HoldMeetingAsync(new { tasks = tasks.Select(task => new { task }) });
-        await api.MoveToAsync("2026-02-04");
+        await api.MoveClockAsync("2026-02-04");
     }
 
     /// <summary>Signs in as the secretary and opens the meeting's form.</summary>
     private async Task<IPage> OpenMeetingAsync(string url, string secretary)
     {
-        var official = await (await Official.AtAsync(browser, url, 360)).SignInAsync(secretary);
+        var official = await (await Official.CreateAsync(browser, url, 360)).SignInAsync(secretary);
         var page = official.Page;
         await TapAsync(page.Locator("main a", new() { HasText = "Sinh hoạt chi bộ" }).First);
         await Assertions.Expect(page.Locator("[data-meeting]")).ToBeVisibleAsync();
@@ -94,13 +94,13 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
 
     private async Task SendAsync(IPage page, string expectedText)
     {
-        await page.LeaveAsync(() => TapAsync(page.Locator("main button[value=send]:visible").First));
+        await page.RunAndWaitForLoadAsync(() => TapAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync(expectedText);
         await ShouldBeAccessibleAndFitAsync(page);
         // the rest of the minutes is written by hand
         await TapAsync(page.GetByLabel("Để trống chỗ chưa điền"));
-        await page.LeaveAsync(() => TapAsync(page.Locator("main form button.main")));
+        await page.RunAndWaitForLoadAsync(() => TapAsync(page.Locator("main form button.main")));
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
     }
 

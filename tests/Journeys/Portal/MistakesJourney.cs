@@ -17,12 +17,12 @@ public sealed class MistakesJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task A_wrong_absence_merger_death_record_and_duplicate_member_can_each_be_corrected(int width)
     {
         await using var demo = await DemoApp.StartAsync();
-        using var api = new Onlooker(demo.Url, ProvincialOfficer);
-        official = await Official.AtAsync(browser, demo.Url, width);
+        using var api = new DemoApi(demo.Url, ProvincialOfficer);
+        official = await Official.CreateAsync(browser, demo.Url, width);
         var members = (await api.ReadAsync($"/api/members?organisation={Cell}"))
             .GetProperty("items")
             .EnumerateArray()
@@ -39,10 +39,10 @@ public sealed class MistakesJourney(Browser browser)
         await MergeDuplicateAsync(members[^3], original: members[^4]);
     }
 
-    private async Task CorrectAttendanceAsync(Onlooker api, Member member)
+    private async Task CorrectAttendanceAsync(DemoApi api, Member member)
     {
         var meeting = await api.HoldWithAbsenteeAsync(Secretary, Cell, member.Id);
-        await api.MoveToAsync("2026-01-12");
+        await api.MoveClockAsync("2026-01-12");
         await official.SignInAsync(Secretary);
         var suggestion = Page.Locator("main p").GetByText($"{member.Name}: nên xem xét");
         await Page.GotoAsync("/work");
@@ -80,9 +80,9 @@ public sealed class MistakesJourney(Browser browser)
         await Expect(Page.Locator(".paper")).ToContainTextAsync(member.Name);
     }
 
-    private async Task DiscardMergerAsync(Onlooker api)
+    private async Task DiscardMergerAsync(DemoApi api)
     {
-        var merger = await api.BeginAsync(Officer, "cell-merge", 2, null);
+        var merger = await api.StartCaseAsync(Officer, "cell-merge", 2, null);
         await official.SignInAsync(Officer);
         await Page.GotoAsync($"/cases/{merger}/correct");
         await FollowAsync("Cả hồ sơ này lập nhầm");
@@ -129,13 +129,15 @@ public sealed class MistakesJourney(Browser browser)
 
     private async Task FollowAsync(string link)
     {
-        await Page.LeaveAsync(() => Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync());
+        await Page.RunAndWaitForLoadAsync(() =>
+            Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync()
+        );
         await Page.ShouldSuitBothWidthsAsync();
     }
 
     private async Task PressAsync(string button)
     {
-        await Page.LeaveAsync(() =>
+        await Page.RunAndWaitForLoadAsync(() =>
             Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync()
         );
         await Page.ShouldSuitBothWidthsAsync();

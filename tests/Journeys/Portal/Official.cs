@@ -9,11 +9,15 @@ internal sealed class Official(IPage page, string url)
     public IPage Page => page;
 
     /// <summary>The account that reads a case over the API to find its next task.</summary>
-    public string Watcher { get; set; } = Accounts.CellSecretary;
+    public string CaseReader { get; set; } = Accounts.CellSecretary;
     private string? _user;
 
-    public static async Task<Official> AtAsync(Browser browser, string url, int width = 1280, bool javaScript = true) =>
-        new(await browser.NewPageAsync(url, width, javaScript), url);
+    public static async Task<Official> CreateAsync(
+        Browser browser,
+        string url,
+        int width = 1280,
+        bool javaScript = true
+    ) => new(await browser.NewPageAsync(url, width, javaScript), url);
 
     /// <summary>Signs in with a direct request and opens the user's home page.</summary>
     public async Task<Official> SignInAsync(string user)
@@ -38,7 +42,7 @@ internal sealed class Official(IPage page, string url)
     }
 
     /// <summary>Signs in as this user without leaving the current page.</summary>
-    public async Task BecomeAsync(string user)
+    public async Task SwitchUserAsync(string user)
     {
         if (_user != user)
             await PostSignInAsync(user);
@@ -67,8 +71,8 @@ internal sealed class Official(IPage page, string url)
     /// <summary>Starts an admission in the user's cell over the API, opens its page and returns its id.</summary>
     public async Task<string> StartAdmissionAsync(string applicant)
     {
-        using var api = new Onlooker(url);
-        var id = await api.StartAsync("admission", applicant, _user!);
+        using var api = new DemoApi(url);
+        var id = await api.StartApplicantCaseAsync("admission", applicant, _user!);
         await page.GotoAsync($"/cases/{id}");
         return id;
     }
@@ -116,12 +120,12 @@ internal sealed class Official(IPage page, string url)
         await PressAsync("Đồng ý");
     }
 
-    public Task OpenAsync(string item) => page.GotoAsync($"/work-items/{item}");
+    public Task OpenTaskAsync(string item) => page.GotoAsync($"/work-items/{item}");
 
     public async Task PressAsync(string button)
     {
         await page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
     }
 
     /// <summary>Presses a button in the menu below a step's form.</summary>
@@ -144,7 +148,7 @@ internal sealed class Official(IPage page, string url)
     }
 
     /// <summary>Takes an outcome that is not the main button, and confirms it on the check-answers page.</summary>
-    public async Task EndWithAsync(string outcome, string? reason = null)
+    public async Task SubmitOutcomeAsync(string outcome, string? reason = null)
     {
         var fold = await OpenOutcomeAsync(outcome);
         if (reason is not null)
@@ -174,7 +178,7 @@ internal sealed class Official(IPage page, string url)
     }
 
     /// <summary>A meeting's form has two screens, and the submit button is on the second.</summary>
-    public async Task ToLastPartAsync()
+    public async Task GoToLastScreenAsync()
     {
         if (await page.Locator("a[href='#agenda']").IsVisibleAsync())
         {
@@ -184,68 +188,68 @@ internal sealed class Official(IPage page, string url)
     }
 
     /// <summary>Fills in a task with the demo's examples and submits it with its main outcome.</summary>
-    public async Task DoAsync(string item)
+    public async Task CompleteAsync(string item)
     {
-        await OpenAsync(item);
-        await ToLastPartAsync();
+        await OpenTaskAsync(item);
+        await GoToLastScreenAsync();
         if (await page.GetByRole(AriaRole.Button, new() { Name = "Điền mẫu" }).CountAsync() > 0)
             await PressAsync("Điền mẫu");
-        await SendAsync();
+        await SubmitAsync();
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
     }
 
     /// <summary>Clicks the step's main button, and confirms if a review page follows.</summary>
-    public async Task SendAsync()
+    public async Task SubmitAsync()
     {
-        await ToLastPartAsync();
+        await GoToLastScreenAsync();
         await SubmitWithAsync(page.Locator("main button[value=send]:visible"));
     }
 
     private async Task SubmitWithAsync(ILocator button)
     {
-        await page.LeaveAsync(() => button.ClickAsync());
+        await page.RunAndWaitForLoadAsync(() => button.ClickAsync());
         if (!page.Url.Contains("/check", StringComparison.Ordinal))
             return;
         await page.LeaveBlanksAsync();
-        await page.LeaveAsync(() => page.Locator("main form button.main").ClickAsync());
+        await page.RunAndWaitForLoadAsync(() => page.Locator("main form button.main").ClickAsync());
     }
 
     /// <summary>
     /// Completes each task in the browser as its assignee, until the given step or until no task is left.
     /// </summary>
-    public async Task CarryAsync(string id, string? until = null)
+    public async Task ProcessCaseAsync(string id, string? until = null)
     {
-        using var api = new Onlooker(url, Watcher);
+        using var api = new DemoApi(url, CaseReader);
         for (var steps = 0; steps < 60; steps++)
         {
-            if (await api.NextAsync(id) is not { } next || next.Step == until)
+            if (await api.NextTaskAsync(id) is not { } next || next.Step == until)
                 return;
-            await BecomeAsync(next.User);
-            await DoAsync(next.Item);
+            await SwitchUserAsync(next.User);
+            await CompleteAsync(next.Item);
         }
         throw new InvalidOperationException($"case {id} does not come to {until ?? "its end"}");
     }
 
     /// <summary>Completes the tasks before the given step over the API.</summary>
-    public async Task BringAsync(string id, string until)
+    public async Task AdvanceToAsync(string id, string until)
     {
-        using var api = new Onlooker(url, Watcher);
+        using var api = new DemoApi(url, CaseReader);
         for (var steps = 0; steps < 60; steps++)
         {
-            var next = (await api.NextAsync(id)).ShouldNotBeNull($"case {id} does not come to {until}");
+            var next = (await api.NextTaskAsync(id)).ShouldNotBeNull($"case {id} does not come to {until}");
             if (next.Step == until)
                 return;
-            await api.DoAsync(next.Item, next.User);
+            await api.CompleteAsync(next.Item, next.User);
         }
         throw new InvalidOperationException($"case {id} does not come to {until}");
     }
 
     /// <summary>Signs in as the assignee of the case's next task, and returns the task's id.</summary>
-    public async Task<string> ItemAsync(string id)
+    public async Task<string> TakeNextTaskAsync(string id)
     {
-        using var api = new Onlooker(url, Watcher);
-        var next = (await api.NextAsync(id)).ShouldNotBeNull();
-        await BecomeAsync(next.User);
+        using var api = new DemoApi(url, CaseReader);
+        var next = (await api.NextTaskAsync(id)).ShouldNotBeNull();
+        await SwitchUserAsync(next.User);
         return next.Item;
     }
 }

@@ -27,7 +27,7 @@ public sealed class OutboxJourney(Browser browser)
             }
         );
         await BounceAsync(app, mails: 3);
-        var page = (await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.Administrator)).Page;
+        var page = (await (await Official.CreateAsync(browser, app.Url)).SignInAsync(Accounts.Administrator)).Page;
         var warning = page.GetByText("Máy chủ thư đang không nhận thư.");
 
         await server.RefuseAllAsync("sender", QuotaSpent);

@@ -14,7 +14,7 @@ public sealed class OverviewJourney(Browser browser)
     public async Task A_leader_reaches_an_overdue_case_in_two_clicks_from_the_dashboard()
     {
         await using var demo = await DemoApp.StartAsync();
-        var secretary = await (await Official.AtAsync(browser, demo.Url)).SignInAsync(Accounts.CellSecretary);
+        var secretary = await (await Official.CreateAsync(browser, demo.Url)).SignInAsync(Accounts.CellSecretary);
         await secretary.Page.GotoAsync("/clock");
         await secretary.Page.GetByLabel("Đến ngày").FillAsync("16/03/2026");
         await secretary.PressAsync("Chuyển đến ngày này");
@@ -22,7 +22,7 @@ public sealed class OverviewJourney(Browser browser)
 
         foreach (var width in (int[])[1280, 360])
         {
-            var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Leader);
+            var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(Leader);
             var page = official.Page;
             await Assertions
                 .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Bảng tình hình" }))
@@ -31,9 +31,9 @@ public sealed class OverviewJourney(Browser browser)
             await page.Locator(".heat tr", new() { HasText = "khu Trung tâm" })
                 .Locator("a.heat-cell[href^='/late']")
                 .ClickAsync();
-            await page.LoadedAsync();
+            await page.WaitUntilLoadedAsync();
             await page.GetByRole(AriaRole.Link, new() { Name = $"{cell}, tháng 3/2026" }).ClickAsync();
-            await page.LoadedAsync();
+            await page.WaitUntilLoadedAsync();
             await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(cell);
 
             await page.GotoAsync("/figures");
@@ -66,7 +66,7 @@ public sealed class OverviewJourney(Browser browser)
 
     private static async Task ShouldBeAccessibleAndFitAsync(IPage page)
     {
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
     }

@@ -7,12 +7,12 @@ namespace Procedures.Journeys.Portal;
 [Collection<WithOwnCases>]
 public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
 {
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task Registering_an_external_paper_leaves_a_gap_in_the_numbers_until_it_is_explained(int width)
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        await official.BecomeAsync(Accounts.CellSecretary);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         await page.GotoAsync("/papers/note");
         await page.GetByLabel("Sổ", new() { Exact = true }).FillAsync($"KH/CB{width}");
         await page.GetByLabel("Số", new() { Exact = true }).FillAsync("3");
@@ -30,25 +30,25 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         await page.ShouldSuitBothWidthsAsync();
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_number_that_somebody_took_meanwhile_is_refused_and_put_right(int width)
     {
         var url = await app.UrlAsync();
-        var official = await Official.AtAsync(browser, url, width);
-        await official.BecomeAsync(Accounts.CellSecretary);
+        var official = await Official.CreateAsync(browser, url, width);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         var firstCase = await official.StartAdmissionAsync($"Người xin vào Đảng {width}1");
         var secondCase = await official.StartAdmissionAsync($"Người xin vào Đảng {width}2");
-        await official.BringAsync(firstCase, until: "verification-letters");
-        await official.BringAsync(secondCase, until: "verification-letters");
-        var item = await official.ItemAsync(firstCase);
-        await official.OpenAsync(item);
-        await official.ToLastPartAsync();
+        await official.AdvanceToAsync(firstCase, until: "verification-letters");
+        await official.AdvanceToAsync(secondCase, until: "verification-letters");
+        var item = await official.TakeNextTaskAsync(firstCase);
+        await official.OpenTaskAsync(item);
+        await official.GoToLastScreenAsync();
         await official.PressAsync("Điền mẫu");
 
-        using var colleague = new Onlooker(url);
-        var letters = (await colleague.NextAsync(secondCase)).ShouldNotBeNull();
-        await colleague.DoAsync(letters.Item, letters.User);
-        await official.SendAsync();
+        using var colleague = new DemoApi(url);
+        var letters = (await colleague.NextTaskAsync(secondCase)).ShouldNotBeNull();
+        await colleague.CompleteAsync(letters.Item, letters.User);
+        await official.SubmitAsync();
         var refusal = official.Page.Locator(".errors a", new() { HasText = "đã cấp cho văn bản khác" });
         await Assertions.Expect(refusal).ToContainTextAsync("Số kế tiếp là");
 
@@ -56,8 +56,8 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         var field = (await refusal.GetAttributeAsync("href"))!.Split('#')[1];
         await refusal.ClickAsync();
         await official.Page.Locator($"#{field}").ClearAsync();
-        await official.SendAsync();
+        await official.SubmitAsync();
         (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
-        (await colleague.NextAsync(firstCase)).ShouldNotBeNull().Item.ShouldNotBe(item);
+        (await colleague.NextTaskAsync(firstCase)).ShouldNotBeNull().Item.ShouldNotBe(item);
     }
 }

@@ -46,7 +46,7 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
     )]
     public async Task Every_page_opens_on_PostgreSQL(string userName, params string[] pages)
     {
-        var page = (await (await Official.AtAsync(browser, demo.Url, 1280)).SignInAsync(userName)).Page;
+        var page = (await (await Official.CreateAsync(browser, demo.Url, 1280)).SignInAsync(userName)).Page;
         foreach (var address in pages)
             (await page.GotoAsync(address))!.Status.ShouldBe(200, address);
     }

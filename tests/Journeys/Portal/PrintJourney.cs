@@ -10,8 +10,8 @@ public sealed class PrintJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_printed_case_includes_collapsed_sections_and_the_whole_diagram()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync());
-        await official.BecomeAsync(Accounts.CellSecretary);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync());
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         var page = official.Page;
         await page.GotoAsync($"/cases/{await official.StartAdmissionAsync("Người xin vào Đảng 131")}");
         var collapsedItem = page.Locator("details.why ol.progress li").Last;

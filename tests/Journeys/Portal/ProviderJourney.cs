@@ -43,7 +43,7 @@ public sealed class ProviderJourney(Browser browser)
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Chi bộ của tôi" })).ToBeVisibleAsync();
 
         // an administrator sees the link and undoes it; the session ends with it
-        var administrator = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.Administrator);
+        var administrator = await (await Official.CreateAsync(browser, app.Url)).SignInAsync(Accounts.Administrator);
         await administrator.Page.GotoAsync(
             $"/administration/users/{await page.Locator("main").GetAttributeAsync("data-person")}"
         );

@@ -12,20 +12,20 @@ public sealed class RatingSheetJourney(Browser browser)
 {
     private static readonly string[] Names = ["Vũ Thị An", "Vũ Thị Bình", "Vũ Thị Chi", "Vũ Thị Dung", "Vũ Thị Giang"];
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_cell_is_rated_on_one_sheet_and_decided_on_one_list(int width)
     {
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = SmallRating.Folder }
         );
-        using var api = new Onlooker(app.Url);
+        using var api = new DemoApi(app.Url);
         foreach (var name in Names)
-            await api.StartAsync(SmallRating.Id, name);
-        var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.CellSecretary);
+            await api.StartApplicantCaseAsync(SmallRating.Id, name);
+        var official = await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
 
         await OpenAsync("small-papers");
-        await page.LeaveAsync(() =>
+        await page.RunAndWaitForLoadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Tất cả xong đúng hạn" }).ClickAsync()
         );
         // a column from a spreadsheet, and the next row with Enter
@@ -68,7 +68,7 @@ public sealed class RatingSheetJourney(Browser browser)
         await Assertions
             .Expect(page.Locator("#f-quota"))
             .ToContainTextAsync("Nhóm thôn: 2/1 chỉ tiêu xuất sắc (5 đồng chí từ Tốt trở lên)");
-        await page.LeaveAsync(() =>
+        await page.RunAndWaitForLoadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Bằng nhau ở chỉ tiêu cuối" }).ClickAsync()
         );
         await Assertions.Expect(Row(1)).ToBeHiddenAsync();
@@ -81,7 +81,7 @@ public sealed class RatingSheetJourney(Browser browser)
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("đồng chí đưa 1 đồng chí xuống mức dưới");
         await Assertions.Expect(page.Locator("select[name^='f.tellers']")).ToHaveCountAsync(2);
         await ShouldStillSaveDraftsAsync();
-        await page.LeaveAsync(() =>
+        await page.RunAndWaitForLoadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync()
         );
         await SendAsync("Chờ xác nhận");
@@ -94,7 +94,7 @@ public sealed class RatingSheetJourney(Browser browser)
         async Task OpenAsync(string sheet)
         {
             await page.GotoAsync("/work");
-            await page.LeaveAsync(() => page.Locator($"a[href^='/work/sheets/{sheet}.']").ClickAsync());
+            await page.RunAndWaitForLoadAsync(() => page.Locator($"a[href^='/work/sheets/{sheet}.']").ClickAsync());
             await page.ShouldSuitBothWidthsAsync();
         }
 

@@ -27,7 +27,7 @@ public sealed class RatingYearJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(
         int width
     )
@@ -35,9 +35,9 @@ public sealed class RatingYearJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" }
         );
-        using var api = new Onlooker(app.Url, ProvincialOfficer);
-        official = await Official.AtAsync(browser, app.Url, width);
-        official.Watcher = ProvincialOfficer;
+        using var api = new DemoApi(app.Url, ProvincialOfficer);
+        official = await Official.CreateAsync(browser, app.Url, width);
+        official.CaseReader = ProvincialOfficer;
         await LaunchAsync(api);
 
         await official.SignInAsync(Accounts.CellSecretary);
@@ -59,9 +59,9 @@ public sealed class RatingYearJourney(Browser browser)
         );
     }
 
-    internal static async Task LaunchAsync(Onlooker api)
+    internal static async Task LaunchAsync(DemoApi api)
     {
-        var id = await api.BeginAsync(
+        var id = await api.StartCaseAsync(
             ProvincialOfficer,
             "rating-campaign",
             Accounts.Province,
@@ -70,11 +70,11 @@ public sealed class RatingYearJourney(Browser browser)
         );
         foreach (var step in (string[])["approve", "guidance", "launch"])
         {
-            var next = (await api.NextAsync(id)).ShouldNotBeNull(step);
-            await api.DoAsync(next.Item, next.User);
+            var next = (await api.NextTaskAsync(id)).ShouldNotBeNull(step);
+            await api.CompleteAsync(next.Item, next.User);
         }
-        await Eventually.TrueAsync(async () => (await api.CasesAsync("member-rating")).Length >= Members);
-        await api.MoveToAsync("2026-11-22");
+        await Eventually.TrueAsync(async () => (await api.CaseIdsAsync("member-rating")).Length >= Members);
+        await api.MoveClockAsync("2026-11-22");
     }
 
     private async Task EnterPointsAsync()
@@ -163,7 +163,7 @@ public sealed class RatingYearJourney(Browser browser)
         await SendAsync("Đã ghi 19 hồ sơ.");
     }
 
-    private async Task ProcessComplaintAsync(Onlooker api)
+    private async Task ProcessComplaintAsync(DemoApi api)
     {
         await official.SignInAsync(ProvincialOfficer);
         await Page.GotoAsync("/cases/start/rating-complaint");
@@ -173,12 +173,12 @@ public sealed class RatingYearJourney(Browser browser)
         await Page.ShouldSuitBothWidthsAsync();
         await TapAsync(Button("Lập hồ sơ"));
         var id = await Page.StartedCaseAsync();
-        await official.CarryAsync(id, "verify");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.ProcessCaseAsync(id, "verify");
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await official.PressAsync("Điền mẫu");
         await Page.Locator("[name='f.points']").FillAsync("95");
-        await official.SendAsync();
-        await official.CarryAsync(id);
+        await official.SubmitAsync();
+        await official.ProcessCaseAsync(id);
         (await api.CaseAsync(id)).GetProperty("outcome").GetString().ShouldBe("changed");
     }
 
@@ -232,7 +232,7 @@ public sealed class RatingYearJourney(Browser browser)
     private Task TapAsync(ILocator target)
     {
         taps++;
-        return Page.LeaveAsync(() => target.ClickAsync());
+        return Page.RunAndWaitForLoadAsync(() => target.ClickAsync());
     }
 
     private Task TypeAsync(ILocator box, object value)

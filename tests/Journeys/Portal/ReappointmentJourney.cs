@@ -16,16 +16,16 @@ public sealed class ReappointmentJourney(Browser browser)
     private ILocator Main => Page.Locator("main");
 
     [Theory]
-    [MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task The_clock_opens_a_reappointment_that_ends_with_a_signed_decision(int width)
     {
         using var tool = new SigningTool();
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Signing:Roots"] = tool.RootsFile }
         );
-        using var api = new Onlooker(app.Url, Officer);
+        using var api = new DemoApi(app.Url, Officer);
         string[] procedures = ["cadre-entry", "reappointment"];
-        await api.AskAsync(
+        await api.RequestAsync(
             Accounts.Administrator,
             HttpMethod.Post,
             "/api/begin/switches",
@@ -36,27 +36,27 @@ public sealed class ReappointmentJourney(Browser browser)
                 date = "2026-01-05",
             }
         );
-        await api.AskAsync(
+        await api.RequestAsync(
             Accounts.Administrator,
             HttpMethod.Post,
             "/api/begin/first-days/reappointment",
             new { day = "2026-01-05" }
         );
-        official = await Official.AtAsync(browser, app.Url, width);
+        official = await Official.CreateAsync(browser, app.Url, width);
         await SwitchSigningOnAsync();
         await official.SignInAsync(Officer);
-        official.Watcher = Officer;
+        official.CaseReader = Officer;
         await EnterTermAsync(lastDay: "10/06/2026");
 
-        await api.MoveToAsync("2026-01-06");
+        await api.MoveClockAsync("2026-01-06");
         (await ReappointmentsAsync(api)).ShouldBeEmpty();
-        await api.MoveToAsync("2026-01-13");
+        await api.MoveClockAsync("2026-01-13");
         var id = (await ReappointmentsAsync(api)).ShouldHaveSingleItem();
 
         await official.SignInAsync(Officer);
         await Page.GotoAsync("/work");
         await Page.ShouldSuitBothWidthsAsync();
-        while (await api.NextAsync(id) is not null)
+        while (await api.NextTaskAsync(id) is not null)
             await DoNextAsync(id);
         await ShouldSayAsync("Đã bổ nhiệm lại");
         await Page.ShouldSuitBothWidthsAsync();
@@ -71,7 +71,7 @@ public sealed class ReappointmentJourney(Browser browser)
     {
         await official.SignInAsync("bithu.xa01");
         await Page.GotoAsync($"/organisations/{Commune}");
-        await Page.LeaveAsync(() => Link("Duyệt, ký văn bản").ClickAsync());
+        await Page.RunAndWaitForLoadAsync(() => Link("Duyệt, ký văn bản").ClickAsync());
         await Main.Locator("button.main").ClickAsync();
         await ShouldSayAsync("Đang bật");
     }
@@ -79,23 +79,23 @@ public sealed class ReappointmentJourney(Browser browser)
     private async Task EnterTermAsync(string lastDay)
     {
         var id = await official.StartAsync("cadre-entry", Commune);
-        var item = await official.ItemAsync(id);
-        await official.OpenAsync(item);
-        await official.ToLastPartAsync();
+        var item = await official.TakeNextTaskAsync(id);
+        await official.OpenTaskAsync(item);
+        await official.GoToLastScreenAsync();
         await official.PressAsync("Điền mẫu");
-        await official.OpenAsync(item);
+        await official.OpenTaskAsync(item);
         await Page.GetByLabel("Đến hết ngày").First.FillAsync(lastDay);
         await Page.ShouldSuitBothWidthsAsync();
-        await official.SendAsync();
+        await official.SubmitAsync();
         await DoNextAsync(id);
     }
 
     private async Task DoNextAsync(string id)
     {
-        var item = await official.ItemAsync(id);
-        await official.OpenAsync(item);
+        var item = await official.TakeNextTaskAsync(id);
+        await official.OpenTaskAsync(item);
         await Page.ShouldSuitBothWidthsAsync();
-        await official.DoAsync(item);
+        await official.CompleteAsync(item);
     }
 
     private async Task SignAsync(SigningTool tool)
@@ -118,7 +118,7 @@ public sealed class ReappointmentJourney(Browser browser)
         await Page.ShouldSuitBothWidthsAsync();
     }
 
-    private static async Task<string[]> ReappointmentsAsync(Onlooker api)
+    private static async Task<string[]> ReappointmentsAsync(DemoApi api)
     {
         var cases = await api.ReadAsync("/api/cases?procedure=reappointment");
         return [.. cases.GetProperty("items").EnumerateArray().Select(row => row.GetProperty("id").GetString()!)];

@@ -10,7 +10,7 @@ public sealed class RulesJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_rule_change_needs_a_reason_and_is_previewed_saved_and_audited()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), 1280);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), 1280);
         var page = (await official.SignInAsync(Accounts.Administrator)).Page;
         var menu = page.GetByRole(AriaRole.Navigation, new() { Name = "Chính" });
         await menu.Locator("summary", new() { HasText = "Quản trị" }).ClickAsync();

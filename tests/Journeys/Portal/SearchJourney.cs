@@ -12,7 +12,7 @@ public sealed class SearchJourney(Browser browser, DemoApp app)
     [InlineData("chuyenvien.tinh", 430)]
     public async Task On_a_phone_a_member_is_three_taps_from_the_first_page(string user, int member)
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), 360);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), 360);
         var page = (await official.SignInAsync(user)).Page;
         var name = DemoPeople.NameOf(member);
         await page.GotoAsync("/");

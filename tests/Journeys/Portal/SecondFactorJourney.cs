@@ -10,18 +10,18 @@ public sealed class SecondFactorJourney(Browser browser)
 {
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForJourney), MemberType = typeof(Widths))]
     public async Task A_second_factor_is_set_up_used_and_recovered(int width)
     {
         await using var app = await DemoApp.StartAsync();
-        var office = await Official.AtAsync(browser, app.Url, width);
+        var office = await Official.CreateAsync(browser, app.Url, width);
         await office.SignInAsync(Accounts.Administrator);
         await office.Page.GotoAsync("/administration/begin");
         await office.Page.GetByRole(AriaRole.Link, new() { Name = "xác thực hai bước" }).ClickAsync();
         var (key, recoveryCodes) = await SetUpAsync(office, "Bắt đầu cài");
 
         // At home, the password alone is not enough. The present code was used for setting up, so the next one is typed.
-        var home = await Official.AtAsync(browser, app.Url, width);
+        var home = await Official.CreateAsync(browser, app.Url, width);
         await GivePasswordAsync(home);
         await GiveCodeAsync(home, "12345");
         await Expect(home.Page.Locator(".errors")).ToContainTextAsync("Mã không đúng");

@@ -35,17 +35,17 @@ public sealed class SelectionJourney(Browser browser, DemoApp app)
     {
         await app.PublishAsync(Json);
         var url = await app.UrlAsync();
-        var official = await Official.AtAsync(browser, url, 360, javaScript: false);
+        var official = await Official.CreateAsync(browser, url, 360, javaScript: false);
         var page = official.Page;
-        await official.BecomeAsync(Accounts.CellSecretary);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         var id = await official.StartAsync("Chọn người", "Người Mẫu 1");
-        await official.DoAsync(await official.ItemAsync(id));
+        await official.CompleteAsync(await official.TakeNextTaskAsync(id));
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await Assertions.Expect(page.GetByText("Ngang điểm ở chỉ tiêu cuối: 2")).ToBeVisibleAsync();
         await ChooseSecondAsync(official, "Xét 2 người: 2 đủ điểm, 1 được chọn");
 
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await page.Locator("button[value=example]").ClickAsync();
         await page.GetByLabel("Số phiếu giới thiệu").Last.FillAsync("10");
         await page.Locator("button[value=send]").Last.ClickAsync();
@@ -57,7 +57,7 @@ public sealed class SelectionJourney(Browser browser, DemoApp app)
         await ChooseSecondAsync(official, "Cần 5/9 phiếu; được giới thiệu");
 
         // the ranking repeats names and points, so only those who work on the case read it
-        var provincialOfficer = await (await Official.AtAsync(browser, url)).SignInAsync("chuyenvien.tinh");
+        var provincialOfficer = await (await Official.CreateAsync(browser, url)).SignInAsync("chuyenvien.tinh");
         (await EventsAsync(official, id)).ShouldContain("\"reserve\"");
         var eventsForOfficer = await EventsAsync(provincialOfficer, id);
         eventsForOfficer.ShouldContain("\"rank\"");

@@ -13,7 +13,7 @@ public sealed class WithShortInboxes : ICollectionFixture<DemoApp>;
 
 /// <summary>Each journey draws or imports its own procedure. Admission and discipline stay as shipped.</summary>
 [CollectionDefinition, StartsFirst]
-public sealed class WithOwnDrawings : ICollectionFixture<DemoApp>;
+public sealed class WithOwnWorkflows : ICollectionFixture<DemoApp>;
 
 /// <summary>Each journey edits the draft of a new procedure. No shipped procedure gets a draft.</summary>
 [CollectionDefinition, StartsFirst]

@@ -29,9 +29,9 @@ public sealed class SheetJourney(Browser browser, DemoApp app)
     {
         await app.PublishAsync(Json);
         var url = await app.UrlAsync();
-        await HandOutAsync(await Official.AtAsync(browser, url), "Ngô Thị An", "Ngô Thị Bình", "Ngô Thị Chi");
+        await HandOutAsync(await Official.CreateAsync(browser, url), "Ngô Thị An", "Ngô Thị Bình", "Ngô Thị Chi");
         await HandOutAsync(
-            await Official.AtAsync(browser, url, 360, javaScript: false),
+            await Official.CreateAsync(browser, url, 360, javaScript: false),
             "Ngô Văn Dũng",
             "Ngô Văn Giang",
             "Ngô Văn Hòa"

@@ -57,7 +57,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         await page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/my-cell$"));
         // the address changes before the script that listens for the key has run
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
         await page.Keyboard.PressAsync("/");
         await Assertions.Expect(page.GetByLabel("Tìm theo tên, số hoặc việc")).ToBeFocusedAsync();
     }
@@ -65,7 +65,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_language_is_switched_on_any_page_and_stays()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -82,7 +82,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Unknown_pages_return_404_and_administration_pages_need_permission()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         foreach (

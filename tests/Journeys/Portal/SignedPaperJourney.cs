@@ -17,10 +17,10 @@ public sealed class SignedPaperJourney(Browser browser, DemoApp app)
     public async Task Minutes_download_as_a_Word_file_and_their_QR_link_accepts_a_photo_of_the_signed_copy()
     {
         var url = await app.UrlAsync();
-        var desk = await (await Official.AtAsync(browser, url, 1280)).SignInAsync(Accounts.CellSecretary);
+        var desk = await (await Official.CreateAsync(browser, url, 1280)).SignInAsync(Accounts.CellSecretary);
         var id = await desk.StartAdmissionAsync("Người xin vào Đảng 151");
-        await desk.BringAsync(id, until: "cell-resolution");
-        await desk.BecomeAsync(Accounts.CellSecretary);
+        await desk.AdvanceToAsync(id, until: "cell-resolution");
+        await desk.SwitchUserAsync(Accounts.CellSecretary);
         await desk.Page.GotoAsync($"/cases/{id}/papers/cell-vote-1");
         var file = await desk.Page.RunAndWaitForDownloadAsync(() =>
             desk.Page.GetByRole(AriaRole.Link, new() { Name = "Tải về Word" }).ClickAsync()
@@ -28,7 +28,7 @@ public sealed class SignedPaperJourney(Browser browser, DemoApp app)
         file.SuggestedFilename.ShouldBe("bien-ban-hop-kiem-phieu-cua-chi-bo.docx");
 
         // open the address in the paper's QR code
-        var phone = (await Official.AtAsync(browser, url, 360)).Page;
+        var phone = (await Official.CreateAsync(browser, url, 360)).Page;
         await phone.GotoAsync($"/q/{id}/cell-vote-1");
         await phone.GetByLabel("Tên đăng nhập").FillAsync(Accounts.CellSecretary);
         await phone.GetByLabel("Mật khẩu").FillAsync("demo");

@@ -16,15 +16,15 @@ public sealed class SigningJourney(Browser browser)
     private int taps;
 
     [Theory]
-    [MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task Twelve_papers_of_three_procedures_are_approved_in_at_most_five_taps(int width)
     {
         using var tool = new SigningTool();
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Signing:Roots"] = tool.RootsFile }
         );
-        clerk = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Clerk);
-        signer = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Signer);
+        clerk = await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(Clerk);
+        signer = await (await Official.CreateAsync(browser, app.Url, width)).SignInAsync(Signer);
         await DecideTwelveAsync(app.Url);
         await SwitchOnAsync();
         await SubmitAllAsync();
@@ -51,22 +51,22 @@ public sealed class SigningJourney(Browser browser)
 
     private async Task DecideTwelveAsync(string url)
     {
-        using var api = new Onlooker(url, Officer);
-        clerk.Watcher = Officer;
+        using var api = new DemoApi(url, Officer);
+        clerk.CaseReader = Officer;
         foreach (var number in Enumerable.Range(1, 2))
-            await api.StartAsync("admission", $"Người xin vào Đảng {number}");
-        var cases = (await api.CasesAsync("admission")).ToList();
+            await api.StartApplicantCaseAsync("admission", $"Người xin vào Đảng {number}");
+        var cases = (await api.CaseIdsAsync("admission")).ToList();
         while (cases.Count < 11)
-            cases.Add(await api.BeginAsync("tochuc.trungtam", "card", Accounts.MainCommittee, member: null));
+            cases.Add(await api.StartCaseAsync("tochuc.trungtam", "card", Accounts.MainCommittee, member: null));
         foreach (var id in cases)
-            await clerk.BringAsync(id, until: "decision");
+            await clerk.AdvanceToAsync(id, until: "decision");
         var programmes = (await api.ReadAsync("/api/cases?procedure=work-programme"))
             .GetProperty("items")
             .EnumerateArray();
         var communeProgramme = programmes.Single(row =>
             row.GetProperty("organisation").GetProperty("id").GetInt32() == Commune
         );
-        await clerk.BringAsync(communeProgramme.GetProperty("id").GetString()!, until: "issue");
+        await clerk.AdvanceToAsync(communeProgramme.GetProperty("id").GetString()!, until: "issue");
     }
 
     private async Task SwitchOnAsync()
@@ -102,7 +102,7 @@ public sealed class SigningJourney(Browser browser)
         await TapAsync(Link(clerk, "Mở").First);
         await ShouldSayAsync(clerk, "Đối chiếu lại ngày sinh");
         await clerk.Page.GetByLabel("Ngày ký").FillAsync("05/01/2026");
-        await clerk.SendAsync();
+        await clerk.SubmitAsync();
         await ShouldSayAsync(clerk, "Đã trình 1 văn bản");
     }
 
@@ -160,7 +160,7 @@ public sealed class SigningJourney(Browser browser)
     {
         taps++;
         await target.ClickAsync();
-        await target.Page.LoadedAsync();
+        await target.Page.WaitUntilLoadedAsync();
     }
 
     private static Task CheckPageAsync(Official official) => official.Page.ShouldSuitBothWidthsAsync();

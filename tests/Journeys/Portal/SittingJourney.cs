@@ -14,7 +14,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
 
     private int taps;
 
-    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.ForLongJourney), MemberType = typeof(Widths))]
     public async Task Twelve_cases_of_three_procedures_are_decided_in_25_taps(int width)
     {
         await using var demo = await StartAsync();
@@ -145,7 +145,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
 
     private async Task<IPage> InboxAsync(AppHost demo, string user, int width)
     {
-        var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(user);
+        var official = await (await Official.CreateAsync(browser, demo.Url, width)).SignInAsync(user);
         await official.Page.GotoAsync("/work");
         return official.Page;
     }
@@ -165,7 +165,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
     {
         taps++;
         await target.ClickAsync();
-        await target.Page.LoadedAsync();
+        await target.Page.WaitUntilLoadedAsync();
         await target.Page.ShouldSuitBothWidthsAsync();
     }
 

@@ -9,7 +9,7 @@ internal static partial class StartedCases
     public static async Task<string> StartedCaseAsync(this IPage page)
     {
         await Assertions.Expect(page).ToHaveURLAsync(Started());
-        await page.LoadedAsync();
+        await page.WaitUntilLoadedAsync();
         return Started().Match(page.Url).Groups[1].Value;
     }
 

@@ -9,7 +9,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task An_intake_with_an_error_is_refused_at_the_field_and_corrected_without_typing_anything_twice()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -29,7 +29,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByLabel("Ngày cấp giấy chứng nhận")).ToHaveValueAsync("31/02/2026");
 
         await page.GetByLabel("Ngày cấp giấy chứng nhận").FillAsync("5/1/2026");
-        await official.SendAsync();
+        await official.SubmitAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nhận đơn xin vào Đảng" }))
@@ -40,28 +40,28 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     public async Task A_step_is_saved_unfinished_and_found_again_as_it_was()
     {
         var official = await (
-            await Official.AtAsync(browser, await app.UrlAsync(), width: 360, javaScript: false)
+            await Official.CreateAsync(browser, await app.UrlAsync(), width: 360, javaScript: false)
         ).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 102");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await page.GetByLabel("Nơi cư trú", new() { Exact = true }).FillAsync("Thôn 2");
         await official.PressInMenuAsync("Lưu nháp");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã lưu nháp");
         await page.GotoAsync("/work");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await Assertions.Expect(page.GetByLabel("Nơi cư trú", new() { Exact = true })).ToHaveValueAsync("Thôn 2");
     }
 
     [Fact]
     public async Task Rows_are_added_and_removed_without_script()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false);
-        await official.BecomeAsync(Accounts.CellSecretary);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), javaScript: false);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 103");
-        await official.BringAsync(id, until: "cv");
+        await official.AdvanceToAsync(id, until: "cv");
         var page = official.Page;
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         var rows = page.Locator("main .row");
         var before = await rows.CountAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Thêm dòng" }).ClickAsync();
@@ -78,12 +78,12 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     public async Task A_stale_tab_shows_an_error_and_keeps_what_was_typed()
     {
         var url = await app.UrlAsync();
-        var first = await (await Official.AtAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
+        var first = await (await Official.CreateAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
         var id = await first.StartAdmissionAsync("Người xin vào Đảng 104");
-        var item = await first.ItemAsync(id);
-        await first.OpenAsync(item);
-        var second = await (await Official.AtAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
-        await second.DoAsync(item);
+        var item = await first.TakeNextTaskAsync(id);
+        await first.OpenTaskAsync(item);
+        var second = await (await Official.CreateAsync(browser, url)).SignInAsync(Accounts.CellSecretary);
+        await second.CompleteAsync(item);
 
         await first.Page.GetByLabel("Nơi cư trú", new() { Exact = true }).FillAsync("Thôn gõ ở thẻ cũ");
         await first.Page.Locator("main button[value=send]").ClickAsync();
@@ -94,7 +94,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_case_is_suspended_and_resumed_with_reasons()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync(), javaScript: false)).SignInAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -119,7 +119,7 @@ public sealed class StepJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_dossier_line_is_ticked_at_any_time_from_the_case_page()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync(), width: 360)).SignInAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync(), width: 360)).SignInAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;

@@ -10,7 +10,7 @@ public sealed class TemplateJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task A_template_is_edited_previewed_and_saved_with_a_start_date()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), 1280);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), 1280);
         var page = (await official.SignInAsync(Accounts.Administrator)).Page;
         await page.GotoAsync("/rules?kind=template");
         await page.GetByRole(AriaRole.Link, new() { Name = "Công văn về việc không kết nạp" }).ClickAsync();

@@ -19,7 +19,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await Assertions
             .Expect(page.Locator("main li", new() { HasText = "Người xin vào Đảng 171" }))
             .ToContainTextAsync("Nháp");
-        await official.OpenAsync(item);
+        await official.OpenTaskAsync(item);
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 1");
 
         await page.Context.ClearCookiesAsync(new() { Name = "session" });
@@ -65,10 +65,10 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await page.Context.SetOfflineAsync(true);
         await Residence(page).FillAsync("Thôn 5, gõ khi mất mạng");
         await Assertions.Expect(page.GetByText("Chưa kết nối được.")).ToBeVisibleAsync();
-        using (var api = new Onlooker(await app.UrlAsync()))
-            await api.DoAsync(item, Accounts.CellSecretary);
+        using (var api = new DemoApi(await app.UrlAsync()))
+            await api.CompleteAsync(item, Accounts.CellSecretary);
         await page.Context.SetOfflineAsync(false);
-        await official.OpenAsync(item);
+        await official.OpenTaskAsync(item);
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nội dung đồng chí đã nhập" }))
             .ToBeVisibleAsync();
@@ -114,7 +114,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_new_case_form_keeps_its_values_after_signing_in_again()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -136,7 +136,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Any_form_that_is_sent_after_the_session_has_ended_stays_on_its_page()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -173,11 +173,11 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
 
     private async Task<(Official Official, string Item)> OpenFirstStepAsync(string applicant)
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
+        var official = await (await Official.CreateAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
-        var item = await official.ItemAsync(await official.StartAdmissionAsync(applicant));
-        await official.OpenAsync(item);
+        var item = await official.TakeNextTaskAsync(await official.StartAdmissionAsync(applicant));
+        await official.OpenTaskAsync(item);
         return (official, item);
     }
 

@@ -57,11 +57,11 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Người thứ hai xác nhận");
 
         var id = new Uri(page.Url).Segments[2];
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Kết quả cần xác nhận" }))
             .ToBeVisibleAsync();
-        await official.SendAsync();
+        await official.SubmitAsync();
         await page.GotoAsync($"/cases/{id}?tab=votes");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("14/20");
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Báo cáo" })).ToBeVisibleAsync();
@@ -70,11 +70,11 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
 
     private async Task<Official> OpenVoteAsync(string applicant, bool javaScript)
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), javaScript: javaScript);
-        await official.BecomeAsync(Accounts.CellSecretary);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), javaScript: javaScript);
+        await official.SwitchUserAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync(applicant);
-        await official.BringAsync(id, until: "cell-vote");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.AdvanceToAsync(id, until: "cell-vote");
+        await official.OpenTaskAsync(await official.TakeNextTaskAsync(id));
         return official;
     }
 

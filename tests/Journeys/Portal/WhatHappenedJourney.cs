@@ -21,7 +21,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
 
         await user.PressAsync("Mất thẻ");
         await user.AnswerAsync("Mẫu 0036");
-        await user.CheckAsync();
+        await user.CheckPageAsync();
         await user.PressAsync("Lập hồ sơ");
         await user.PressAsync(user.Page.GetByLabel("Mất trong trường hợp nào"));
         await user.Page.Keyboard.TypeAsync("Nước lũ cuốn trôi");
@@ -55,10 +55,10 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
     public async Task The_officer_of_a_commune_dissolves_a_cell()
     {
         await using var demo = await DemoApp.StartAsync();
-        using var api = new Onlooker(demo.Url, Officer);
-        var official = await (await Official.AtAsync(browser, demo.Url)).SignInAsync(Officer);
-        official.Watcher = Officer;
-        var user = new Newcomer(official.Page, effort);
+        using var api = new DemoApi(demo.Url, Officer);
+        var official = await (await Official.CreateAsync(browser, demo.Url)).SignInAsync(Officer);
+        official.CaseReader = Officer;
+        var user = new CountingUser(official.Page, effort);
         var cell = DemoProvince.GrassrootsCell.Value;
         var totalMembers = await CountMembersAsync(cell) + await CountMembersAsync(cell + 1);
 
@@ -70,9 +70,9 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         await PlanAsync(user);
         await AgreeAsync(official, "bithu.thon6");
         // the replies are counted in the background
-        await Eventually.TrueAsync(async () => await api.NextAsync(id) is not null);
-        await official.CarryAsync(id);
-        await api.MoveToAsync("2026-01-06");
+        await Eventually.TrueAsync(async () => await api.NextTaskAsync(id) is not null);
+        await official.ProcessCaseAsync(id);
+        await api.MoveClockAsync("2026-01-06");
 
         (await api.CaseAsync(id)).GetProperty("state").GetString().ShouldBe("finished");
         (await api.ReadAsync($"/api/organisations/{cell}")).GetProperty("dissolved").GetString().ShouldNotBeNull();
@@ -82,7 +82,7 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
             (await api.ReadAsync($"/api/organisations/{organisation}")).GetProperty("members").GetInt32();
     }
 
-    private static async Task PlanAsync(Newcomer user)
+    private static async Task PlanAsync(CountingUser user)
     {
         await PickAsync(user, "cells[0].organisation", "Chi bộ thôn 6");
         await PickAsync(user, "members[0].toCell", "Chi bộ thôn 7", forAllRows: true);
@@ -102,23 +102,23 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
             await official.Page.GotoAsync("/work");
             return await taskLink.IsVisibleAsync();
         });
-        await official.DoAsync((await taskLink.GetAttributeAsync("href"))!.Split('/')[^1]);
+        await official.CompleteAsync((await taskLink.GetAttributeAsync("href"))!.Split('/')[^1]);
     }
 
-    private static async Task PickAsync(Newcomer user, string field, string cell, bool forAllRows = false)
+    private static async Task PickAsync(CountingUser user, string field, string cell, bool forAllRows = false)
     {
         await user.PressAsync(user.Page.Locator($"button[value='pick:{field}']"));
         if (forAllRows)
             await user.TickAsync("dòng khác còn trống");
         await user.AnswerAsync($"^{cell} ");
-        await user.Page.LeaveAsync(() => user.PressAsync("Chọn"));
+        await user.Page.RunAndWaitForLoadAsync(() => user.PressAsync("Chọn"));
     }
 
-    private async Task<Newcomer> OpenHomePageAsync()
+    private async Task<CountingUser> OpenHomePageAsync()
     {
-        var official = await Official.AtAsync(browser, await app.UrlAsync(), width: 360);
+        var official = await Official.CreateAsync(browser, await app.UrlAsync(), width: 360);
         await official.SignInAsync("bithu.thon3");
-        return new Newcomer(official.Page, effort);
+        return new CountingUser(official.Page, effort);
     }
 
     private void ShouldHaveTappedAtMost(int most)

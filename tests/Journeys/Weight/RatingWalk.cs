@@ -26,14 +26,14 @@ internal sealed class RatingWalk(Official official, string pictures)
         await DoSheetAsync("votes", EnterVotesAsync);
 
         await OpenAsync(Accounts.CellDeputy, "cell-sitting");
-        await official.SendAsync();
+        await official.SubmitAsync();
 
         await OpenAsync(Accounts.CellSecretary, "cell-report");
         await DoSheetAsync("report");
         return sheets;
     }
 
-    private async Task EnterPointsAsync(Thumb phone)
+    private async Task EnterPointsAsync(PhoneUser phone)
     {
         await phone.FillAsync(Input(WeakMember, "points"), "65");
         await phone.FillAsync(Input(ExcellentMember, "points"), "95");
@@ -49,7 +49,7 @@ internal sealed class RatingWalk(Official official, string pictures)
     }
 
     /// <summary>The cell has not met before, so the chair and the tellers are not prefilled.</summary>
-    private async Task EnterVotesAsync(Thumb phone)
+    private async Task EnterVotesAsync(PhoneUser phone)
     {
         (string Field, string Value)[] meeting =
         [
@@ -92,7 +92,7 @@ internal sealed class RatingWalk(Official official, string pictures)
     private async Task SubmitWithMistakeAsync(string name, int refused)
     {
         var before = await ErrorWeight.HeightOfAsync(Page);
-        await Page.LeaveAsync(() => Page.Locator("button[value=send]").ClickAsync());
+        await Page.RunAndWaitForLoadAsync(() => Page.Locator("button[value=send]").ClickAsync());
         await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync($"{refused} hồ sơ chưa ghi được");
         await Page.ScreenshotAsync(new() { Path = Path.Combine(pictures, $"rating-{name}.png"), FullPage = true });
         Errors.Add(new(name, before, await ErrorWeight.HeightOfAsync(Page)));
@@ -102,12 +102,12 @@ internal sealed class RatingWalk(Official official, string pictures)
     {
         await official.SignInAsync(user);
         await Page.GotoAsync("/work");
-        await Page.LeaveAsync(() => Page.Locator($"a[href^='/work/sheets/{sheet}.']").ClickAsync());
+        await Page.RunAndWaitForLoadAsync(() => Page.Locator($"a[href^='/work/sheets/{sheet}.']").ClickAsync());
     }
 
-    private async Task DoSheetAsync(string name, Func<Thumb, Task>? fill = null)
+    private async Task DoSheetAsync(string name, Func<PhoneUser, Task>? fill = null)
     {
-        var phone = new Thumb(Page);
+        var phone = new PhoneUser(Page);
         if (!Page.Url.Contains("done=", StringComparison.Ordinal))
             phone.Taps.Add("open the sheet");
         var weight = await PageWeight.OfAsync(Page);
@@ -125,7 +125,7 @@ internal sealed class RatingWalk(Official official, string pictures)
         sheets.Add(new(name, weight, [.. phone.Taps]));
     }
 
-    private Task OpenRowAsync(Thumb phone, int member) =>
+    private Task OpenRowAsync(PhoneUser phone, int member) =>
         phone.TapAsync(Row(member).Locator("summary").First, "open a row", at: new() { X = 20, Y = 20 });
 
     private ILocator Row(int member) => Page.Locator("#rows tbody", new() { HasText = $"Mẫu {member:0000}" });

@@ -31,8 +31,8 @@ public sealed class WeightJourney(Browser browser)
     public async Task One_admission_shows_the_secretary_few_fields_and_words()
     {
         await using var app = await DemoApp.StartAsync();
-        using var api = new Onlooker(app.Url);
-        var id = await api.StartAsync("admission", "Người xin vào Đảng 736");
+        using var api = new DemoApi(app.Url);
+        var id = await api.StartApplicantCaseAsync("admission", "Người xin vào Đảng 736");
 
         var steps = await WalkAsync(app, api, id, "admission");
 
@@ -44,8 +44,8 @@ public sealed class WeightJourney(Browser browser)
     public async Task A_cell_congress_takes_few_taps()
     {
         await using var app = await DemoApp.StartAsync();
-        using var api = new Onlooker(app.Url);
-        var id = await api.BeginAsync(OfficerOfCommune, "branch-congress", Accounts.MainCell, null);
+        using var api = new DemoApi(app.Url);
+        var id = await api.StartCaseAsync(OfficerOfCommune, "branch-congress", Accounts.MainCell, null);
 
         var steps = await WalkAsync(app, api, id, "congress");
 
@@ -58,9 +58,9 @@ public sealed class WeightJourney(Browser browser)
         await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" }
         );
-        using var api = new Onlooker(app.Url, ProvincialOfficer);
+        using var api = new DemoApi(app.Url, ProvincialOfficer);
         await RatingYearJourney.LaunchAsync(api);
-        var official = await Official.AtAsync(browser, app.Url, Widths.Phone);
+        var official = await Official.CreateAsync(browser, app.Url, Widths.Phone);
 
         var walk = new RatingWalk(official, ResultsFolder);
 
@@ -134,29 +134,29 @@ public sealed class WeightJourney(Browser browser)
     }
 
     /// <summary>Completes the secretary's steps in the browser, and all other steps over the API.</summary>
-    private async Task<List<WeighedStep>> WalkAsync(AppHost app, Onlooker api, string id, string name)
+    private async Task<List<WeighedStep>> WalkAsync(AppHost app, DemoApi api, string id, string name)
     {
-        var official = await Official.AtAsync(browser, app.Url, Widths.Phone);
+        var official = await Official.CreateAsync(browser, app.Url, Widths.Phone);
         var page = (await official.SignInAsync(Accounts.CellSecretary)).Page;
         var steps = new List<WeighedStep>();
-        while (await api.NextAsync(id) is var (item, step, user))
+        while (await api.NextTaskAsync(id) is var (item, step, user))
         {
             if (user != Accounts.CellSecretary)
             {
-                await api.DoAsync(item, user);
+                await api.CompleteAsync(item, user);
                 continue;
             }
-            var phone = new Thumb(page);
+            var phone = new PhoneUser(page);
             if (!page.Url.Contains($"/work-items/{item}?", StringComparison.Ordinal))
                 phone.Taps.Add("open the step");
-            await official.OpenAsync(item);
+            await official.OpenTaskAsync(item);
             var weight = await PageWeight.OfAsync(page);
             await page.ScreenshotAsync(
                 new() { Path = Path.Combine(ResultsFolder, $"{name}-{steps.Count:00}-{step}.png"), FullPage = true }
             );
             if (step == "personnel")
                 await phone.FillAsync(page.Locator("[name='f.deputy']"), Accounts.CellDeputyId);
-            await phone.DoStepAsync(await api.ReadAsync($"/api/work-items/{item}"));
+            await phone.CompleteStepAsync(await api.ReadAsync($"/api/work-items/{item}"));
             steps.Add(new(step, weight, [.. phone.Taps]));
             Report(name, steps);
         }

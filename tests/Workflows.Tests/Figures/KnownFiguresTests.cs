@@ -29,7 +29,8 @@ public sealed class KnownFiguresTests
         );
         (line.Now.N, line.Later?.Vi).ShouldBe((40, "nhập sau khi chốt: +2"));
         Line(Figure.Members, new(Year, Numbers((Figure.Members, 39)), Numbers((Figure.Members, 40))), Nothing)
-            .Later?.Vi.ShouldBe("nhập sau khi chốt: −1");
+            .Later.ShouldNotBeNull()
+            .Vi.ShouldBe("nhập sau khi chốt: −1");
         Line(Figure.Members, new(Year, Numbers((Figure.Members, 40)), Numbers((Figure.Members, 40))), Nothing)
             .Later.ShouldBeNull();
         Line(Figure.Members, new(Year, Numbers((Figure.Members, 40))), Nothing).Later.ShouldBeNull("nothing is locked");

@@ -1,9 +1,8 @@
 namespace Procedures.Api.Application.Shared;
 
-/// <summary>How dates and numbers are written on every page, whatever the language: 05/01/2026, 147.994.</summary>
+/// <summary>How pages write times and weekdays.</summary>
 public static class DisplayFormat
 {
-    private static readonly CultureInfo Vietnamese = CultureInfo.GetCultureInfo("vi-VN");
     private static readonly TimeSpan VietnamOffset = TimeSpan.FromHours(7);
 
     public static string Iso(DateOnly date) => date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -21,11 +20,6 @@ public static class DisplayFormat
                 : $"{moment:HH:mm}";
         return language == Language.English ? $"Draft saved {when}" : $"Đã lưu nháp {when}";
     }
-
-    public static string Number(int number) => number.ToString("#,0", Vietnamese);
-
-    /// <summary>Formats points with a decimal comma: "89,9".</summary>
-    public static string Points(decimal points) => points.ToString("#,0.##", Vietnamese);
 
     /// <summary>Formats a day for a sentence: "thứ Hai 05/01".</summary>
     public static string Day(DateOnly date, Language language) =>

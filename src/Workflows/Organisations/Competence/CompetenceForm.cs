@@ -450,7 +450,7 @@ internal sealed class CompetenceForm(string matter, CompetenceOverride? current,
 
     private static ImmutableArray<FieldOption> States { get; } =
     [
-        new("confirmed", new("Đã đọc văn bản", "Confirmed")),
+        new("confirmed", new("Đã đọc văn bản", "Verified")),
         new("reported", new("Đọc gián tiếp", "From a secondary source")),
         new("assumed", new("Giả định, chờ văn bản", "Assumed, awaiting the regulation")),
     ];

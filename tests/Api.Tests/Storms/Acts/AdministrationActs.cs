@@ -204,7 +204,7 @@ internal static class AdministrationActs
         );
         var procedures = turn.Dice.Chance(50)
             ? suggesting
-            : OpeningActs.Drawings(turn).Select(definition => definition.Id);
+            : OpeningActs.Definitions(turn).Select(definition => definition.Id);
 
         await turn.AdministerAsync(
             $"/api/designer/procedures/{turn.Dice.Pick(procedures) ?? "none"}/stop",

@@ -106,7 +106,7 @@ internal static class CaseActs
     {
         var span = turn.Dice.Pick(turn.Case.Deadlines.Values.Where(deadline => deadline.IsSpan));
         var extenders = turn
-            .Drawing.Spans.Where(candidate => candidate.Id == span?.Of)
+            .Definition.Spans.Where(candidate => candidate.Id == span?.Of)
             .SelectMany(candidate => candidate.ExtendedBy);
         var by = turn.Staff.Nearest(turn.Case.Organisation, [.. extenders.Select(who => who.Role).OfType<string>()]);
         return turn.PostAsync(
@@ -152,7 +152,7 @@ internal static class CaseActs
     private static Task<Reply> MoveMilestoneAsync(Turn turn)
     {
         var milestones = turn
-            .Drawing.Nodes.Values.OrderBy(node => node.Id, StringComparer.Ordinal)
+            .Definition.Nodes.Values.OrderBy(node => node.Id, StringComparer.Ordinal)
             .SelectMany(node => node.Campaign?.Milestones ?? []);
         var body = new
         {

@@ -24,7 +24,9 @@ internal static class CorrectingActs
     /// <summary>The texts that somebody typed into a finished step.</summary>
     public static string[] TextsOf(Turn turn, string step) =>
         [
-            .. from field in turn.Drawing.Nodes.GetValueOrDefault(step) is HumanStep humanStep ? humanStep.Fields : []
+            .. from field in turn.Definition.Nodes.GetValueOrDefault(step) is HumanStep humanStep
+                ? humanStep.Fields
+                : []
             where field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false }
             where turn.Case.Visits[step].Data.TryGetProperty(field.Id, out _)
             select field.Id,
@@ -61,7 +63,7 @@ internal static class CorrectingActs
     private static async Task CorrectAsync(Turn turn)
     {
         var authors = turn.Case.Visits.Values.Select(visit => visit.By);
-        var by = turn.Dice.OneOf(turn.Staff.Or(turn.Dice.Shuffle(authors)), OfficerAbove(turn));
+        var by = turn.Dice.OneOf(turn.Staff.FirstOrAdministrator(turn.Dice.Shuffle(authors)), OfficerAbove(turn));
         var step = await OfferedStepAsync(turn, by, "correct");
         var data = new JsonObject();
         if (step is not null && turn.Dice.Pick(TextsOf(turn, step)) is { } text)

@@ -29,7 +29,7 @@ internal static class LateWorkActs
         };
         var reply = await turn.PostAsync(leader, address, followUp);
 
-        var recipient = receiver is { } person ? turn.Staff.Or([new(person)]) : leader;
+        var recipient = receiver is { } person ? turn.Staff.FirstOrAdministrator([new(person)]) : leader;
         var promise = new { promisedDay = $"{turn.Today.AddDays(turn.Dice.Between(0, 10)):O}" };
         var answer = await turn.PostAsync(recipient, $"/api/urgings/{turn.Today:O}/answer", promise);
         if (receiver is null)

@@ -40,7 +40,7 @@ internal static class NationalActs
 
     private static async Task TakeThroughAsync(Turn turn)
     {
-        var item = turn.Item(open => turn.Drawing.Step(open.Step).Issues is not null);
+        var item = turn.Item(open => turn.Definition.Step(open.Step).Issues is not null);
         var clerk = turn.Staff.HolderOf(item);
         if (item?.Assignees.FirstOrDefault()?.Organisation is { } office && turn.Dice.Chance(50))
             await SwitchAsync(turn, office, national: true);

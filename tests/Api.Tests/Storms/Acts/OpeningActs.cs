@@ -13,7 +13,7 @@ internal static class OpeningActs
 {
     public static readonly Act[] All =
     [
-        new("open", 55, turn => OpenAsync(turn, turn.Dice.Pick(Drawings(turn))!)),
+        new("open", 55, turn => OpenAsync(turn, turn.Dice.Pick(Definitions(turn))!)),
         new("open-admission", 8, turn => OpenAsync(turn, "admission")),
         new("open-campaign", 1, OpenCampaignAsync),
         new("follow-suggestion", 6, turn => AnswerSuggestionAsync(turn, "open")),
@@ -68,7 +68,7 @@ internal static class OpeningActs
             await OpenAsync(turn, definition);
     }
 
-    public static IEnumerable<Definition> Drawings(Turn turn) =>
+    public static IEnumerable<Definition> Definitions(Turn turn) =>
         turn.Office.Reference.Definitions.PublishedOrSwitchedOff.OrderBy(
             definition => definition.Id,
             StringComparer.Ordinal
@@ -93,7 +93,7 @@ internal static class OpeningActs
 
     private static Task<CaseId?> OpenCampaignAsync(Turn turn)
     {
-        var campaigns = Drawings(turn)
+        var campaigns = Definitions(turn)
             .Where(definition => definition.Nodes.Values.Any(node => node.Campaign is not null));
         return OpenAsync(turn, turn.Dice.Pick(campaigns)!, "/api/campaigns");
     }

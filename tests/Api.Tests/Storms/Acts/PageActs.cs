@@ -35,7 +35,7 @@ internal static partial class PageActs
         ["/administration/users/{}"] = async turn => await RegisterActs.AnyPersonAsync(turn),
         ["/organisations/{}"] = turn => Task.FromResult<object>(turn.AnyCell),
         ["/units/{}"] = turn => Task.FromResult<object>(turn.AnyCommittee),
-        ["/procedures/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick(OpeningActs.Drawings(turn))!.Id),
+        ["/procedures/{}"] = turn => Task.FromResult<object>(turn.Dice.Pick(OpeningActs.Definitions(turn))!.Id),
     };
 
     public static IEnumerable<ServedRoute> Pages(ServedRoute[] routes) =>
@@ -80,9 +80,9 @@ internal static partial class PageActs
             address = address.Replace("{}", $"{await EntryRoutes[entryRoute](turn)}", StringComparison.Ordinal);
 
         var screen = await turn.Office.OpenPageAsync(VisitorOf(turn, page), address, loaded => CheckPage(turn, loaded));
-        if (!page.Takes(screen.Address) || turn.Dice.Chance(30))
+        if (!page.Matches(screen.Address) || turn.Dice.Chance(30))
         {
-            var links = screen.All("a[href^='/']").Select(link => link.GetAttribute("href")!).Where(page.Takes);
+            var links = screen.All("a[href^='/']").Select(link => link.GetAttribute("href")!).Where(page.Matches);
             if (turn.Dice.Pick(links) is { } link)
                 await screen.OpenAsync(link);
         }
@@ -135,7 +135,9 @@ internal static partial class PageActs
 
     private static void CheckPage(Turn turn, Screen screen)
     {
-        var route = turn.Office.Routes.FirstOrDefault(served => served.IsPage && served.Takes(screen.Address))?.Pattern;
+        var route = turn
+            .Office.Routes.FirstOrDefault(served => served.IsPage && served.Matches(screen.Address))
+            ?.Pattern;
         turn.Office.Findings.AddUnless((int)screen.Status < 500, $"a page is a 500: {route}", () => screen.Address);
         // these pages show the keys of rules and accounts to those who type them
         if (route?.Split('/')[1] is "rules" or "guide" or null)

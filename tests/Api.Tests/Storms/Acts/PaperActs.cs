@@ -98,7 +98,7 @@ internal static class PaperActs
     /// <param name="fits">asked of the state of each paper's approval; null: it needs none</param>
     private static async Task OnWaitingPapersAsync(Turn turn, string route, Func<string?, bool> fits)
     {
-        var clerk = turn.Staff.HolderOf(turn.Item(item => Issues(turn.Drawing.Step(item.Step))));
+        var clerk = turn.Staff.HolderOf(turn.Item(item => Issues(turn.Definition.Step(item.Step))));
         var offered = (
             from paper in (await turn.GetAsync(clerk, "/api/papers/issue")).Rows()
             where paper.GetProperty("obstacle").GetString() is null && paper.GetProperty("sheet").GetString() is null
@@ -115,7 +115,7 @@ internal static class PaperActs
 
     public static async Task AnswerDraftsAsync(Turn turn, string verb)
     {
-        var signer = turn.Staff.Or(turn.Dice.Shuffle(await SignersAsync(turn)));
+        var signer = turn.Staff.FirstOrAdministrator(turn.Dice.Shuffle(await SignersAsync(turn)));
         var items = (await turn.GetAsync(signer, "/api/signing"))
             .Rows()
             .Take(1)
@@ -128,7 +128,7 @@ internal static class PaperActs
 
     private static async Task<(PersonId By, JsonElement? Paper)> AnyPaperAsync(Turn turn)
     {
-        var by = turn.Staff.Or(
+        var by = turn.Staff.FirstOrAdministrator(
             turn.Case.Papers.Select(paper => turn.Case.Visits.GetValueOrDefault(paper.Step)?.By).OfType<PersonId>()
         );
         return (by, turn.Dice.Pick((await turn.GetAsync(by, turn.CasePath)).Rows("papers").Cast<JsonElement?>()));

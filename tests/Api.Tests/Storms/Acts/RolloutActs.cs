@@ -17,7 +17,7 @@ internal static class RolloutActs
         var unit = Switchboard.UnitOf(turn.Case.Organisation, turn.Tree, turn.Today);
         var change = new
         {
-            cells = new[] { new { group = turn.Drawing.Topic.Id, units = new[] { unit.Value } } },
+            cells = new[] { new { group = turn.Definition.Topic.Id, units = new[] { unit.Value } } },
             to = turn.Dice.OneOf("off", "from"),
             day = turn.Today.AddDays(turn.Dice.Between(0, 5)),
             fromNextPeriod = turn.Dice.Chance(50),

@@ -34,7 +34,7 @@ internal static class SittingActs
 
     public static async Task<Reply> AskAsync(Turn turn)
     {
-        var item = turn.Item(open => turn.Drawing.Step(open.Step) is Vote);
+        var item = turn.Item(open => turn.Definition.Step(open.Step) is Vote);
         var holder = turn.Staff.HolderOf(item);
         var form = item is null ? null : await StepForm.OpenAsync(turn, item, holder);
         var committee = item?.Assignees.FirstOrDefault()?.Organisation ?? turn.Case.Organisation;
@@ -79,7 +79,7 @@ internal static class SittingActs
     private static bool IsAsked(CaseState @case) => @case.WorkItems.Values.Any(item => item.InWriting is not null);
 
     private static PersonId KeeperOf(Turn turn, WorkItem? item) =>
-        turn.Staff.Or(item?.InWriting?.Holders.Select(holder => holder.Person) ?? []);
+        turn.Staff.FirstOrAdministrator(item?.InWriting?.Holders.Select(holder => holder.Person) ?? []);
 
     private static Task<Reply> StopAsync(Turn turn)
     {

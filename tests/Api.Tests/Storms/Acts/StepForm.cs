@@ -159,7 +159,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
     private void AddItemsOfSitting()
     {
         if (
-            Sitting.Of(turn.Case, turn.Drawing) is not { } sitting
+            Sitting.Of(turn.Case, turn.Definition) is not { } sitting
             || !sitting.HasItemsAt(item)
             || item.Pending is not null
         )

@@ -45,7 +45,7 @@ internal static class WorkActs
     {
         if (turn.Item(item => !item.Assignees.IsEmpty) is not { } item)
             return null;
-        var holder = turn.Staff.Or(turn.Dice.Shuffle(turn.Staff.HoldersOf(item)));
+        var holder = turn.Staff.FirstOrAdministrator(turn.Dice.Shuffle(turn.Staff.HoldersOf(item)));
         if (await StepForm.OpenAsync(turn, item, holder) is not { } form)
             return null;
         if (turn.Dice.Chance(8))
@@ -209,7 +209,7 @@ internal static class WorkActs
     private static async Task TakeBackAsync(Turn turn)
     {
         var last = turn.Case.Last;
-        var author = turn.Staff.Or(last is null ? [] : [last.By]);
+        var author = turn.Staff.FirstOrAdministrator(last is null ? [] : [last.By]);
         var isOffered =
             await CaseActs.OffersAsync(turn, author) is { } may
             && may.GetProperty("takeBack").ValueKind != JsonValueKind.Null;

@@ -15,7 +15,7 @@ namespace Procedures.Api.Tests.Storms;
 /// What the history says was sent is in the text of an email by the next working morning, or the case gives a true reason. An email counts
 /// the same days as the page of the case.
 /// </summary>
-internal sealed partial class MailChecks(Office office, CaseBook cases)
+internal sealed partial class MailChecks(Office office, TrackedCases cases)
 {
     /// <summary>A week, and the days off of Tết.</summary>
     private const int LongestWaitInDays = 16;

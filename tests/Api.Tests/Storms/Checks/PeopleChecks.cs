@@ -83,7 +83,7 @@ internal sealed class PeopleChecks(Turn turn)
         var stranded = (
             from @case in turn.Desk.Cases.Open
             from item in @case.WorkItems.Values
-            where !turn.Staff.HoldersOf(item).Any() && !turn.About(@case.Id).Drawing.Step(item.Step).IsUnattended
+            where !turn.Staff.HoldersOf(item).Any() && !turn.About(@case.Id).Definition.Step(item.Step).IsUnattended
             select (Case: @case, Item: item)
         ).ToArray();
         if (stranded.Length == 0)

@@ -132,7 +132,7 @@ internal static class SimulatorEndpoints
     }
 
     /// <summary>Returns each step at which the differences between the two runs are not the same as at the step before.</summary>
-    private static IEnumerable<PartingView> Parts(
+    private static IEnumerable<PartingView> Divergences(
         IReadOnlyList<ScenarioMoment> left,
         IReadOnlyList<ScenarioMoment> right
     )
