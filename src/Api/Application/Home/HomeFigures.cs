@@ -49,7 +49,7 @@ internal static class HomeFigures
             return null;
         var words = context.Say("kết nạp năm nay", "admitted this year");
         if (target.Now.Of is { } whole)
-            words += $", {target.Now.PercentIn(context.Language)} {context.Say("của", "of")} {context.Number(whole)}";
+            words += $", {target.Now.Percent} {context.Say("của", "of")} {context.Number(whole)}";
         var before = target.Before.Number;
         var detail = target.Before.N is null
             ? null
