@@ -16,9 +16,11 @@ public sealed class MeetingTests
     private const string Convening =
         """,{"convening":{"planned":{"value":"2026-03-12"},"notice":"meeting.documents","byItself":"meeting.notice"}}""";
 
-    private static ACase Opened(bool convened = true, Action<ACase>? with = null)
+    private static ACase Opened(bool convened = true, Action<ACase>? with = null, string? minimum = null)
     {
         var drawing = JsonNode.Parse(Drawing + "}")!.AsObject();
+        if (minimum is not null)
+            drawing["minimum"] = minimum;
         if (convened)
             drawing["convening"] = JsonNode.Parse(Convening[1..])!["convening"]!.DeepClone();
         var drawn = new WorkflowBuilder()
@@ -421,6 +423,19 @@ public sealed class MeetingTests
                     .Replace("\"roll\":[", "\"roll\":[{\"member\":203,\"state\":\"present\"}", StringComparison.Ordinal)
             )
             .Answer.Explanation!.Vi.ShouldBe("Có mặt 18/18, cần 10.");
+    }
+
+    [Fact]
+    public void The_preview_shows_no_quorum_when_the_cell_is_below_the_minimum()
+    {
+        var @case = Opened(
+            convened: false,
+            with: @case => @case.Roll = [.. @case.Roll.Take(2)],
+            minimum: "cell.min-official"
+        );
+        var sheet = @case.Preview("meeting", Result("2026-03-02")).Sheet!;
+        sheet.Result!.Vi.ShouldBe("Có 2 người được tính, cần ít nhất 3: không đủ điều kiện họp.");
+        sheet.Numbers.Single(number => number.Id == "needed").Value.ShouldBe(3);
     }
 
     [Fact]

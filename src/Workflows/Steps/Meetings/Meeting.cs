@@ -341,14 +341,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         MeetingDuties.Check(roll, data, errors);
         var quorum = Quorum is { } share ? context.Rule(share).Threshold : null;
         var summoned = MeetingForm.Base(this, context, quorum?.Base, roll);
-        var count = MeetingForm.Count(
-            this,
-            context,
-            summoned,
-            roll,
-            quorum?.Threshold,
-            Minimum is { } least ? context.Rule(least).Count : 0
-        );
+        var count = MeetingForm.Count(this, context, summoned, roll, quorum?.Threshold);
         if (IsSitting)
             count = SittingForm.Counted(count, context);
         var motions = Motions

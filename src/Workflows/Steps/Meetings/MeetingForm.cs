@@ -338,17 +338,20 @@ internal static class MeetingForm
             : VoteBase.OfCell(who, members, context.On, roll.Attendance, context.Concerned);
     }
 
+    /// <summary>Returns the smallest base that may meet.</summary>
+    public static int Minimum(Meeting meeting, StepContext context) =>
+        meeting.Minimum is { } rule ? context.Rule(rule).Count : 0;
+
     /// <summary>Whether the meeting may decide: enough of those who count came, and from enough of the organisations below.</summary>
     public static MeetingCount Count(
         Meeting meeting,
         StepContext context,
         VoteBase summoned,
         MeetingRoll roll,
-        Threshold? quorum,
-        int minimum = 0
+        Threshold? quorum
     )
     {
-        var count = MeetingCounting.Count(summoned, roll.Attendance, quorum, minimum);
+        var count = MeetingCounting.Count(summoned, roll.Attendance, quorum, Minimum(meeting, context));
         if (meeting.Represented is not { } share || !count.IsValid)
             return count;
         var tree = context.Facts.Organisations;

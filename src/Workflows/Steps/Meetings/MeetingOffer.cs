@@ -26,6 +26,7 @@ internal static class MeetingOffer
             roll,
             quorum?.Threshold
         );
+        var minimum = Math.Max(1, MeetingForm.Minimum(meeting, context));
         var alwaysCounted = baseIfAbsent.Counted.Select(member => member.Member).ToHashSet();
         return new OfferedSheet
         {
@@ -33,7 +34,7 @@ internal static class MeetingOffer
             [
                 new("summoned", new("Được tính", "Counted"), count.Summoned.Size),
                 new("present", new("Có mặt", "Present"), count.Present),
-                new("needed", new("Cần có mặt", "Quorum"), count.Needed),
+                new("needed", new("Cần có mặt", "Quorum"), Needed(count.Summoned.Size)),
                 // members who count only when they are present may raise the quorum
                 .. baseIfPresent.Size == baseIfAbsent.Size
                     ? []
@@ -45,7 +46,7 @@ internal static class MeetingOffer
                                 $"Cần có mặt khi {more} đồng chí được miễn đến dự",
                                 $"Quorum if {Plural.Of(more, "exempt member attends", "exempt members attend")}"
                             ),
-                            quorum?.Threshold.VotesNeeded(Math.Max(1, baseIfAbsent.Size + more)) ?? 1
+                            Needed(baseIfAbsent.Size + more)
                         )),
             ],
             Rows =
@@ -94,6 +95,9 @@ internal static class MeetingOffer
                     ? meeting.WithLengthNote(context, context.Typed, count.Words)
                     : null,
         };
+
+        // the page compares attendance with this number, so a base that is too small must never reach it
+        int Needed(int size) => size < minimum ? minimum : quorum?.Threshold.VotesNeeded(size) ?? 1;
     }
 
     /// <summary>Returns a roll on which everybody has the given state, except those whose state is known.</summary>
