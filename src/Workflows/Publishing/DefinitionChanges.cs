@@ -87,7 +87,7 @@ public static class DefinitionChanges
                 Add(
                     null,
                     $"Tên quy trình: “{after.Name.Vi}” thay vì “{before.Name.Vi}”.",
-                    $"Name: “{after.Name.En}” instead of “{before.Name.En}”."
+                    $"The procedure was {Renamed(before.Name, after.Name)}."
                 );
             if (before.Class != after.Class)
                 Add(
@@ -159,12 +159,17 @@ public static class DefinitionChanges
                         ? "A subject can now have only one open case."
                         : "A subject may now have several open cases."
                 );
-            if (
-                !AreEqual(
-                    Without(Procedure(beforeFile)["start"], "single", "for"),
-                    Without(Procedure(afterFile)["start"], "single", "for")
-                )
-            )
+            if (StartChanged("openings") || StartChanged("daily") || StartChanged("every"))
+                Add(null, "Lịch mở hồ sơ thay đổi.", "The schedule for opening cases changed.");
+            if (StartChanged("byOrder"))
+                Add(
+                    null,
+                    "Yêu cầu có văn bản cho áp dụng quy trình thay đổi.",
+                    "The need for an order to switch it on changed."
+                );
+            if (StartChanged("asks"))
+                Add(null, "Lời hỏi tên khi lập hồ sơ thay đổi.", "The prompt for the subject's name changed.");
+            if (StartChanged("who"))
                 Add(
                     null,
                     $"Người được mở hồ sơ: {People(after.Start.Who).Vi} thay vì {People(before.Start.Who).Vi}.".Replace(
@@ -175,6 +180,18 @@ public static class DefinitionChanges
                     $"Who may open a case: {People(after.Start.Who).En} instead of {People(before.Start.Who).En}."
                 );
         }
+
+        private bool StartChanged(string property) =>
+            !AreEqual(
+                (Procedure(beforeFile)["start"] as JsonObject)?[property],
+                (Procedure(afterFile)["start"] as JsonObject)?[property]
+            );
+
+        /// <summary>Describes a new name in English. If the English name is unchanged, it quotes the Vietnamese.</summary>
+        private static string Renamed(Text previous, Text current) =>
+            previous.En == current.En
+                ? $"renamed in Vietnamese from “{previous.Vi}” to “{current.Vi}”"
+                : $"renamed from “{previous.En}” to “{current.En}”";
 
         private void CompareSpans()
         {
@@ -221,7 +238,7 @@ public static class DefinitionChanges
                 Add(
                     null,
                     $"Cách tính “{oldName.Vi}” nay có tên “{name.Vi}”.",
-                    $"The named value “{oldName.En}” was renamed “{name.En}”."
+                    $"A named value was {Renamed(oldName, name)}."
                 );
         }
 
@@ -231,7 +248,7 @@ public static class DefinitionChanges
                 AddForNode(
                     node,
                     $"tên “{node.Label.Vi}” thay vì “{previous.Label.Vi}”",
-                    $"renamed from “{previous.Label.En}” to “{node.Label.En}”"
+                    Renamed(previous.Label, node.Label)
                 );
             if (previous is HumanStep first && node is HumanStep step)
                 CompareStep(first, step);
@@ -342,7 +359,7 @@ public static class DefinitionChanges
                     AddForNode(
                         step,
                         $"kết quả “{outcome.Label.Vi}” thay vì “{old.Label.Vi}”",
-                        $"the outcome “{old.Label.En}” was renamed “{outcome.Label.En}”"
+                        $"an outcome was {Renamed(old.Label, outcome.Label)}"
                     );
                 else if (
                     !AreEqual(

@@ -128,7 +128,7 @@ public sealed class DefinitionChangesTests
                 "check.metadata.displayText",
                 "\"Thẩm tra\"",
                 "Bước 1 “Thẩm tra”: tên “Thẩm tra” thay vì “Kiểm tra”.",
-                "is called “Check” instead of “Check”"
+                "renamed in Vietnamese from “Kiểm tra” to “Thẩm tra”"
             },
             { "check.instructions", "\"Xem kỹ\"", "Bước 1 “Kiểm tra”: hướng dẫn thay đổi.", "instructions changed" },
             {
@@ -159,7 +159,7 @@ public sealed class DefinitionChangesTests
                 "check.outcomes",
                 "[{\"id\":\"ok\",\"vi\":\"Đạt\",\"en\":\"Fine\"},{\"id\":\"no\",\"vi\":\"Không được\",\"en\":\"Not OK\"}]",
                 "Bước 1 “Kiểm tra”: kết quả “Đạt” thay vì “Được”.",
-                "the outcome “Fine” instead of “OK”"
+                "an outcome was renamed from “OK” to “Fine”"
             },
             {
                 "check.outcomes",
@@ -179,7 +179,18 @@ public sealed class DefinitionChangesTests
                 "“Còn trẻ”: điều kiện rẽ nhánh thay đổi.",
                 "its condition changed"
             },
-            { "name", "\"Xét đơn nghỉ\"", "Tên quy trình: “Xét đơn nghỉ” thay vì “Xét đơn”.", "Name: “Xét đơn nghỉ”" },
+            {
+                "name",
+                "\"Xét đơn nghỉ\"",
+                "Tên quy trình: “Xét đơn nghỉ” thay vì “Xét đơn”.",
+                "renamed from “Xét đơn” to “Xét đơn nghỉ”"
+            },
+            {
+                "customProperties.procedure.start.every",
+                "\"month\"",
+                "Lịch mở hồ sơ thay đổi.",
+                "The schedule for opening cases changed."
+            },
             {
                 "customProperties.procedure.class",
                 "\"C\"",
