@@ -53,7 +53,7 @@ public sealed class RatingYearJourney(Browser browser)
         await MemberPageShouldShowAsync(
             Complainant,
             "Tự nhận: Hoàn thành tốt nhiệm vụ.",
-            "Cần 11/20 phiếu; Tốt 17",
+            "Cần 11/20 phiếu; mức Tốt được 17 phiếu",
             "xếp loại Hoàn thành tốt nhiệm vụ, 80 điểm.",
             "xếp loại lại Hoàn thành xuất sắc nhiệm vụ, 95 điểm."
         );

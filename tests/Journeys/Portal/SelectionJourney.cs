@@ -54,7 +54,7 @@ public sealed class SelectionJourney(Browser browser, DemoApp app)
             .ToContainTextAsync("(10) không được nhiều hơn số phiếu hợp lệ (9)");
         await page.GetByLabel("Số phiếu giới thiệu").Last.FillAsync("9");
         await page.Locator("button[value=send]").Last.ClickAsync();
-        await ChooseSecondAsync(official, "Cần 5/9 phiếu; được giới thiệu");
+        await ChooseSecondAsync(official, "Cần 5/9 phiếu. Nhân sự được giới thiệu");
 
         // the ranking repeats names and points, so only those who work on the case read it
         var provincialOfficer = await (await Official.CreateAsync(browser, url)).SignInAsync("chuyenvien.tinh");

@@ -225,7 +225,9 @@ public sealed class GradedVoteTests
         (ballot.Base, ballot.Needed, ballot.PresentNeeded, ballot.Decides, ballot.Grades.Length).ShouldBe(
             (20, 11, 14, false, 4)
         );
-        offered.Result!.Vi.ShouldBe("Cần 11/20 phiếu; Xuất sắc 7, cộng dồn Tốt 14: xếp loại Hoàn thành tốt nhiệm vụ");
+        offered.Result!.Vi.ShouldBe(
+            "Cần 11/20 phiếu; Xuất sắc 7 phiếu, cộng dồn đến mức Tốt được 14 phiếu. Kết quả: xếp loại Hoàn thành tốt nhiệm vụ"
+        );
     }
 
     [Fact]

@@ -264,14 +264,14 @@ internal sealed class GradedBallot
                 )
             );
         var result = votes >= option.Needed ? option : null;
+        var verdict = result is null ? new Text("không đạt", "not passed") : Called(option.Grade);
         return SettleWith(
             result,
             result is null ? null : GradedVote.ByList,
             votes,
             new(
-                $"Cần {option.Needed}/{BaseSize} phiếu; tán thành cả danh sách {votes}: {(result is null ? "không đạt" : Called(option.Grade).Vi)}",
-                $"{option.Needed} of {BaseSize} votes needed; {votes} for the whole list: "
-                    + $"{(result is null ? "not passed" : Called(option.Grade).En)}"
+                $"Cần {option.Needed}/{BaseSize} phiếu; có {votes} phiếu tán thành cả danh sách. Kết quả: {verdict.Vi}",
+                $"{option.Needed} of {BaseSize} votes needed; the whole list received {votes}. Result: {verdict.En}"
             ),
             errors
         );
@@ -289,8 +289,8 @@ internal sealed class GradedBallot
             result = lower;
             how = GradedVote.ByQuota;
             words = new(
-                $"{words.Vi}; vượt chỉ tiêu, đưa xuống {lower.Grade.Name.Vi}",
-                $"{words.En}; over the quota, moved down to {lower.Grade.Name.En}"
+                $"{words.Vi}. Do vượt chỉ tiêu nên chuyển xuống mức {lower.Grade.Name.Vi}",
+                $"{words.En}. The quota is full, so the grade is lowered to {lower.Grade.Name.En}"
             );
         }
         if (result is null)

@@ -265,15 +265,15 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         var lower = Fallback is null
             ? new Text("", "")
             : new(
-                $" (không ai đạt thì cần {Needed(context, data, Fallback)})",
+                $" (nếu không ai đạt thì cần {Needed(context, data, Fallback)} phiếu)",
                 $" ({Needed(context, data, Fallback)} if nobody reaches that)"
             );
         var names = string.Join(", ", winners.Select(contender => $"{contender.Name} ({contender.Merit.First})"));
         var result =
             winners.Count == 0
-                ? new Text("không ai đạt", "nobody passed")
-                : new($"được giới thiệu: {names}", $"passed: {names}");
-        return new($"Cần {needed} phiếu{lower.Vi}; {result.Vi}", $"{needed} votes needed{lower.En}; {result.En}");
+                ? new Text("Không ai đạt số phiếu quy định", "Nobody received enough votes")
+                : new($"Nhân sự được giới thiệu và số phiếu: {names}", $"Nominees and their votes: {names}");
+        return new($"Cần {needed} phiếu{lower.Vi}. {result.Vi}", $"{needed} votes needed{lower.En}. {result.En}");
     }
 
     private int?[] MembersIn(StepContext context) =>

@@ -13,7 +13,7 @@ public static class GradedWords
             : new($"Cộng dồn từ {one.Vi} cao nhất", $"Cumulative votes from the most severe {one.En}");
         if (result.Result is not { } winner)
             return new(
-                $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: không {noun.Vi} nào đạt",
+                $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}. Kết quả: không {noun.Vi} nào đạt",
                 $"No {noun.En} received {needed} of {@base} votes. {added.En}: {Sums(result).En}. No {noun.En} passed"
             );
         var name = winner.Grade.Name;
@@ -21,17 +21,19 @@ public static class GradedWords
         var verdict = called is null ? name : new Text($"{called.Vi} {name.Vi}", $"{called.En} {name.En}");
         if (result.How == GradedCounting.Majority)
             return new(
-                $"Cần {winner.Needed}/{@base} phiếu; {shortName.Vi} {result.Sum}: {verdict.Vi}",
+                $"Cần {winner.Needed}/{@base} phiếu; {noun.Vi} {shortName.Vi} được {result.Sum} phiếu. Kết quả: {verdict.Vi}",
                 $"{winner.Needed} of {@base} votes needed; {shortName.En} received {result.Sum}. Result: {verdict.En}"
             );
+        // released scenarios expect the grade directly after the sums and a colon
         if (called is null)
             return new(
-                $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: {verdict.Vi}",
+                $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: {verdict.Vi} là {noun.Vi} đủ số phiếu",
                 $"No {noun.En} received {needed} of {@base} votes. {added.En}: {Sums(result).En}. Result: {verdict.En}"
             );
         var before = Sums(result with { Running = result.Running[..^1] });
         return new(
-            $"Cần {needed}/{@base} phiếu; {before.Vi}, cộng dồn {shortName.Vi} {result.Sum}: {verdict.Vi}",
+            $"Cần {needed}/{@base} phiếu; {before.Vi} phiếu, cộng dồn đến {noun.Vi} {shortName.Vi} được {result.Sum} phiếu. "
+                + $"Kết quả: {verdict.Vi}",
             $"{needed} of {@base} votes needed; {before.En}, rising to {result.Sum} with {shortName.En}. "
                 + $"Result: {verdict.En}"
         );

@@ -65,15 +65,21 @@ public sealed class GradedCountingTests
     [Fact]
     public void The_explanation_shows_the_arithmetic()
     {
-        Words([7, 7, 3, 0]).ShouldBe("Cần 11/20 phiếu; Xuất sắc 7, cộng dồn Tốt 14: xếp loại Hoàn thành tốt nhiệm vụ");
-        Words([12, 4, 1, 0]).ShouldBe("Cần 11/20 phiếu; Xuất sắc 12: xếp loại Hoàn thành xuất sắc nhiệm vụ");
+        Words([7, 7, 3, 0])
+            .ShouldBe(
+                "Cần 11/20 phiếu; Xuất sắc 7 phiếu, cộng dồn đến mức Tốt được 14 phiếu. Kết quả: xếp loại Hoàn thành tốt nhiệm vụ"
+            );
+        Words([12, 4, 1, 0])
+            .ShouldBe("Cần 11/20 phiếu; mức Xuất sắc được 12 phiếu. Kết quả: xếp loại Hoàn thành xuất sắc nhiệm vụ");
         Words([6, 3, 1, 0])
             .ShouldBe(
-                "Không mức nào đủ 11/20 phiếu. Cộng dồn: Xuất sắc 6, Tốt 9, Hoàn thành 10, Không hoàn thành 10: không mức nào đạt"
+                "Không mức nào đủ 11/20 phiếu. Cộng dồn: Xuất sắc 6, Tốt 9, Hoàn thành 10, Không hoàn thành 10. Kết quả: không mức nào đạt"
             );
         GradedWords
             .Of(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null)
-            .Vi.ShouldBe("Không mức nào đủ 11/20 phiếu. Cộng dồn: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo");
+            .Vi.ShouldBe(
+                "Không mức nào đủ 11/20 phiếu. Cộng dồn: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo là mức đủ số phiếu"
+            );
 
         string Words(int[] votes) => GradedWords.Of(Count(Ballot(Ratings), votes), 11, 20, Graded).Vi;
     }
@@ -83,7 +89,7 @@ public sealed class GradedCountingTests
         GradedWords
             .Of(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null, new("hình thức", "form"))
             .Vi.ShouldBe(
-                "Không hình thức nào đủ 11/20 phiếu. Cộng dồn từ hình thức cao nhất: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo"
+                "Không hình thức nào đủ 11/20 phiếu. Cộng dồn từ hình thức cao nhất: khai trừ 1, cách chức 4, cảnh cáo 11: cảnh cáo là hình thức đủ số phiếu"
             );
 
     [Fact]

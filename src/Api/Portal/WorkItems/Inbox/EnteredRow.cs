@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 /// <summary>What a second person must confirm on a shared sheet: the shared head once, and each row's own values.</summary>
 internal static class EnteredRow
 {
-    /// <summary>"Xuất sắc, 12; Tốt, 4 · Cần 11/20 phiếu; Xuất sắc 12: xếp loại Hoàn thành xuất sắc nhiệm vụ"; empty where nothing is to be confirmed.</summary>
+    /// <summary>"Xuất sắc, 12; Tốt, 4 · Cần 11/20 phiếu; …"; empty where nothing is to be confirmed.</summary>
     public static string Words(WorkItemView item) =>
         item.ToConfirm is not { } entered
             ? ""
