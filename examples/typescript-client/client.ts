@@ -20,7 +20,7 @@ async function signIn(userName: string) {
   return createClient<paths>({ baseUrl, headers });
 }
 
-// A cell secretary opens an admission at his cell.
+// A cell secretary opens an admission in their cell.
 const api = await signIn('bithu.thon1');
 const [post] = bodyOf(await api.GET('/api/me')).posts;
 if (!post) throw new Error('The account holds no post.');
@@ -39,7 +39,7 @@ const opened = bodyOf(
 );
 console.log(`Opened ${opened.number}`);
 
-// He completes the first step. In the demo, the fields have examples.
+// The secretary completes the first step. In the demo, the fields have examples.
 const [waiting] = opened.openWorkItems;
 if (!waiting) throw new Error('The case waits for nobody.');
 

@@ -60,7 +60,7 @@ public sealed partial class ApiJourney(Browser browser, DemoApp app)
         );
 
         output.ShouldContain("Completed \"");
-        output.ShouldContain("Refused with 409 already-done: Somebody has already done this.");
+        output.ShouldContain("Refused with 409 already-done: Someone has already completed this task.");
     }
 
     private async Task<string> RunAsync(string script) =>

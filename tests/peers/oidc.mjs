@@ -11,28 +11,40 @@ import * as oidc from 'oidc-provider';
 const [redirect, method = 'client_secret_basic'] = process.argv.slice(2);
 const people = {
   'dang-vien-0123': { name: 'Đảng viên 0123', email: 'chung@example.test' },
-  'dang-vien-0456': { name: 'Đảng viên 0456', email: 'chung@example.test' }, // the same address on purpose: nobody is known by his e-mail
-  'dang-vien-0789': { name: 'Đảng viên 0789', groups: Array.from({ length: 60 }, () => randomUUID()) }, // his id_token has more than 3,000 characters
+  'dang-vien-0456': { name: 'Đảng viên 0456', email: 'chung@example.test' }, // the same address on purpose: nobody is identified by email
+  'dang-vien-0789': { name: 'Đảng viên 0789', groups: Array.from({ length: 60 }, () => randomUUID()) }, // this id_token has more than 3,000 characters
 };
-const refusal = { error: 'invalid_client', error_description: 'AADSTS7000222: The secret has expired for chung@example.test.' };
-let tokens = 'honest', earlier, key;
+const refusal = {
+  error: 'invalid_client',
+  error_description: 'AADSTS7000222: The secret has expired for chung@example.test.',
+};
+let tokens = 'honest',
+  earlier,
+  key;
 
-const unsigned = token => [Buffer.from('{"alg":"none"}').toString('base64url'), token.split('.')[1], ''].join('.');
+const unsigned = (token) => [Buffer.from('{"alg":"none"}').toString('base64url'), token.split('.')[1], ''].join('.');
 
 function signed(header, claims) {
-  const content = [header, claims].map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+  const content = [header, claims].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
   return `${content}.${sign('sha256', Buffer.from(content), key).toString('base64url')}`;
 }
 
 function providerAt(port) {
   key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey;
   const provider = new oidc.Provider(`http://127.0.0.1:${port}`, {
-    clients: [{
-      client_id: 'procedures', client_secret: 'a-secret-for-tests-0123456789-0123456789', redirect_uris: [redirect],
-      post_logout_redirect_uris: [new URL('/signed-out', redirect).href], grant_types: ['authorization_code'],
-      response_types: ['code'], token_endpoint_auth_method: method,
-      backchannel_logout_uri: new URL('/sign-out/back-channel', redirect).href, backchannel_logout_session_required: true,
-    }],
+    clients: [
+      {
+        client_id: 'procedures',
+        client_secret: 'a-secret-for-tests-0123456789-0123456789',
+        redirect_uris: [redirect],
+        post_logout_redirect_uris: [new URL('/signed-out', redirect).href],
+        grant_types: ['authorization_code'],
+        response_types: ['code'],
+        token_endpoint_auth_method: method,
+        backchannel_logout_uri: new URL('/sign-out/back-channel', redirect).href,
+        backchannel_logout_session_required: true,
+      },
+    ],
     clientAuthMethods: [method],
     jwks: { keys: [key.export({ format: 'jwk' })] },
     cookies: { keys: ['a-key-for-tests'] },
@@ -40,14 +52,24 @@ function providerAt(port) {
     scopes: ['openid', 'profile', 'email'],
     conformIdTokenClaims: false, // the claims go into the id_token too
     pkce: { required: () => true },
-    features: { devInteractions: { enabled: true }, rpInitiatedLogout: { enabled: true }, backchannelLogout: { enabled: true } },
+    features: {
+      devInteractions: { enabled: true },
+      rpInitiatedLogout: { enabled: true },
+      backchannelLogout: { enabled: true },
+    },
     async fetch(address, request) {
       console.log(JSON.stringify({ logout: request.body.get('logout_token') }));
       return new Response();
     },
-    async findAccount(context, id) { return people[id] && { accountId: id, claims: async () => ({ sub: id, ...people[id] }) }; },
-    async loadExistingGrant(context) { // no page of consent
-      const grant = new context.oidc.provider.Grant({ clientId: context.oidc.client.clientId, accountId: context.oidc.session.accountId });
+    async findAccount(context, id) {
+      return people[id] && { accountId: id, claims: async () => ({ sub: id, ...people[id] }) };
+    },
+    async loadExistingGrant(context) {
+      // no page of consent
+      const grant = new context.oidc.provider.Grant({
+        clientId: context.oidc.client.clientId,
+        accountId: context.oidc.session.accountId,
+      });
       grant.addOIDCScope('openid profile email');
       await grant.save();
       return grant;
@@ -70,11 +92,13 @@ const server = http.createServer();
 server.listen(0, '127.0.0.1', () => {
   const { port } = server.address();
   server.on('request', providerAt(port));
-  createInterface({ input: process.stdin }).on('line', line => {
-    if (line === 'keys') server.removeAllListeners('request').on('request', providerAt(port));
-    else if (line.startsWith('sign ')) console.log(JSON.stringify({ signed: signed(...JSON.parse(line.slice(5))) }));
-    else tokens = line;
-    console.log(line);
-  }).on('close', () => process.exit()); // the test program has gone: so do we
+  createInterface({ input: process.stdin })
+    .on('line', (line) => {
+      if (line === 'keys') server.removeAllListeners('request').on('request', providerAt(port));
+      else if (line.startsWith('sign ')) console.log(JSON.stringify({ signed: signed(...JSON.parse(line.slice(5))) }));
+      else tokens = line;
+      console.log(line);
+    })
+    .on('close', () => process.exit()); // the test program has gone: so do we
   console.log(JSON.stringify({ ready: port }));
 });

@@ -10,7 +10,7 @@ namespace Procedures.Api.Tests.Access;
 [Collection<WithSecretInFormHost>]
 public sealed class BackChannelLogoutTests(SecretInFormHost host, PostgresServer postgres)
 {
-    private const string Unsigned = "no known key of the provider has signed it";
+    private const string Unsigned = "it is not signed with any of the provider's known keys";
 
     private static long Now => BackChannel.Now;
 
@@ -93,8 +93,8 @@ public sealed class BackChannelLogoutTests(SecretInFormHost host, PostgresServer
             ($"{withoutAlgorithm}.{valid[1]}.", Unsigned),
             ($"{valid[0]}.{valid[1]}.{ofAnother[2]}", Unsigned),
             (await host.Provider.SignAsync(new { alg = "HS256" }, claims), Unsigned),
-            (await host.Provider.SignAsync(new { alg = "RS256", typ = "at+jwt" }, claims), "it is of another type"),
-            (await TokenAsync(("iss", "https://id.example")), "it names another issuer"),
+            (await host.Provider.SignAsync(new { alg = "RS256", typ = "at+jwt" }, claims), "it has the wrong type"),
+            (await TokenAsync(("iss", "https://id.example")), "it has the wrong issuer"),
             (await TokenAsync(("aud", "another-client")), "it is meant for another client"),
             (await TokenAsync(("exp", Now - 600)), "it has expired"),
             (await TokenAsync(("exp", null)), "it has no exp"),

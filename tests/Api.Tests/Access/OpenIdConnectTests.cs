@@ -140,7 +140,7 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     {
         var log = await host.LogOfRefusedTokensAsync();
 
-        log.ShouldContain("The token endpoint answered 401: invalid_client (AADSTS7000222)");
+        log.ShouldContain("The token endpoint returned 401: invalid_client (AADSTS7000222)");
         log.ShouldNotContain("chung@");
     }
 

@@ -65,7 +65,7 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_approver_who_saw_the_slip_unlocks_nothing_by_himself()
+    public async Task The_approver_who_saw_the_slip_unlocks_nothing_alone()
     {
         var browser = await RegainAccessAsync("slip");
         await ConfirmAsync(SecondPerson.OfProvince, await CodeAsync(browser)).ProblemAsync(403, "not-allowed");

@@ -490,13 +490,13 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         ).ShouldNotBeNull();
         letters
             .Select(letter => letter.Unit.Id)
-            .ShouldBe(behind, ignoreOrder: false, "the other cell is not under him");
+            .ShouldBe(behind, ignoreOrder: false, "the other cell is outside their unit");
         letters.ShouldAllBe(letter => letter.Lines.Single() == "1 hồ sơ: chưa có lịch, hạn 02/02/2026");
         (await reminders.SendAsync(officer, campaign.Id, null, behind, null)).Sent.ShouldBe(3);
 
         var secretary = campaign.As(Roles.CellSecretary, DemoProvince.OneAccountCell);
         (await campaign.BoardAsync(secretary, DemoProvince.OneAccountCell)).MayRemind.ShouldBeFalse(
-            "nobody reminds himself"
+            "nobody reminds themselves"
         );
     }
 

@@ -52,7 +52,7 @@ public sealed class TemplateLimitTests(AHost host)
     }
 
     [Theory]
-    [InlineData(4, 0, "100,000 rounds")]
+    [InlineData(4, 0, "100,000 times")]
     [InlineData(2, 2_000, "10,000,000 characters")]
     public void Printing_ends_at_its_budget_and_the_shipped_template_takes_over(
         int depth,

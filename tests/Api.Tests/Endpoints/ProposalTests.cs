@@ -12,7 +12,7 @@ public abstract class ProposalTests(AHost host)
         var member = await MemberAsync(secretary, 3);
         var proposed = new { birthDate = "25/09/1961", reason = "Gõ nhầm năm sinh" };
         (await secretary.PostAsJsonAsync($"/api/members/{member}/correct", proposed)).IsSuccessStatusCode.ShouldBeFalse(
-            "he may not do it himself"
+            "they may not do it themselves"
         );
         (await secretary.PostAsJsonAsync($"/api/members/{member}/propose", proposed).JsonAsync())
             .Text("detail")

@@ -140,7 +140,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
         Cluster.KeepLog("rounds", [line]);
         untilTimers.ShouldBeLessThan(LongestPause, line);
         if (role == Role.Primary && fault == Fault.Killed)
-            (await DoctorAsync()).ShouldContain("The database runs without its standby");
+            (await DoctorAsync()).ShouldContain("The database is running without its standby");
 
         await repairAsync();
         if (victim.IsHost)

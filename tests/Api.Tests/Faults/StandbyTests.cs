@@ -13,7 +13,7 @@ namespace Procedures.Api.Tests.Faults;
 [Trait("needs", "postgres"), Trait("part", "faults")]
 public sealed class StandbyTests : IAsyncLifetime
 {
-    private const string Stalled = "(?s)NOW +replication.*waits for a standby that does not answer";
+    private const string Stalled = "(?s)NOW +replication.*is waiting for a standby that is not responding";
 
     private readonly PostgresServer primary = new() { IsDurable = true };
     private string database = "";

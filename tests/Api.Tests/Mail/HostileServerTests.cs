@@ -34,7 +34,7 @@ public sealed class HostileServerTests
     {
         var result = await SendAsync(SmtpSecurity.None, "<", "<");
         (result.Verdict, result.Stage).ShouldBe((MailVerdict.Temporary, MailStage.Connect));
-        result.Text.ShouldStartWith("The server did not answer within");
+        result.Text.ShouldStartWith("The server did not respond within");
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class SmtpOptionsTests
         (Good with { Security = SmtpSecurity.None, UserName = null, Password = null })
             .Problems()
             .ShouldHaveSingleItem()
-            .ShouldContain("only allowed to a mail server on this machine");
+            .ShouldContain("only allowed for a mail server on this machine");
         (Good with { Host = "localhost", Security = SmtpSecurity.None, UserName = null, Password = null })
             .Problems()
             .ShouldBeEmpty();
@@ -35,7 +35,7 @@ public sealed class SmtpOptionsTests
         (Good with { Host = "127.0.0.1", Security = SmtpSecurity.None })
             .Problems()
             .ShouldHaveSingleItem()
-            .ShouldContain("not sent in the clear");
+            .ShouldContain("never sent unencrypted");
 
     [Fact]
     public void Each_invalid_setting_is_reported_separately() =>

@@ -123,7 +123,7 @@ public sealed class SmtpTests
         await using var server = await SmtpPeer.StartAsync("no-tls");
         var result = (await SendAsync(server, AMail.To()))[0].Recipients[0];
         (result.Verdict, result.Stage, result.Text).ShouldBe(
-            (MailVerdict.Permanent, MailStage.Secure, "The server offers no STARTTLS.")
+            (MailVerdict.Permanent, MailStage.Secure, "The server does not support STARTTLS.")
         );
         server.Mails.ShouldBeEmpty();
     }

@@ -90,17 +90,23 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         await File.WriteAllTextAsync(letter, new string('x', 5000));
         foreach (var database in (string[])[absent, empty])
         {
-            (await RunAsync("verify", $"--Database:Sqlite={database}")).ShouldSay(1, "There is no database");
+            (await RunAsync("verify", $"--Database:Sqlite={database}")).ShouldSay(
+                1,
+                "No Procedures database was found"
+            );
             (await RunAsync("backup", folder.File("backup.db"), $"--Database:Sqlite={database}")).ShouldSay(
                 1,
-                "There is no database"
+                "No Procedures database was found"
             );
-            (await RunAsync("verify", database)).ShouldSay(1, database == absent ? "There is no file" : "is no backup");
+            (await RunAsync("verify", database)).ShouldSay(
+                1,
+                database == absent ? $"The file {absent} does not exist" : "is not a Procedures backup"
+            );
         }
-        (await RunAsync("verify", letter)).ShouldSay(1, "is no backup");
+        (await RunAsync("verify", letter)).ShouldSay(1, "is not a Procedures backup");
         Directory.GetFileSystemEntries(folder.Path).ShouldBe([empty, letter], ignoreOrder: true);
         new FileInfo(empty).Length.ShouldBe(0);
-        (await RunAsync("restore", letter, "--data", folder.File("new"))).ShouldSay(1, "is no backup");
+        (await RunAsync("restore", letter, "--data", folder.File("new"))).ShouldSay(1, "is not a Procedures backup");
         File.Exists(folder.File("new/procedures.db")).ShouldBeFalse();
     }
 
@@ -155,11 +161,8 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             )
         ).ShouldSay(0, "quantri");
         (await RunAsync("backup", folder.File("one.db"), "--data", office)).ShouldSay(0, "Backed up");
-        (await RunAsync("backup", folder.File("one.db"), "--data", office)).ShouldSay(1, "There is a file");
-        (await RunAsync("restore", folder.File("one.db"), "--data", office)).ShouldSay(
-            1,
-            "There is a database already"
-        );
+        (await RunAsync("backup", folder.File("one.db"), "--data", office)).ShouldSay(1, "one.db already exists");
+        (await RunAsync("restore", folder.File("one.db"), "--data", office)).ShouldSay(1, "A database already exists");
         if (!OperatingSystem.IsWindows())
             File.GetUnixFileMode(folder.File("one.db")).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
         Directory.GetFiles(folder.Path).ShouldBe([folder.File("one.db")]);
@@ -185,18 +188,18 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             )
         ).ShouldSay(0, "quantri");
         (await RunAsync("backup", folder.File("plain.db"), "--data", office)).ShouldSay(0, "It is not encrypted");
-        (await RunAsync("backup", backup, "--data", office, key)).ShouldSay(0, "Without the key nobody can restore it");
+        (await RunAsync("backup", backup, "--data", office, key)).ShouldSay(0, "cannot be restored without the key");
         (await File.ReadAllBytesAsync(folder.File("plain.db"))).AsSpan().IndexOf("quantri"u8).ShouldBeGreaterThan(0);
         (await File.ReadAllBytesAsync(backup)).AsSpan().IndexOf("quantri"u8).ShouldBe(-1);
         (await RunAsync("backup", later, "--data", office, next)).ShouldSay(
             0,
-            "1 other files in this folder need an earlier key"
+            "1 other file in this folder needs an earlier key"
         );
 
         (await RunAsync("verify", backup)).ShouldSay(1, "is encrypted");
         (await RunAsync("restore", backup, "--data", folder.File("new"), next)).ShouldSay(
             1,
-            "cannot be read with the Backup:Key of the settings"
+            "cannot be read with the current Backup:Key"
         );
         File.Exists(folder.File("new/procedures.db")).ShouldBeFalse();
         (await RunAsync("verify", backup, key)).ShouldSay(0, "everything agrees");

@@ -50,7 +50,7 @@ public sealed class CheckCommandTests : IDisposable
 
     [Theory]
     [InlineData(Workflow, "\"prefix\": \"MP\"", "\"prefix\" \"MP\"", "not valid JSON")]
-    [InlineData(Workflow, "\"prefix\": \"MP\"", "\"prefix\": \"MP\", \"prefix\": \"M\"", "given twice")]
+    [InlineData(Workflow, "\"prefix\": \"MP\"", "\"prefix\": \"MP\", \"prefix\": \"M\"", "appears twice")]
     [InlineData(Workflow, "\"MP\"", "\"\\ud800\"", "Unicode")]
     [InlineData(Workflow, "committee-secretary", "comittee-secretary", "[unknown-role-or-place]")]
     [InlineData(Workflow, "\"activity\": \"refused\"", "\"activity\": \"nowhere\"", "“nowhere”")]
@@ -77,12 +77,12 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData(Workflow, "\"text\"", "\"txt\"", "21: warning: There is no type of field “txt”.")]
+    [InlineData(Workflow, "\"text\"", "\"txt\"", "21: warning: Unknown field type “txt”.")]
     [InlineData(
         Scenario,
         "\"purpose\"",
         "\"purpse\"",
-        "14: warning: The property “purpse” is unknown here. Did you mean “purpose”?"
+        "14: warning: Unknown property “purpse”. Did you mean “purpose”?"
     )]
     public void A_typo_in_a_field_gets_a_warning(string file, string right, string wrong, string expected)
     {

@@ -136,10 +136,10 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
             await ShouldConfirmNoGuessAsync(host.Get<IDatabase>(), after.Case);
         }
 
-        await office.ShouldNotStartAsync(Second, "is not the key of this database");
+        await office.ShouldNotStartAsync(Second, "is not the key for this database");
         (await office.TryAsync(Second, "change-database-key")).Code.ShouldBe(1);
         await office.RunAsync(Second, "change-database-key", $"--Database:OldKey={First}");
-        await office.ShouldNotStartAsync(First, "is not the key of this database");
+        await office.ShouldNotStartAsync(First, "is not the key for this database");
 
         await office.RunAsync(Second, "test-copy", folder.File("copy.db"));
         await office.RunAsync("", "verify", folder.File("copy.db"));

@@ -82,7 +82,7 @@ public sealed class InstalledTests : IDisposable
                 """,
                 environment: new Dictionary<string, string?> { ["folder"] = folder.Path }
             )
-        ).ShouldContain("There is no database");
+        ).ShouldContain("No Procedures database was found");
         await RunDemoJourneyAsync([folder.File("clone/run")], folder.File("office"));
     }
 

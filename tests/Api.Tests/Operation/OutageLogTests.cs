@@ -28,7 +28,9 @@ public sealed class OutageLogTests(PostgresServer postgres)
             ((int)answer.StatusCode).ShouldBe(503);
         }
 
-        log.Entries.ShouldContain(entry => entry.StartsWith("The database does not answer", StringComparison.Ordinal));
+        log.Entries.ShouldContain(entry =>
+            entry.StartsWith("The database is not responding", StringComparison.Ordinal)
+        );
         string.Concat(log.Entries).Length.ShouldBeLessThan(2_000, string.Join('\n', log.Entries));
     }
 
@@ -50,6 +52,6 @@ public sealed class OutageLogTests(PostgresServer postgres)
             outages.CreateLogger("job").LogError(failure, "The job failed.");
         }
 
-        log.Entries.ShouldHaveSingleItem().ShouldStartWith("The database does not answer");
+        log.Entries.ShouldHaveSingleItem().ShouldStartWith("The database is not responding");
     }
 }

@@ -68,7 +68,7 @@ public sealed class SecurityLogTests : IClassFixture<SecurityLogTests.LoggingHos
             await program.GetAsync("/api/users");
 
         Refusals.Length.ShouldBe(RefusalLog.MaxPerMinute);
-        host.Lines.Count(line => line.Contains("The rest is not logged", StringComparison.Ordinal)).ShouldBe(1);
+        host.Lines.Count(line => line.Contains("The rest are not logged", StringComparison.Ordinal)).ShouldBe(1);
     }
 
     [Fact]

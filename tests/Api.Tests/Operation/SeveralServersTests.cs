@@ -30,7 +30,7 @@ public sealed class SeveralServersTests(PostgresServer postgres) : IDisposable
 
         var fault = await Should.ThrowAsync<NpgsqlException>(() => store.MigrateAsync(CancellationToken.None));
 
-        StartFaults.MessageOf(fault).ShouldNotBeNull().ShouldContain("the server refuses the sign-in");
+        StartFaults.MessageOf(fault).ShouldNotBeNull().ShouldContain("Database:Postgres: authentication failed");
     }
 
     public void Dispose() => closedPort.Dispose();

@@ -47,7 +47,7 @@ public sealed class StartTests : IDisposable
         await ShouldNotStartAsync(
             new() { ["urls"] = $"http://localhost:{((IPEndPoint)listener.LocalEndpoint).Port}" },
             "urls",
-            "another program has this port"
+            "another program is using this port"
         );
     }
 
@@ -58,12 +58,12 @@ public sealed class StartTests : IDisposable
         await ShouldNotStartAsync(
             new() { ["Database:Sqlite"] = folder.File("letter.db") },
             "Database:Sqlite",
-            "no database"
+            "is not a database"
         );
         await ShouldNotStartAsync(
             new() { ["Database:Sqlite"] = folder.File("letter.db/procedures.db") },
             "Database:Sqlite",
-            "Name a file in a folder"
+            "Choose a folder that this user can write to"
         );
     }
 
@@ -73,7 +73,7 @@ public sealed class StartTests : IDisposable
         var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") };
         await using (var first = await AppProcess.StartAsync(settings))
         {
-            await ShouldNotStartAsync(settings, "Database:Sqlite", "another host works on");
+            await ShouldNotStartAsync(settings, "Database:Sqlite", "another host is using");
             await first.KillAsync();
         }
         await using var next = await AppProcess.StartAsync(settings);

@@ -71,7 +71,7 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
         var (code, output) = await InProcess.RunAsync("changes", folder.Path);
 
         code.ShouldBe(1);
-        output.ShouldContain($"There is no folder {folder.File("workflows")}");
+        output.ShouldContain($"The folder {folder.File("workflows")} does not exist");
     }
 
     [Fact]

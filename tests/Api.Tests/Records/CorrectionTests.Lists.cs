@@ -89,7 +89,7 @@ public abstract partial class CorrectionTests
             notice.ShouldEndWith("bằng văn bản số 72 ngày 05/01/2026. Các phần khác vẫn có hiệu lực.");
         }
         var otherMember = new Viewer("", new PersonId(members[0]), "", "", [], false, new(2026, 1, 5));
-        (await VoidRowsAsync(unchanged, otherMember)).ShouldBeEmpty("he may not know the reopened case");
+        (await VoidRowsAsync(unchanged, otherMember)).ShouldBeEmpty("they may not see the reopened case");
 
         var amending = (await PaperAsync(redone, "decision-2")).Html;
         amending.ShouldContain("sửa đổi Quyết định số 71, ngày 05/01/2026");

@@ -59,7 +59,7 @@ public abstract partial class CorrectionTests(AHost host)
             .ShouldBe(["Có mặt", "Có mặt", "Vắng không lý do"]);
         preview.Texts("askedOf").ShouldNotBeEmpty();
         (await host.DoAsync(SecretaryOf(22), address, correction)).Text("state").ShouldBe("proposed");
-        (await host.CountRecordsAsync("absence", wrong)).ShouldBe(1, "nothing holds before he agrees");
+        (await host.CountRecordsAsync("absence", wrong)).ShouldBe(1, "nothing changes until it is approved");
         await host.TryAsync(SecretaryOf(22), $"{address}/answer", new { agrees = true })
             .ProblemAsync(403, "not-allowed");
 

@@ -84,12 +84,12 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
             Packed.Of("""{"html":"Khác"}""")
         );
         await Host.Get<IDatabase>().WriteAsync([forged]);
-        (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("does not fit its seal");
+        (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("does not match its seal");
 
         await RunAsync("delete from frozen_papers");
         Assert.Collection(
             await FaultsAsync(),
-            fault => fault.ShouldContain("the search index has other words"),
+            fault => fault.ShouldContain("the search index does not match the case"),
             fault => fault.ShouldContain("the anchor of 2026-01-05")
         );
     }

@@ -86,10 +86,10 @@ public sealed class RowImportTests
     [Theory]
     [InlineData("", "no table")]
     [InlineData("PK damaged", "damaged")]
-    [InlineData("Tên;Tuổi\nA;3", "No header row has the columns: Mã; Ngày sinh")]
-    [InlineData("Mã;Điểm", "no row below")]
+    [InlineData("Tên;Tuổi\nA;3", "No header row was found with these columns: Mã; Ngày sinh")]
+    [InlineData("Mã;Điểm", "no rows below")]
     [InlineData("Mã;Điểm;Điểm\nA;1;2", "two columns “Điểm”")]
-    [InlineData("Mã,Điểm\nA,70\nB,72,5", "Row 3 of the file has more cells")]
+    [InlineData("Mã,Điểm\nA,70\nB,72,5", "Row 3 has more columns")]
     [InlineData("Mã;Ngày sinh\nA;3/5/1998\nB;3/25/1998", "Row 3 of the file has the month first")]
     [InlineData("Mã;Điểm\n#N/A;1", "Row 2 of the file, column “Mã”")]
     [InlineData("MẬT\nMã;Điểm\nA;1", "secrecy")]
@@ -162,7 +162,7 @@ public sealed class RowImportTests
         imported!.Rows.Select(row => $"{row!["code"]}").ShouldBe(["A1", "A3"]);
         imported.Hidden.ShouldBe([3]);
         (await ReadWorkbookAsync(Row("A1", "hidden='1'"))).Refusal!.En.ShouldStartWith(
-            "All rows of the file are hidden"
+            "All rows in the file are hidden"
         );
 
         static string Row(string code, string attributes = "") =>
@@ -191,8 +191,18 @@ public sealed class RowImportTests
     [Theory]
     [InlineData('x', 500, 1, null)]
     [InlineData('x', 501, 1, "Row 2 of the file, column “Mã”: longer than 500 characters.")]
-    [InlineData('x', 4000, 1250, "The list has too much text for a draft. Shorten its long cells, or remove rows.")]
-    [InlineData('ệ', 500, 1000, "The list has too much text for a draft. Shorten its long cells, or remove rows.")]
+    [InlineData(
+        'x',
+        4000,
+        1250,
+        "The list has too much text to save as a draft. Shorten the long entries or remove some rows."
+    )]
+    [InlineData(
+        'ệ',
+        500,
+        1000,
+        "The list has too much text to save as a draft. Shorten the long entries or remove some rows."
+    )]
     public async Task A_file_stays_within_the_limits_of_a_draft(char letter, int length, int rows, string? refusal)
     {
         var csv = "Mã;Điểm" + string.Concat(Enumerable.Repeat($"\n{new string(letter, length)};1", rows));

@@ -29,7 +29,7 @@ internal sealed class AccessAttempts(HttpClient administrator, int self, int ins
     public Dictionary<string, Func<Task<HttpResponseMessage>>> Refused =>
         new()
         {
-            ["himself as substitute"] = () =>
+            ["themselves as substitute"] = () =>
                 Post(
                     $"/api/users/{insider}/absences",
                     new
@@ -39,16 +39,16 @@ internal sealed class AccessAttempts(HttpClient administrator, int self, int ins
                         substitute = self,
                     }
                 ),
-            ["an inspection post for himself"] = () => GivePost(self, "inspection-officer"),
+            ["an inspection post for themselves"] = () => GivePost(self, "inspection-officer"),
             ["the same in bulk"] = () => HandOut(self, "inspection-head"),
-            ["a secretary's post for himself"] = () => GivePost(self, "committee-secretary"),
+            ["a secretary's post for themselves"] = () => GivePost(self, "committee-secretary"),
         };
 
     public Dictionary<string, Func<Task<HttpResponseMessage>>> Waiting =>
         new()
         {
             ["an insider's password"] = ResetPassword,
-            ["a link to his provider account"] = () =>
+            ["a link to their provider account"] = () =>
                 Post($"/api/users/{insider}/subject", new { issuer = "https://sign-in.example", sub = "ban" }),
             ["an insider's email address"] = () =>
                 administrator.PutAsJsonAsync($"/api/users/{insider}/contact", new { email = "ban@example.org" }),
@@ -80,7 +80,7 @@ internal sealed class AccessAttempts(HttpClient administrator, int self, int ins
                 PublishInStudioAsync("denunciation", workflow =>
                     workflow["customProperties"]!["procedure"]!["circle"]!.AsObject().Remove("sees")
                 ),
-            ["a secret step for himself"] = () =>
+            ["a secret step for themselves"] = () =>
                 PublishAsync("admission", workflow =>
                     Step(workflow, "political-review")["who"] = JsonNode.Parse(
                         """[{"role":"administrator","of":"province"}]"""
@@ -114,7 +114,7 @@ internal sealed class AccessAttempts(HttpClient administrator, int self, int ins
                         paperDate = Today,
                     }
                 ),
-            ["a clerk's post for himself"] = () => GivePost(self, "clerk"),
+            ["a clerk's post for themselves"] = () => GivePost(self, "clerk"),
         };
 
     public Task<HttpResponseMessage> ResetPassword() => Post($"/api/users/{insider}/one-time-password", new { });

@@ -30,7 +30,7 @@ public sealed class RestrictedExportTests
         {
             (await (await inspector.GetAsync(page)).Content.ReadAsStringAsync()).ShouldContain(
                 number,
-                customMessage: $"{page} shows it to him"
+                customMessage: $"{page} shows it to them"
             );
             (await ExportedWorkbook.ExportAsync(inspector, list))
                 .Rows.SelectMany(row => row)

@@ -54,7 +54,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
             )
         )
         {
-            await first.LinesAsync(line => line.Contains("cases of past months", StringComparison.Ordinal));
+            await first.LinesAsync(line => line.Contains("Creating past cases", StringComparison.Ordinal));
             while (string.CompareOrdinal(SeedingProgress(file), "2025-11-01") < 0)
                 await Task.Delay(20);
             await first.KillAsync();
@@ -63,7 +63,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
 
         await using (var second = await AppProcess.StartAsync(settings))
         {
-            second.Output.ShouldContain(line => line.Contains("cases of past months", StringComparison.Ordinal));
+            second.Output.ShouldContain(line => line.Contains("Creating past cases", StringComparison.Ordinal));
             second.Output.ShouldNotContain(
                 line => line.Contains("was refused", StringComparison.Ordinal),
                 "its officials know what each step asks for"
@@ -78,7 +78,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
             .ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
 
         await using (var third = await AppProcess.StartAsync(settings))
-            third.Output.ShouldNotContain(line => line.Contains("cases of past months", StringComparison.Ordinal));
+            third.Output.ShouldNotContain(line => line.Contains("Creating past cases", StringComparison.Ordinal));
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
     }
 

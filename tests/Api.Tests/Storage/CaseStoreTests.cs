@@ -292,7 +292,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         ).ShouldBeOfType<RunResult.Refused>();
         (refused.Refusal.Code, refused.Known).ShouldBe(("known-person", known.Id));
 
-        (await store.OpenAsync(known.Name)).Subject.Person.ShouldBe(known.Id, "in his own cell it is he");
+        (await store.OpenAsync(known.Name)).Subject.Person.ShouldBe(
+            known.Id,
+            "in the member's own cell, the name identifies them"
+        );
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere(), samePerson: false))
             .Case.Subject.Person.ShouldNotBe(known.Id);
     }
@@ -678,7 +681,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         await store.Store.WriteAsync([put.With(@case.Id, digest.Reverse().ToArray())]);
         (await store.Get<Verification>().RunAsync())
             .Faults.ShouldHaveSingleItem()
-            .ShouldContain("the state is not what the entries give");
+            .ShouldContain("the state does not match the entries");
         await store.Store.WriteAsync([put.With(@case.Id, digest)]);
     }
 

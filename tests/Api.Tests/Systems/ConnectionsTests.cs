@@ -7,7 +7,7 @@ public sealed class ConnectionsTests
 {
     [Theory]
     [InlineData("archive", "Connections:archive:Url must begin with https://")]
-    [InlineData("Kho.1", "Connections:Kho.1 needs a short id")]
+    [InlineData("Kho.1", "Connections:Kho.1 needs a short ID")]
     public async Task A_connection_that_cannot_work_stops_the_start(string id, string sentence)
     {
         using var folder = new TemporaryFolder();

@@ -282,7 +282,7 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
         var id = $"{@case}";
         var outbox = (await host.GetAsync(Administrator, "/api/outbox")).Items().Length;
 
-        (await ColleaguesAsync(Secretary, id)).ShouldBeEmpty("he knows one step, and not who else is in the circle");
+        (await ColleaguesAsync(Secretary, id)).ShouldBeEmpty("they see one step, but not who else has access");
         (await ColleaguesAsync(AccessAttempts.Insider, id)).ShouldBe([NameOf(Secretary)]);
         await TryAskAsync(AccessAttempts.Insider, id, Officer).ProblemAsync(422, "cannot-be-asked");
         await TryAskAsync(Officer, id, Secretary).ProblemAsync(404, "not-found");

@@ -410,9 +410,7 @@ public abstract class MorningMailTests
             .ShouldHaveSingleItem()
             .Text.ShouldContain("Chi bộ đã nhận quyết định", customMessage: "the notice of a week ago is still news");
         all.Select(mail => mail.To[0].Name).ShouldBeUnique();
-        (await DeliveriesAsync(host, @case)).ShouldAllBe(delivery =>
-            delivery.Words == "Sent in the email of 05/02/2026"
-        );
+        (await DeliveriesAsync(host, @case)).ShouldAllBe(delivery => delivery.Words == "Emailed on 05/02/2026");
     }
 
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);

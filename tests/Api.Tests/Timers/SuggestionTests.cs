@@ -28,7 +28,7 @@ public abstract class SuggestionTests
         var suggestions = SuggestedBy(host);
 
         (await WaitingAsync(suggestions, As(host, Roles.CellSecretary, DemoProvince.MainCell))).ShouldBeEmpty(
-            "it is not his to decide"
+            "it is not their decision"
         );
         var waiting = await WaitingAsync(suggestions, officer);
         waiting.Length.ShouldBe(3);

@@ -59,11 +59,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
 
         await AddAsync("Approval", "Answer the request");
         await AssignToAsync("Organisation officer");
-        await user.ChooseAsync(
-            tutorial["Level"],
-            "The next committee above",
-            inspector.Locator("li[data-path='who[0]']")
-        );
+        await user.ChooseAsync(tutorial["Level"], "Parent committee", inspector.Locator("li[data-path='who[0]']"));
         await user.FillAsync(tutorial["Complete within"], "5", inspector);
 
         await AddAsync("Finish", "Answered");

@@ -35,7 +35,7 @@ public sealed class WebKitJourney(DemoApp app)
         await webKit.ClickAsync("details:has([name='upload.meetingPhotos']) > summary");
         await webKit.TypeAsync("[name='upload.meetingPhotos']", folder.File("anh.jpg"));
         await webKit.ClickAsync(".stay button[value=send]");
-        await webKit.WaitForAsync("It waits on this device");
+        await webKit.WaitForAsync("It is saved on this device");
         await webKit.OpenAsync($"{signal.Url}/work");
         await webKit.WaitForAsync("Not sent:");
 

@@ -29,7 +29,7 @@ public sealed class WelcomeJourney(Browser browser)
         await animation.SaveAsync();
 
         await PressAsync(page, tutorial["Choose another case"]);
-        await OpenAsync("Cell congress", "Elect the committee: Counting", picture: "congress");
+        await OpenAsync("Cell congress", "Elect the committee: Vote count", picture: "congress");
         await PressAsync(page, tutorial["Demo"]);
         await OpenAsync("Quality rating", "Hold the cell's review and vote", picture: "rating");
         await PressAsync(page, tutorial["Demo"]);
@@ -39,8 +39,8 @@ public sealed class WelcomeJourney(Browser browser)
 
         await OpenFromStartPageAsync(page, tutorial["Open the dashboard"], "Dashboard", picture: "leader");
         await OpenFromStartPageAsync(page, tutorial["Read the weekly brief"], "Weekly brief", picture: "brief");
-        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Move the demo's clock");
-        await PressAsync(page, tutorial["Read the leader's email"]);
+        await OpenFromStartPageAsync(page, tutorial["Skip ahead 3 days"], "Change the demo date");
+        await PressAsync(page, tutorial["View the leader's email"]);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bithu.congty");
         await Assertions.Expect(page.Locator("h1")).ToContainTextAsync("Người xin vào Đảng 044");

@@ -142,7 +142,7 @@ public sealed class WorkflowDocumentTests
             out var problems
         );
         definition["a"].ShouldBe(new UnknownNode("a", new Text("Cổng"), "Elsa.HttpEndpoint"));
-        problems.ShouldBe(["$.root.activities[0].type There is no kind of step “Elsa.HttpEndpoint”."]);
+        problems.ShouldBe(["$.root.activities[0].type Unknown step type “Elsa.HttpEndpoint”."]);
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed class WorkflowDocumentTests
             out var problems
         );
         problems.ShouldContain(
-            "$.root.activities[0].condition.expression.type Expressions of type “JavaScript” do not run here; use Condition, Literal or Object."
+            "$.root.activities[0].condition.expression.type Expressions of type “JavaScript” are not supported. Use Condition, Literal or Object."
         );
     }
 

@@ -87,7 +87,7 @@ public sealed partial class FileSchemaTests
         UnknownProperties
             .In(WorkflowDocument.Parse(misspelt))
             .ShouldHaveSingleItem()
-            .Sentence.En.ShouldBe($"The property “{wrong}” is unknown here. Did you mean “{right}”?");
+            .Sentence.En.ShouldBe($"Unknown property “{wrong}”. Did you mean “{right}”?");
     }
 
     [Theory]

@@ -121,17 +121,17 @@ public class CompetenceTableTests
     }
 
     [Theory]
-    [InlineData("\"state\": \"reported\"", "\"state\": \"sure\"", "no state")]
-    [InlineData("\"body\": \"full-committee\"", "\"body\": \"everybody\"", "no body")]
+    [InlineData("\"state\": \"reported\"", "\"state\": \"sure\"", "not a valid state")]
+    [InlineData("\"body\": \"full-committee\"", "\"body\": \"everybody\"", "not a known body")]
     [InlineData(
         "\"of\": \"grassroots\"",
         "\"of\": \"beside\"",
-        "none of cell, grassroots, above, province, case and subject"
+        "must be cell, grassroots, above, province, case or subject"
     )]
-    [InlineData("\"flag\": \"delegatedToAdmit\"", "\"flag\": \"delegated\"", "no flag")]
-    [InlineData("\"type\": \"grassroots-cell\"", "\"type\": \"village\"", "no organisation type")]
+    [InlineData("\"flag\": \"delegatedToAdmit\"", "\"flag\": \"delegated\"", "not a known flag")]
+    [InlineData("\"type\": \"grassroots-cell\"", "\"type\": \"village\"", "not an organisation type")]
     [InlineData("\"to\": \"2026-07-25\"", "\"to\": \"2016-07-24\"", "ends before")]
-    [InlineData("\"matters\": [\"admission\", ", "\"matters\": [\"dismissal\", ", "'dismissal' is no matter")]
+    [InlineData("\"matters\": [\"admission\", ", "\"matters\": [\"dismissal\", ", "'dismissal' is not a matter")]
     [InlineData("\"case\": \"a\"", "\"cases\": \"a\"", "cannot be read")]
     public void A_table_with_a_mistake_is_refused_and_says_where(string right, string wrong, string message)
     {

@@ -235,7 +235,7 @@ public sealed class DisciplineCompetenceTests
     )]
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x","may":"propose"}]""", "nobody may decide")]
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x","may":"wish"}]""", "cannot be read")]
-    [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x"}]""", "what it may do")]
+    [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x"}]""", "must state its authority")]
     [InlineData("[]", "needs a decider")]
     public void A_row_that_would_leave_a_grade_undecided_is_refused(string bodies, string message) =>
         Should

@@ -86,7 +86,7 @@ public class OrganisationDirectoryTests
     {
         Should
             .Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(6), new(2025, 7, 1))))
-            .Message.ShouldContain("below itself");
+            .Message.ShouldContain("its own ancestor");
         Should
             .Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(99), new(2025, 7, 1))))
             .Message.ShouldContain("does not exist");

@@ -61,10 +61,10 @@ public sealed class RuleBookTests
             .Throw<FormatException>(() =>
                 RuleBook.Of([Value("x", "a", "01-01-2020", "26-07-2026"), Value("x", "b", "26-07-2026")])
             )
-            .Message.ShouldContain("both hold on 2026-07-26");
+            .Message.ShouldContain("both in force on 2026-07-26");
         Should
             .Throw<FormatException>(() => RuleBook.Of([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2020")]))
-            .Message.ShouldContain("both hold");
+            .Message.ShouldContain("both in force");
         Should
             .Throw<FormatException>(() => RuleBook.Of([Value("x", "a", "01-01-2020"), Value("x", "a", "01-01-2021")]))
             .Message.ShouldContain("version a");

@@ -146,7 +146,7 @@ public sealed class ConsultationTests
     public void An_answer_that_asks_for_changes_must_describe_them()
     {
         var (_, answer) = Both();
-        answer.RefusesAt("text", answer.Completing("answer", "changes")).ShouldBe("Say what should be changed.");
+        answer.RefusesAt("text", answer.Completing("answer", "changes")).ShouldBe("Describe the changes you propose.");
         answer.Completes("answer", "changes", data: """{"text":"Bỏ điều 3"}""");
         answer.State.Parent!.Progress!.Done.ShouldBe(new DateOnly(2027, 1, 4));
         Value.At(answer.State.Parent.Progress.Shown!.Value, "answer").Print().ShouldBe("changes");
@@ -237,7 +237,7 @@ public sealed class ConsultationTests
             """{"members":[{"member":205,"how":"at-home"},{"member":206,"how":"phone"},{"member":207}]}""";
         answer
             .RefusesAt("members[2].how", answer.Completing("absentees", "done", data: two))
-            .ShouldContain("has not heard it");
+            .ShouldContain("Record how this member was briefed");
         answer.Completes("absentees", "left", data: two);
         ReachedAndExpected().ShouldBe((18, 19));
         answer.Completes(

@@ -93,7 +93,7 @@ public sealed class ElectionTests
         @case.Preview("committee", Data(17, counts)).Step!.Fields.Select(field => field.Id).ShouldContain("next");
         @case
             .RefusesAt("next", @case.Completing("committee", data: Data(17, counts)))
-            .ShouldBe("Please choose: Seats are left; the meeting decides.");
+            .ShouldBe("Choose an option for “Decision on unfilled seats”.");
         @case
             .Completes("committee", data: Data(17, counts, more: """ "next":"stop" """))
             .Answer.Outcome.ShouldBe("incomplete");
@@ -145,7 +145,9 @@ public sealed class ElectionTests
         );
         @case
             .RefusesAt("collected", @case.Completing("committee", data: surplus))
-            .ShouldBe("18 collected, 17 issued; count again, else void the round.");
+            .ShouldBe(
+                "18 ballots collected, but only 17 issued. Count again, and void the round if there are still too many."
+            );
         @case
             .Completes(
                 "committee",
@@ -165,7 +167,7 @@ public sealed class ElectionTests
                 "board[1].member",
                 @case.Completing("committee", data: List("""[{"member":217,"head":true},{"member":206}]"""))
             )
-            .ShouldEndWith("is on the list and cannot count votes.");
+            .ShouldEndWith("is a candidate and cannot count votes.");
     }
 
     [Fact]

@@ -95,7 +95,7 @@ public sealed class RefusalTests
     public void A_command_without_its_required_reason_is_refused()
     {
         var @case = Of(Procedure);
-        @case.RefusesAt("comment", @case.Completing("ask", "drop")).ShouldBe("Give the reason.");
+        @case.RefusesAt("comment", @case.Completing("ask", "drop")).ShouldBe("Enter a reason.");
         @case.Refuses(new Suspend(" ", @case.Today) { By = Secretary }, "reason-missing");
         @case.Refuses(
             new Delegate(@case.Item("ask").Id, Deputy.Person!.Value, "") { By = Secretary },
@@ -112,7 +112,7 @@ public sealed class RefusalTests
             .ShouldBe("1-KNĐ (Application) has not been checked.");
         @case
             .RefusesAt("dossier.9", @case.Completing("ask", "drop", comment: "Thôi", ticked: "9"))
-            .ShouldContain("no line “9”");
+            .ShouldContain("no item “9”");
         @case.Does(
             new TickDossier("1-KNĐ", new DossierTick(DossierState.Checked, null, null, "Tủ 3", null)) { By = Secretary }
         );
@@ -128,7 +128,7 @@ public sealed class RefusalTests
         var lines = ImmutableSortedDictionary<string, DossierTick>.Empty.Add("1-KNĐ", right);
         @case
             .RefusesAt("dossier.9", new TickPapers(lines.Add("9", right)) { By = Secretary })
-            .ShouldContain("no line “9”");
+            .ShouldContain("no item “9”");
         @case
             .RefusesAt(
                 "dossier.1-KNĐ",
@@ -137,7 +137,7 @@ public sealed class RefusalTests
                     By = Secretary,
                 }
             )
-            .ShouldContain("after today");
+            .ShouldContain("in the future");
         @case.Does(new TickPapers(lines) { By = Secretary });
         @case.State.Dossier["1-KNĐ"].State.ShouldBe(DossierState.Checked);
     }

@@ -137,7 +137,7 @@ public sealed class ReturnTests
         @case.Completes("left");
         @case
             .RefusesAt("returnTo", @case.Completing("check", "return", returnTo: "right"))
-            .ShouldBe("Choose the step it goes back to.");
+            .ShouldBe("Choose the step to return the case to.");
         // With only one visited target, no choice is needed.
         @case.Completes("check", "return");
         @case.OpenSteps.ShouldBe("left");
@@ -205,7 +205,7 @@ public sealed class ReturnTests
         Fresh.Read().Step("decide").Outcome("return")!.ReturnsTo.ShouldBe(["complete", "ask"], ignoreOrder: true);
         var @case = ACase.Of(Fresh);
         @case.Completes("ask");
-        @case.RefusesAt("comment", @case.Completing("decide", "return")).ShouldBe("Give the reason.");
+        @case.RefusesAt("comment", @case.Completing("decide", "return")).ShouldBe("Enter a reason.");
         @case.Completes("decide", "return", comment: "Thiếu căn cứ");
         @case.OpenSteps.ShouldBe("ask");
         @case.Item("ask").Returned.ShouldNotBeNull().Reason.ShouldBe("Thiếu căn cứ");

@@ -42,7 +42,7 @@ public sealed class ScanTests
         @case.Does(new AddScans(Minutes, ["a"]) { By = Secretary });
         @case
             .RefusesAt("reason", new TakeOffScan(Minutes, "a", " ") { By = Secretary })
-            .ShouldBe("Say why it is taken off.");
+            .ShouldBe("Enter a reason for removing this photo.");
         @case.Does(new TakeOffScan(Minutes, "a", "Chụp nhầm") { By = Secretary });
         @case.Events.OfType<PaperScanned>().ShouldHaveSingleItem();
         @case.Events.OfType<ScanTakenOff>().Single().Reason.ShouldBe("Chụp nhầm");

@@ -34,10 +34,10 @@ public sealed class SharedSheetTests
         var item = @case.Item("hand-out").Id;
         @case
             .RefusesAt("reason", new PutOff(item, 1, " ", new(2026, 3, 10)) { By = Secretary })
-            .ShouldBe("Give the reason.");
+            .ShouldBe("Enter a reason.");
         @case
             .RefusesAt("newDate", new PutOff(item, 1, "Đi vắng", new(2026, 3, 1)) { By = Secretary })
-            .ShouldContain("is past");
+            .ShouldContain("is in the past");
         var late = @case.Refuses(new PutOff(item, 1, "Đi vắng", new(2026, 3, 13)) { By = Secretary }, "invalid");
         late.Errors["newDate"]
             .Single()

@@ -77,7 +77,9 @@ public sealed class VoteTests
     {
         var @case = Of(Procedure);
         @case.Roll = [.. @case.Roll.Select(member => member with { VotingFrom = new DateOnly(2026, 3, 2) })];
-        @case.RefusesAt("present", @case.Completing("vote", data: Sheet(14, 6))).ShouldContain("Nobody is in the base");
+        @case
+            .RefusesAt("present", @case.Completing("vote", data: Sheet(14, 6)))
+            .ShouldContain("Nobody is eligible to vote");
     }
 
     [Fact]

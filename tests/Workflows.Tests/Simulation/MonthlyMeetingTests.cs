@@ -179,7 +179,7 @@ public sealed class MonthlyMeetingTests
                     "no-meeting",
                     new(
                         "Cần có người dự của 2/2 tổ chức trực thuộc; mới có 0, thiếu 2: không đủ điều kiện họp.",
-                        "2 of 2 organisations must be represented; 0 are, 2 lacking: no valid meeting."
+                        "No quorum: 0 of 2 organisations represented, 2 needed (2 short)."
                     )
                 )
             );

@@ -59,7 +59,7 @@ public sealed class VoteCountingTests
     {
         var missed = VoteCounting.Count(Ballot(17, 13), Cell(20), TwoThirds, TwoThirds);
         missed.Vi.ShouldBe("Cần 14/20 phiếu (ít nhất 2/3 đảng viên chính thức); được 13, thiếu 1: không đạt");
-        missed.En.ShouldBe("Needs 14 of 20 votes (at least 2/3 of official members); 13 for, 1 short: not reached");
+        missed.En.ShouldBe("Needs 14 of 20 votes (at least 2/3 of full members); 13 in favour, 1 short: not passed");
 
         VoteCounting
             .Count(Ballot(9, 5), Committee(9), Half, Half)
@@ -172,7 +172,9 @@ public sealed class VoteCountingTests
         problem.Vi.ShouldBe(
             "Tán thành 14 + không tán thành 6 = 20, phải bằng số phiếu hợp lệ 19. Đồng chí kiểm lại phiếu."
         );
-        problem.En.ShouldBe("For 14 + against 6 = 20, which must equal the 19 valid ballots. Count the ballots again.");
+        problem.En.ShouldBe(
+            "14 for and 6 against add up to 20, but must match the 19 valid ballots. Count the ballots again."
+        );
     }
 
     [Fact]

@@ -42,7 +42,7 @@ internal static class TalkActs
         var read = await turn.GetAsync(new(colleague), $"{turn.CasePath}/talk");
         findings.AddUnless(
             read.Rows("questions").Any(question => question.Text("text") == text),
-            "a colleague cannot read the question that he was asked",
+            "a colleague cannot read the question that they were asked",
             () => $"{turn.CasePath}: {read}"
         );
     }

@@ -38,7 +38,7 @@ internal sealed class PeopleChecks(Turn turn)
                 "a cell counts a member before it is founded",
                 () => $"{person} on {day:O}"
             );
-            findings.AddUnless(!(day < record.JoinDate), "a member is counted before his admission", () =>
+            findings.AddUnless(!(day < record.JoinDate), "a member is counted before their admission", () =>
                 $"{person} on {day:O}"
             );
         }
