@@ -28,7 +28,7 @@ export const pathChoices = (
 ): readonly Choice[] => [
   ...fields.map((field) => ({
     id: stringOf(field['id']),
-    label: stringOf(field['vi']) || stringOf(field['id']),
+    label: localise(textOf(field)) || stringOf(field['id']),
     group: t('Dòng này', 'This row'),
   })),
   ...[...paths.values()]
@@ -77,14 +77,14 @@ export function PathButton({
         aria-haspopup="dialog"
         onClick={() => setPicking(true)}
 
-        aria-label={`${label}: ${row === undefined ? describePath(value, inspector.paths) || t('Chọn trường…', 'Choose a field…') : stringOf(row['vi'])}`}
+        aria-label={`${label}: ${row === undefined ? describePath(value, inspector.paths) || t('Chọn trường…', 'Choose a field…') : localise(textOf(row))}`}
       >
         <span>
           {value === ''
             ? t('Chọn trường…', 'Choose a field…')
             : row === undefined
               ? describePath(value, inspector.paths)
-              : stringOf(row['vi'])}
+              : localise(textOf(row))}
         </span>
         <Icon name="chevronDown" size={16} />
       </button>

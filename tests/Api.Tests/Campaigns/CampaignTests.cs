@@ -1,5 +1,7 @@
 using System.Globalization;
 using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Notifications;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
@@ -142,6 +144,23 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             await MoveAsync(host, $"{day}T08:00");
             await host.Get<CampaignReminders>().RunDueAsync(host.Clock.Now);
             return (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.CampaignWeek) - before;
+        }
+    }
+
+    [Fact]
+    public async Task The_weekly_email_writes_its_total_in_the_language_of_the_reader()
+    {
+        var (host, _) = await SharedLaunchAsync();
+        var today = host.Clock.Today;
+        var queued = new CampaignWeekMail(default, "Đại hội", today, "20/3.494", "0,57 %", new("xong", "done"), [], []);
+        TextIn(Language.English).ShouldContain("20/3,494");
+        TextIn(Language.English).ShouldContain("0.57%");
+        TextIn(Language.Vietnamese).ShouldContain("20/3.494 xong, đạt 0,57 %");
+
+        string TextIn(Language language)
+        {
+            var words = host.Get<ReferenceDataCache>().Current.Words(MailKinds.CampaignWeek, today, language);
+            return CampaignContent.Of(queued, "An", words, host.Get<MailAddresses>(), language).ToPlainText();
         }
     }
 

@@ -35,7 +35,7 @@ internal static class ImportWords
             Comparison.OfficialDate => new("Ngày chính thức", "Full member since"),
             Comparison.CardNumber => new("Số thẻ", "Card number"),
             Comparison.MemberNumber => new("Số lý lịch", "Member number"),
-            Comparison.PersonalId => new("Số định danh", "Personal ID number"),
+            Comparison.PersonalId => new("Số định danh", "Identity number"),
             Comparison.Email => new("Thư điện tử", "Email"),
             Comparison.Mark => new("Ghi chú sinh hoạt", "Party activities"),
             OrganisationMatching.Code => new("Mã", "Code"),

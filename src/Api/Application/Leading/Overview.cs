@@ -132,7 +132,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
     private IEnumerable<CountLink> Reasons()
     {
         if (HeldLateFigure is { Number.N: > 0 } late)
-            yield return Reason(late);
+            yield return Reason(late, "overdue task");
         if (!Exists)
             yield break;
         foreach (
@@ -140,7 +140,12 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
                 .Of(Unit)
                 .Where(figure => figure is { Id: UnitFigure.Paused or UnitFigure.NoSecretary, Number.N: > 0 })
         )
-            yield return Reason(figure);
+            yield return Reason(
+                figure,
+                figure.Id == UnitFigure.Paused
+                    ? "cell that has not met for two months"
+                    : "organisation without a secretary"
+            );
         if (PaceSignal >= Signal.Watch && Pace is { } pace)
         {
             var words = new Text(
@@ -151,8 +156,12 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
         }
     }
 
-    private CountLink Reason(UnitFigure figure) =>
-        Link(figure.Number.N ?? 0, new(Context.Say(figure.Name).ToLowerInvariant()), figure.Address);
+    private CountLink Reason(UnitFigure figure, string singular)
+    {
+        var count = figure.Number.N ?? 0;
+        var english = Plural.Word(count, singular, figure.Name.En.ToLowerInvariant());
+        return Link(count, new(figure.Name.Vi.ToLowerInvariant(), english), figure.Address);
+    }
 
     private RunningCampaignView CampaignOf(CampaignListView campaign)
     {

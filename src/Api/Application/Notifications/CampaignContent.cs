@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
+using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Mails;
 
@@ -49,6 +50,7 @@ internal static class CampaignContent
         Language language
     )
     {
+        var total = TotalOf(mail);
         string Line(CampaignWeekUnit unit) =>
             language.Say(
                 $"- {unit.Name}: hoàn thành {language.Number(unit.Done)}/{language.Number(unit.Scope)}",
@@ -65,19 +67,29 @@ internal static class CampaignContent
             Subject = words.Say(
                 "subject",
                 ("campaign", mail.Campaign),
-                ("done", mail.Fraction),
+                ("done", total.FractionIn(language)),
                 ("day", mail.Day.Print())
             ),
             Greeting = words.Say("greeting", ("name", name)),
             Lead = words.Say(
                 "lead",
-                ("done", mail.Fraction),
+                ("done", total.FractionIn(language)),
                 ("counted", mail.Counted.In(language)),
-                ("share", mail.Percent)
+                ("share", total.PercentIn(language))
             ),
             Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(Line)],
             Button = new(language.Say("Xem bảng theo dõi", "View progress"), addresses.OfBoard(mail.Id)),
             Footer = words.Say("footer"),
         };
+    }
+
+    /// <summary>Reads the total, which the outbox stores in Vietnamese notation: "20/3.494".</summary>
+    private static Share TotalOf(CampaignWeekMail mail)
+    {
+        var counts = mail.Fraction.Split('/');
+        return new(Parse(counts[0]), Parse(counts[1]));
+
+        static int Parse(string count) =>
+            int.Parse(count, NumberStyles.AllowThousands, Language.Vietnamese.NumberFormat());
     }
 }

@@ -124,7 +124,7 @@ public sealed class SetupQueries(
             await accountSteps.PostsAsync(context, hasMembers: memberCount > 0),
             new(
                 "papers",
-                context.Say("Sổ văn bản", "Paper numbers"),
+                context.Say("Sổ văn bản", "Paper numbering"),
                 context.Say("Số cuối đã dùng của từng loại văn bản", "The last number used for each type of paper"),
                 await books.AnyAsync(),
                 "/administration/paper-books",

@@ -148,7 +148,7 @@ public sealed class Verification(
         );
         foreach (var fault in report.Faults)
             await log.WriteLineAsync(fault);
-        await log.WriteLineAsync(report.IsWhole ? "everything agrees" : $"{report.Wrong} disagreements");
+        await log.WriteLineAsync(report.IsWhole ? "everything agrees" : Plural.Of(report.Wrong, "disagreement"));
     }
 
     /// <summary>A concurrent change can make a case look wrong, so such a case is checked again: a real fault shows every time.</summary>

@@ -238,7 +238,7 @@ internal static class ElectionKind
             StepInput.Object(
                 "Surplus",
                 "Số dư",
-                "Extra candidates",
+                "Surplus candidates",
                 "Để trống: danh sách bằng số người cần bầu là được",
                 "Leave empty to allow as many candidates as seats",
                 StepInput.Text(
@@ -311,7 +311,7 @@ internal static class ElectionKind
         if (!surplus["required"].IsNothing && surplus["max"].IsNothing)
             surplus.Error(
                 "Bắt buộc có số dư thì cần đặt cả số dư nhiều nhất.",
-                "If extra candidates are required, also set the maximum."
+                "If surplus candidates are required, also set the maximum."
             );
         return StepReader.Human(
             activity,

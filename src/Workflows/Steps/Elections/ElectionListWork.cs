@@ -223,9 +223,9 @@ internal sealed class ElectionListWork : IElectionWork
     {
         yield return new("seats", new("Cần bầu", "Seats"), list.Seats);
         yield return new("names", new("Danh sách", "Candidates"), list.Names.Length);
-        yield return new("surplus", new("Số dư", "Extra candidates"), list.Surplus);
+        yield return new("surplus", new("Số dư", "Surplus candidates"), list.Surplus);
         if (list.SurplusMost is { } most)
-            yield return new("surplusMost", new("Số dư nhiều nhất", "Maximum extra candidates"), most);
+            yield return new("surplusMost", new("Số dư nhiều nhất", "Maximum surplus candidates"), most);
         yield return new("present", new("Có mặt, có quyền bầu", "Voters present"), electorate.Present);
         if (electorate.Present > 0 && rules.Support?.VotesNeeded(electorate.Present) is { } supporters)
             yield return new("support", new("Cần người đồng ý giới thiệu", "Supporters needed"), supporters);
@@ -284,7 +284,7 @@ internal sealed class ElectionListWork : IElectionWork
     private static Text Words(CandidateList list)
     {
         var (vi, en) = list.SurplusMost is { } most
-            ? ($", số dư {list.Surplus}/{most}", $", {list.Surplus} extra (maximum {most})")
+            ? ($", số dư {list.Surplus}/{most}", $", {list.Surplus} surplus (maximum {most})")
             : ("", "");
         var rejectionsVi = string.Concat(list.Away.Select(refused => " " + refused.Vi));
         var rejectionsEn = string.Concat(list.Away.Select(refused => " " + refused.En));

@@ -61,7 +61,7 @@ internal sealed class PaperExport(PaperRegisterQueries papers, ViewContexts view
                 )
         )
         {
-            Title = new("Sổ văn bản đi", "Issued papers"),
+            Title = new("Sổ văn bản đi", "Paper register"),
             Filters =
             [
                 new(book.Book.Name),
