@@ -244,6 +244,11 @@ public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetim
             .Any(noted => Sanctions.GradeOf(noted.Record) != "")
             .ShouldBe(@case is { IsClosed: true, Procedure: Discipline });
         (await facts.LoadAsync(new UnderReviewFact(subject.Id, default))).ShouldBe(!@case.IsClosed);
+        var store = services.GetRequiredService<IStore>();
+        var blocksEdits = await store.RunAsync(transaction =>
+            RegisterEditStore.IsUnderReviewAsync(transaction, subject.Id)
+        );
+        blocksEdits.ShouldBe(!@case.IsClosed);
 
         var key = SubjectKeys.Of(@case.Subject, Services.GetRequiredService<SettingStore>().SubjectKey);
         var isKeptSingle = await database.AnyAsync(StepStatements.ReadingOpenSubject(@case.Procedure, key));

@@ -58,7 +58,7 @@ public sealed class RegisterEditStore(IDatabase database)
 
     /// <summary>Whether a restricted case about a person is open.</summary>
     public static async Task<bool> IsUnderReviewAsync(ITransaction transaction, PersonId person) =>
-        (await transaction.ListAsync(StepStatements.ReadRestricted.With(person), _ => true)).Count > 0;
+        (await transaction.ListAsync(StepStatements.ReadRestricted.With(Concealed.Alias(person)), _ => true)).Count > 0;
 
     public static async Task<PersonId> TakePersonIdAsync(ITransaction transaction) =>
         (
