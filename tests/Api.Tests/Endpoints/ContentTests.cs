@@ -1,5 +1,8 @@
 using System.Text.Json;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Timers;
 
 namespace Procedures.Api.Tests.Endpoints;
 
@@ -84,6 +87,83 @@ public sealed class ContentTests(AHost host)
             if (await onlooker.GetAsync(address) is { IsSuccessStatusCode: true } answer)
                 (await answer.Content.ReadAsStringAsync()).ShouldNotContain(Number, customMessage: address);
         (await PageAsync("quantri", $"/cases/{id}?tab=content")).ShouldContain("••••1234");
+    }
+
+    [Fact]
+    public async Task Private_files_members_and_chosen_rows_are_masked_for_a_viewer_without_a_task()
+    {
+        const string Workflow = """
+            { "id": "aid-1", "definitionId": "aid", "name": "Trợ cấp", "version": 1, "isLatest": true, "isPublished": true,
+              "customProperties": { "procedure": { "en": { "name": "Aid" }, "prefix": "AID", "subject": "applicant", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
+              "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
+                { "id": "start", "type": "Elsa.Start" },
+                { "id": "list", "type": "Procedures.Task", "metadata": { "displayText": "Lập danh sách" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
+                  "fields": [ { "id": "rows", "type": "repeat", "vi": "Các hộ", "private": true, "fields": [ { "id": "name", "type": "text", "vi": "Tên" } ] } ],
+                  "outcomes": [ { "id": "done", "vi": "Xong" } ] },
+                { "id": "pick", "type": "Procedures.Task", "metadata": { "displayText": "Chọn hộ" }, "who": [ { "role": "cell-secretary", "of": "cell" } ],
+                  "fields": [ { "id": "scan", "type": "file", "vi": "Bản chụp", "private": true }, { "id": "witness", "type": "member", "optionsFrom": "cell-members", "vi": "Người làm chứng", "private": true },
+                    { "id": "first", "type": "choice", "vi": "Hộ một", "optionsFrom": "list.rows", "private": true }, { "id": "second", "type": "choice", "vi": "Hộ hai", "optionsFrom": "list.rows" } ],
+                  "outcomes": [ { "id": "done", "vi": "Xong" } ] },
+                { "id": "end", "type": "Elsa.Finish", "metadata": { "displayText": "Xong" }, "result": "done" } ],
+              "connections": [
+                { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "list", "port": "In" } },
+                { "source": { "activity": "list", "port": "done" }, "target": { "activity": "pick", "port": "In" } },
+                { "source": { "activity": "pick", "port": "done" }, "target": { "activity": "end", "port": "In" } } ] } }
+            """;
+        var services = host.Factory.Services;
+        await services.GetRequiredService<DefinitionStore>().ImportAsync(Workflow, publish: true);
+        var author = TimersHost.Secretary.Person!.Value;
+        using var content = new MemoryStream("%PDF-1.7 scan"u8.ToArray());
+        var upload = await services.GetRequiredService<FileStore>().SaveAsync(content, "scan.pdf", author, 100);
+        var scan = upload.ShouldBeOfType<UploadResult.Saved>().File.Id;
+        var secretary = await host.AsAsync(host.Secretary);
+        var subject = new
+        {
+            kind = "applicant",
+            name = "Ngô Kín Đáo",
+            birthDate = "1998-05-17",
+        };
+        var request = new
+        {
+            procedure = "aid",
+            organisation = host.Cell,
+            subject,
+            data = new { },
+        };
+        var id = (await secretary.PostAsJsonAsync("/api/cases", request).JsonAsync()).Text("id");
+        await CompleteAsync("list", new { rows = new[] { new { name = "Hộ ông Tâm" } } });
+        await CompleteAsync(
+            "pick",
+            new
+            {
+                scan = new[] { scan },
+                witness = author.Value,
+                first = "1",
+                second = "1",
+            }
+        );
+
+        var shown = await ValuesAsync(host.Secretary);
+        var masked = await ValuesAsync("quantri");
+
+        shown[0].Items("files").ShouldHaveSingleItem();
+        shown
+            .Select(value => value.Text("words"))
+            .ShouldBe(["", TimersHost.Secretary.Name, "Hộ ông Tâm", "Hộ ông Tâm"]);
+        masked.Select(value => value.Text("words")).ShouldBe(["••••", "••••", "••••", "••••"]);
+        masked[0].Items("files").ShouldBeEmpty();
+
+        async Task CompleteAsync(string step, object form)
+        {
+            var (_, client, item) = (await host.AdvanceAsync(id, step))!.Value;
+            await client.CompleteAsync(item, JsonSerializer.SerializeToNode(form)!.AsObject(), "done").JsonAsync();
+        }
+
+        async Task<JsonElement[]> ValuesAsync(string userName)
+        {
+            var pick = StepsOf(await ContentAsync(userName, id)).Single(step => step.Text("id") == "pick");
+            return [.. pick.Items("fields").Select(field => field.GetProperty("value"))];
+        }
     }
 
     [Fact]

@@ -222,7 +222,7 @@ internal sealed class ContentViews(
             var value = Describe(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
             return value.IsNothing ? null : new ContentFieldView(field.Id, field.Type, label, value, [], []);
         }
-        if (field.Private && !PrivateFields.MaySee(context.Viewer.Person, last.Entry.Person, @case))
+        if (words.IsHidden(field, last))
             return null;
         var rows = Rows(field, last, earlier.FirstOrDefault(round => round.At(field.Id) is not null));
         var filled = Enumerable
@@ -248,6 +248,8 @@ internal sealed class ContentViews(
         var old = before.FirstOrDefault(earlier => earlier != text);
         if (field.Type != FieldType.File)
             return new(text, old is { Length: > 0 } ? old : null, []);
+        if (words.IsHidden(field, round))
+            return new(text, null, []);
         var ids = FieldViews.At(data, field.Id) is { ValueKind: JsonValueKind.Array } value
             ? value.EnumerateArray().Select(id => id.ToString())
             : [];

@@ -17,12 +17,17 @@ internal sealed class FieldWords(
 )
 {
     private const int UnmaskedLength = 4;
+    private const string Mask = "••••";
 
     /// <summary>Returns the field's value as text; empty if it has no value.</summary>
     public string Of(Field field, JsonElement data, StepSubmission round)
     {
         if (FieldViews.At(data, field.Id) is not { } value)
             return "";
+        var isHidden = IsHidden(field, round);
+        // even the last letters of a name can identify a person
+        if (isHidden && field is { Type: FieldType.Member or FieldType.File } or { OptionsFrom: not null })
+            return Mask;
         if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
             return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
         if (round.IsAtSitting && field.Id == VoteSheetFields.Form && value.ToString() == VoteSheetFields.MemberCard)
@@ -30,16 +35,17 @@ internal sealed class FieldWords(
         if (field.OptionsFrom is { } from && ChoiceLabel(from, value, round) is { } chosen)
             return chosen;
         var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";
-        return field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case)
-            ? Masked(words)
-            : words;
+        return isHidden ? Masked(words) : words;
     }
+
+    public bool IsHidden(Field field, StepSubmission round) =>
+        field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case);
 
     /// <summary>Masks a value, leaving enough to distinguish two papers: "••••0014".</summary>
     private static string Masked(string words) =>
         words.Length == 0 ? ""
-        : words.Length > 2 * UnmaskedLength ? $"••••{words[^UnmaskedLength..]}"
-        : "••••";
+        : words.Length > 2 * UnmaskedLength ? $"{Mask}{words[^UnmaskedLength..]}"
+        : Mask;
 
     /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
     public static IReadOnlyCollection<PersonId> UnnamedMembers(RecordedContent recorded, ViewContext context) =>
@@ -71,7 +77,10 @@ internal sealed class FieldWords(
             || number > rows.GetArrayLength()
         )
             return null;
-        var columns = source.Fields.FirstOrDefault(field => field.Id == repeat)?.Fields ?? [];
+        var list = source.Fields.FirstOrDefault(field => field.Id == repeat);
+        if (list is not null && IsHidden(list, source))
+            return Mask;
+        var columns = list?.Fields ?? [];
         return string.Join(
             " – ",
             columns.Select(column => Of(column, rows[number - 1], source)).Where(words => words.Length > 0).Take(2)
