@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
 
 namespace Procedures.Api.Tests.Own;
 
@@ -85,6 +86,24 @@ public sealed class OwnPostTests(AHost host)
                 }
             )
             .ProblemAsync(422, "invalid");
+    }
+
+    [Fact]
+    public async Task A_post_is_imported_on_the_rules_file_page()
+    {
+        const string Text = """
+            { "formatVersion": 1, "office": "Nơi khác", "written": "2026-01-05", "entries": [
+              { "kind": "post", "key": "thu-thu", "from": "2026-01-05",
+                "content": { "id": "thu-thu", "vi": "Thủ thư", "en": "Librarian", "at": ["province"], "standIns": [], "may": [] } } ] }
+            """;
+        (string, string)[] form = [("name", "quy-dinh.json"), ("text", Text), ("line", "0")];
+        var page = await Visitor.AtAsync(host, "quantri", "/rules/file");
+
+        await page.PostAsync("take", form);
+        page.Texts(".field.wrong #f-reason").ShouldHaveSingleItem();
+
+        await page.PostAsync("take", [.. form, ("reason", "Kiện toàn bộ máy")]);
+        page.Text.ShouldContain("Đã nhập 1 mục");
     }
 
     [Fact]
