@@ -1,5 +1,8 @@
 using System.Net;
+using Procedures.Api.Application.Choosing;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Timers;
 
@@ -38,6 +41,20 @@ public sealed class LongRemarkTests(AHost host)
             "reason",
             officer.PostAsJsonAsync($"/api/members/{TimersHost.Secretary.Person}/correct", correction)
         );
+    }
+
+    [Fact]
+    public async Task The_hand_over_page_reports_a_refusal_and_keeps_the_reason()
+    {
+        WorkItemKey.TryParse(ACase.FirstItem(await host.OpenAdmissionAsync()), out var task).ShouldBeTrue();
+        var deputy = await (await host.AsAsync("phobithu.thon1")).GetAsync("/api/account").JsonAsync();
+        var address = $"/work/hand-over?items={PickedItems.Write([task])}&to={deputy.GetProperty("person")}";
+        var page = await Visitor.AtAsync(host, host.Secretary, address);
+
+        await page.PostAsync("hand-over", ("reason", TooLong));
+
+        page.Texts(".errors").ShouldHaveSingleItem().ShouldContain(Limit);
+        page.Values("#f-reason").ShouldBe([TooLong]);
     }
 
     [Fact]
