@@ -259,10 +259,9 @@ public static partial class OrganisationActs
     {
         var directory = facts.Directory;
         var errors = new Dictionary<string, Text>();
-        var from = end.LastDay.AddDays(1);
         if (organisation.Id == directory.Root)
             return Refuse("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
-        if (from > facts.Today.AddDays(1))
+        if (end.LastDay > facts.Today)
             errors.Add("lastDay", MemberActs.FutureDate("lastDay", end.LastDay).Sentence);
         if (end.LastDay < organisation.Founded)
             errors.TryAdd("lastDay", TreeCheck.FoundedOn(organisation));
@@ -282,7 +281,7 @@ public static partial class OrganisationActs
                         $"{into.NameEn} is itself part of {organisation.NameEn}."
                     )
                 );
-            else if (from < into.Founded)
+            else if (end.LastDay.DayNumber + 1 < into.Founded.DayNumber)
                 errors.TryAdd("lastDay", TreeCheck.FoundedOn(into));
             else if (into.Dissolved is not null)
                 errors.Add("into", TreeCheck.EndedOn(into));

@@ -227,6 +227,8 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             .Single(heldPost => heldPost.Text("role") == "cell-secretary")
             .GetProperty("id")
             .GetInt32();
+        await http.PostAsJsonAsync($"/api/users/{person}/posts/{post}/end", new { to = "9999-12-31" })
+            .ProblemAsync(422, "invalid");
         var ended = await http.PostAsJsonAsync($"/api/users/{person}/posts/{post}/end", new { to = "2026-01-04" })
             .JsonAsync();
         ended.Items("warnings").ShouldNotBeEmpty();
@@ -249,6 +251,9 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
             .GetProperty("person")
             .GetInt32();
         var personWithoutAccount = await SomebodyWithoutAccountAsync(await AdministratorAsync());
+        await secretary
+            .PostAsJsonAsync("/api/account/absences", new { from = "9999-12-31", to = "9999-12-31" })
+            .ProblemAsync(422, "invalid");
         await secretary
             .PostAsJsonAsync("/api/account/absences", new { from = "2026-03-10", to = "2026-03-01" })
             .ProblemAsync(422, "invalid");

@@ -60,6 +60,16 @@ public sealed class CellLevelsTests
     }
 
     [Fact]
+    public void A_merger_on_the_last_date_of_the_calendar_is_refused()
+    {
+        var merger = new EndOrganisation(Committee, DateOnly.MaxValue, Commune);
+
+        var decision = OrganisationActs.Decide(merger, new(tree, Today, Instant.StartOf(Today)));
+
+        decision.Refusal.ShouldNotBeNull().Errors.Keys.ShouldContain("lastDay");
+    }
+
+    [Fact]
     public void The_cells_of_a_merged_committee_change_their_type_until_the_merger_is_undone()
     {
         Do(new EndOrganisation(Committee, Today.AddDays(-1), Commune));

@@ -14,9 +14,9 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
 
     internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
-        if (From == default)
+        if (!IsValidDate(From))
             return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
-        if (To == default)
+        if (!IsValidDate(To))
             return Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
         if (To < From)
             return Invalid(

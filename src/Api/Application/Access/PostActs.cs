@@ -43,7 +43,7 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
             return Refusals.NotFound;
         if (post.To is { } lastDate && lastDate < context.Today)
             return new("already-ended", "Chức danh này đã kết thúc.", "This post has already ended.");
-        if (To == default)
+        if (!IsValidDate(To))
             return Invalid(
                 "to",
                 "Đề nghị nhập ngày cuối cùng giữ chức danh, ví dụ 05/02/2026.",

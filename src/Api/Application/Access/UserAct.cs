@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Viewing;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Access;
 
@@ -46,6 +47,9 @@ public abstract record UserAct(PersonId Person)
 
     private protected static Refusal Invalid(string path, string vi, string en) =>
         Refusal.At(path, "invalid", new(vi, en));
+
+    /// <summary>The API accepts the same years as the forms. A missing date is not valid.</summary>
+    private protected static bool IsValidDate(DateOnly date) => TypedDay.Read(date.Print()) is not null;
 
     private protected static Refusal NoReason =>
         Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
