@@ -4,6 +4,7 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Lists;
 using Procedures.Api.Tests.Own;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Records;
@@ -195,6 +196,15 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         partial.Text.ShouldContain("chưa đủ");
         partial.Texts(".shares").Single().ShouldNotContain("năm trước");
         whole.Texts(".shares").Single().ShouldContain("năm trước");
+        (await ExportedShareBeforeAsync(2026)).ShouldBeEmpty();
+        (await ExportedShareBeforeAsync(2025)).ShouldNotBeEmpty();
+
+        async Task<string> ExportedShareBeforeAsync(int year)
+        {
+            var table = await ExportedWorkbook.ExportAsync(await host.AsAsync("bithu.tinh"), "ratings", new { year });
+            var column = table.Header.First(title => title.EndsWith("năm trước (%)", StringComparison.Ordinal));
+            return table.Column(column)[^1];
+        }
     }
 
     [Fact]

@@ -60,7 +60,7 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
                                     {
                                         pair.Second.Count,
                                         SheetValue.Share(pair.Second.Count, row.Rated),
-                                        SheetValue.Share(pair.Second.Before, row.RatedBefore),
+                                        ShareBefore(row, pair.Second),
                                     }
                                     : [pair.Second.Count]
                             ),
@@ -73,6 +73,9 @@ internal sealed class RatingTableExport(RatingFigures figures) : IListExport
             Filters = [RatedKindOf(query)],
         };
     }
+
+    private static SheetValue ShareBefore(RatingRowView row, GradeCountView grade) =>
+        row.IsPartial ? default : SheetValue.Share(grade.Before, row.RatedBefore);
 
     /// <summary>The filter uses the parameter names of the page's URL.</summary>
     internal static RatingQuery QueryOf(Viewer viewer, ListFilter filter) =>
