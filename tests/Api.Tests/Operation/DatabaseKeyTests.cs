@@ -2,12 +2,14 @@ using System.Text;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Access;
@@ -132,6 +134,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         await using (var host = await office.StartAsync(First))
         {
             after = await WorkAsync(host, round: 1);
+            await ShouldShowScanNameAsync(host);
             await ShouldShowNothingAsync(host.Get<IDatabase>(), earlierKeys: 0);
             await ShouldConfirmNoGuessAsync(host.Get<IDatabase>(), after.Case);
         }
@@ -287,6 +290,26 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
                     column.Table
                 );
         }
+    }
+
+    private static async Task ShouldShowScanNameAsync(KeyedHost host)
+    {
+        using var content = new MemoryStream("%PDF-1.7 scan"u8.ToArray());
+        var upload = await host.Get<FileStore>().SaveAsync(content, "scan.pdf", by: new(1), largest: 100);
+        var scan = upload.ShouldBeOfType<UploadResult.Saved>().File;
+        var addPaper = new Statement(
+            """
+            insert into papers (issuer, series, book, number, serial, code, step, paper_date, lapsed, file)
+            values (1, 'SCAN', 2026, '1', 1, '', '', $1:day, false, $2:text)
+            """
+        );
+        var store = host.Get<IStore>();
+        await store.WriteAsync([addPaper.With(new DateOnly(2026, 1, 5), scan.Id)], default);
+
+        var line = await host.Get<PaperLineStore>().FindAsync(ReadScope.ForSystem, new(new(1), "SCAN", 2026), "1");
+
+        (line?.Scan?.Name).ShouldBe("scan.pdf");
+        await store.WriteAsync([new Statement("delete from papers where series = 'SCAN'").With()], default);
     }
 
     /// <summary>Guessing an entry's whole content must not reproduce its digest.</summary>

@@ -256,7 +256,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
                         row.Name,
                         row.Sha256,
                     })
-                    .ToDictionaryAsync(row => row.Id, row => (row.Name, row.Sha256), cancel);
+                    .ToDictionaryAsync(row => row.Id, row => (db.Cipher.Decrypt(row.Name), row.Sha256), cancel);
         var ids = rows.Select(row => row.CaseId).OfType<CaseId>().Distinct().ToArray();
         if (ids.Length == 0)
             return [.. rows.Select(row => new BookLine(row, null, false) { Scan = ScanOf(row) })];
