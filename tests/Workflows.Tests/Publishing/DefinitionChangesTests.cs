@@ -69,7 +69,7 @@ public sealed class DefinitionChangesTests
                 "check.deadline.remind",
                 "[-2,0]",
                 "Bước 1 “Kiểm tra”: bỏ lần nhắc quá hạn 2 ngày làm việc → người xử lý, người đứng đầu đơn vị xử lý.",
-                "no longer reminds 2 working days after"
+                "removed reminder 2 working days after"
             },
             {
                 "check.deadline.schedule",
@@ -103,13 +103,13 @@ public sealed class DefinitionChangesTests
                 "check.deadline.from",
                 "\"check.on\"",
                 "Bước 1 “Kiểm tra”: ngày bắt đầu tính hạn thay đổi.",
-                "counts from another day"
+                "has a different start date"
             },
             {
                 "check.deadline",
                 "null",
                 "Bước 1 “Kiểm tra”: không còn hạn (trước là 15 ngày làm việc).",
-                "no deadline any more (it was 15 working days)"
+                "no longer has a deadline (it was 15 working days)"
             },
             {
                 "decide.deadline",
@@ -121,9 +121,9 @@ public sealed class DefinitionChangesTests
                 "check.who",
                 "[{\"role\":\"organisation-officer\",\"of\":\"grassroots\"}]",
                 "Bước 1 “Kiểm tra”: do Cán bộ tổ chức (đảng ủy (chi ủy) cơ sở) xử lý thay vì Bí thư chi bộ (chi bộ của hồ sơ).",
-                "is handled by Organisation officer"
+                "assigned to Organisation officer"
             },
-            { "check.class", "\"C\"", "Bước 1 “Kiểm tra”: mức bảo mật C thay vì –.", "class C instead of –" },
+            { "check.class", "\"C\"", "Bước 1 “Kiểm tra”: mức bảo mật C thay vì –.", "confidentiality C instead of –" },
             {
                 "check.metadata.displayText",
                 "\"Thẩm tra\"",
@@ -135,7 +135,7 @@ public sealed class DefinitionChangesTests
                 "check.type",
                 "\"Procedures.Approval\"",
                 "Bước 1 “Kiểm tra”: nay là bước “Phê duyệt” thay vì “Thực hiện”.",
-                "is now a “Approval” instead of a “Task”"
+                "changed type from “Task” to “Approval”"
             },
             {
                 "check.fields",
@@ -147,7 +147,7 @@ public sealed class DefinitionChangesTests
                 "check.fields",
                 "[{\"id\":\"on\",\"type\":\"date\",\"vi\":\"Ngày\",\"en\":\"Date\",\"required\":true},{\"id\":\"n\",\"type\":\"number\",\"vi\":\"Số\",\"en\":\"Number\",\"required\":true}]",
                 "Bước 1 “Kiểm tra”: thêm mục “Số” (bắt buộc).",
-                "the field “Number” is new (required)"
+                "the field “Number” was added (required)"
             },
             {
                 "check.fields",
@@ -171,7 +171,7 @@ public sealed class DefinitionChangesTests
                 "vote.threshold",
                 "\"competence\"",
                 "Bước 2 “Biểu quyết”: tỷ lệ cần đạt: theo bảng thẩm quyền thay vì “",
-                "threshold: by the competence table instead of"
+                "threshold: from the competence table instead of"
             },
             {
                 "young.condition.expression.value.value",
@@ -195,19 +195,19 @@ public sealed class DefinitionChangesTests
                 "customProperties.procedure.class",
                 "\"C\"",
                 "Mức bảo mật của hồ sơ: C thay vì B.",
-                "Class of the cases"
+                "Confidentiality: C instead of B"
             },
             {
                 "customProperties.procedure.prefix",
                 "\"XN\"",
                 "Chữ đầu của số hồ sơ: “XN” thay vì “XD”.",
-                "letters of the case number"
+                "Case number prefix"
             },
             {
                 "customProperties.procedure.matter",
                 "\"admission\"",
                 "Việc theo bảng thẩm quyền thay đổi",
-                "others may propose and decide"
+                "the proposing and deciding bodies may be different"
             },
             {
                 "customProperties.procedure.start",
@@ -221,18 +221,18 @@ public sealed class DefinitionChangesTests
                 "Giấy tờ “Đơn” thay đổi.",
                 "The paper “Request” changed."
             },
-            { "customProperties.procedure.dossier", "[]", "Bỏ giấy tờ “Đơn”.", "The paper “Request” is gone." },
+            { "customProperties.procedure.dossier", "[]", "Bỏ giấy tờ “Đơn”.", "The paper “Request” was removed." },
             {
                 "customProperties.procedure.terms.age",
                 "\"today\"",
                 "Cách tính “age” thay đổi.",
-                "The term “age” changed."
+                "The named value “age” changed."
             },
             {
                 "customProperties.procedure.spans",
                 "[]",
                 "Bỏ thời hạn “Cả quy trình”.",
-                "The deadline “All of it” is gone."
+                "The deadline “All of it” was removed."
             },
             {
                 "customProperties.procedure.interrupts",

@@ -189,7 +189,7 @@ public sealed class MeetingTests
                     "no-meeting",
                     new(
                         "Cần có mặt 11/20; có mặt 10, thiếu 1: không đủ điều kiện họp.",
-                        "11 of 20 must be present; 10 are, 1 lacking: no valid meeting."
+                        "No quorum: 10 of 20 present, 11 needed (1 short)."
                     )
                 )
             );
@@ -215,7 +215,9 @@ public sealed class MeetingTests
                     data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"roll":[{"member":101,"state":"present"},{"member":102}]}"""
                 )
             )
-            .ShouldBe("Not on the roll yet: Đảng viên 102, Đảng viên 203, Đảng viên 204, Đảng viên 205 and 15 more.");
+            .ShouldBe(
+                "Attendance not yet recorded for Đảng viên 102, Đảng viên 203, Đảng viên 204, Đảng viên 205 and 15 more."
+            );
     }
 
     [Fact]
@@ -294,7 +296,7 @@ public sealed class MeetingTests
                     data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":203,"state":"excused"}]}"""
                 )
             )
-            .ShouldBe("Give the reason of Đảng viên 203's absence, or mark it as without reason.");
+            .ShouldBe("Enter a reason for Đảng viên 203’s absence, or mark it as unexcused.");
     }
 
     [Fact]
@@ -309,7 +311,7 @@ public sealed class MeetingTests
                     data: """{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{"member":999,"state":"present"}]}"""
                 )
             )
-            .ShouldBe("Đảng viên 999 was not in Organisation 6 on that day.");
+            .ShouldBe("Đảng viên 999 was not a member of Organisation 6 on that date.");
     }
 
     [Fact]
@@ -352,7 +354,7 @@ public sealed class MeetingTests
                     )
                 )
             )
-            .ShouldBe("Resolution: the counts add up to 19, not to the 20 present who may vote.");
+            .ShouldBe("Resolution: the votes add up to 19, but must match the 20 eligible voters present.");
         @case.Completes(
             "meeting",
             data: Result("2026-03-02", more: ""","motions":[{"motion":"resolution","against":10}]""")
