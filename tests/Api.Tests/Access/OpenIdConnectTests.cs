@@ -27,7 +27,7 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     }
 
     [Fact]
-    public async Task Whoever_comes_for_the_first_time_says_once_who_he_is_here()
+    public async Task A_first_time_user_links_their_account_once()
     {
         var user = host.UserWith("organisation-officer");
         var clerk = host.UserWith("clerk");

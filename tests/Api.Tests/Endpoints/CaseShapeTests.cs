@@ -200,7 +200,7 @@ public sealed class CaseShapeTests(AHost host)
         var client = await host.AsAsync(host.Secretary);
         client.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en-GB,en;q=0.9,vi;q=0.5");
         var item = await client.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
-        item.Text("why").ShouldBe("because you are cell secretary");
+        item.Text("why").ShouldBe("because you are the cell secretary");
         (await client.GetAsync("/api/cases/00000000-0000-0000-0000-000000000001").ProblemAsync(404, "not-found"))
             .Text("title")
             .ShouldStartWith("This item does not exist");

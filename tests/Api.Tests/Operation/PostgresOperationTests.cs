@@ -45,7 +45,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
         );
 
         code.ShouldBe(1);
-        output.ShouldContain("the encoding SQL_ASCII");
+        output.ShouldContain("uses SQL_ASCII encoding");
         output.ShouldContain(
             "createdb --owner postgres --encoding UTF8 --locale C.UTF-8 --template template0 ascii_utf8"
         );

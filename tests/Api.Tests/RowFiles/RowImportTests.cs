@@ -102,7 +102,7 @@ public sealed class RowImportTests
         var csv = "Mã;Điểm" + string.Concat(Enumerable.Repeat("\nA;1", 5000));
 
         (await ReadAsync(csv)).Rows!.Read.ShouldBe(5000);
-        (await ReadAsync(csv + "\nA;1")).Refusal!.En.ShouldContain("more than 5000");
+        (await ReadAsync(csv + "\nA;1")).Refusal!.En.ShouldContain("more than 5,000");
         (await ReadAsync(csv, present: """[{ "code": "B" }]""")).Refusal!.En.ShouldContain("more than 5000");
     }
 

@@ -106,37 +106,37 @@ public sealed class DeadlineArithmeticTests
         "26-03-2026",
         30,
         "30 ngày làm việc kể từ 26/03/2026, bỏ 27/4, 30/4, 1/5",
-        "30 working days from 26 March 2026, leaving out 27 April, 30 April, 1 May"
+        "30 working days from 26 March 2026, excluding 27 April, 30 April, 1 May"
     )]
     [InlineData(
         "24-04-2025",
         10,
         "10 ngày làm việc kể từ 24/04/2025, bỏ 30/4–2/5; tính 26/4",
-        "10 working days from 24 April 2025, leaving out 30 April–2 May; counting 26 April"
+        "10 working days from 24 April 2025, excluding 30 April–2 May; including 26 April"
     )]
     [InlineData(
         "05-01-2026",
         5,
         "5 ngày làm việc kể từ 05/01/2026, tính 10/1",
-        "5 working days from 5 January 2026, counting 10 January"
+        "5 working days from 5 January 2026, including 10 January"
     )]
     [InlineData(
         "13-02-2026",
         30,
         "30 ngày làm việc kể từ 13/02/2026, bỏ 16/2–20/2",
-        "30 working days from 13 February 2026, leaving out 16 February–20 February"
+        "30 working days from 13 February 2026, excluding 16 February–20 February"
     )]
     [InlineData(
         "30-12-2027",
         2,
         "2 ngày làm việc kể từ 30/12/2027, bỏ 3/1/2028 (lịch tạm tính)",
-        "2 working days from 30 December 2027, leaving out 3 January 2028 (provisional calendar)"
+        "2 working days from 30 December 2027, excluding 3 January 2028 (provisional calendar)"
     )]
     [InlineData(
         "23-02-2026",
         -1,
         "1 ngày làm việc trước 23/02/2026, bỏ 16/2–20/2",
-        "1 working day before 23 February 2026, leaving out 16 February–20 February"
+        "1 working day before 23 February 2026, excluding 16 February–20 February"
     )]
     public void The_explanation_of_a_deadline_lists_days_off_and_make_up_days(
         string start,

@@ -101,7 +101,9 @@ public sealed class MeetingTests
                 "plannedOn",
                 Opened().On("12-03-2026").Completing("meeting", data: """{"plannedOn":"2026-03-12"}""")
             )
-            .ShouldBe("Convening on 12/03/2026 for 12/03/2026 is too short; 1 day are needed.");
+            .ShouldBe(
+                "An invitation sent on 12/03/2026 is too late for a meeting on 12/03/2026. The notice period is 1 day."
+            );
         Opened()
             .On("11-03-2026")
             .Completes("meeting", data: """{"plannedOn":"2026-03-12"}""")
