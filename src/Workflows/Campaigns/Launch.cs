@@ -49,7 +49,7 @@ internal static class Launch
             NameOf(@case) ?? $"{label.Vi} {@case.Number}",
             campaign.On?.Of(values).Day ?? today,
             GivenValues.Of(references, path => IsOwn(campaign, path, facts), values),
-            [.. campaign.Opens.Select(opens => DataOf(opens, values))],
+            [.. campaign.Opens.Select(opens => ValuesOf(opens.Data, values))],
             [.. campaign.Opens.SelectMany((opens, index) => RowsOf(opens, index, values, facts, today))]
         )
         {
@@ -104,8 +104,6 @@ internal static class Launch
             );
     }
 
-    private static JsonElement DataOf(Opens opens, IValues values) => ValuesOf(opens.Data, values);
-
     /// <summary>Evaluates the terms and returns their values by name. Empty values are left out.</summary>
     internal static JsonElement ValuesOf(ImmutableSortedDictionary<string, Term> terms, IValues values) =>
         JsonSerializer.SerializeToElement(
@@ -133,7 +131,7 @@ internal static class Launch
                 : person is { } member ? facts.Member(member, today)?.Cell
                 : null;
             if (organisation is { } place)
-                yield return new LaunchedRow(index, number + 1, place, person, DataOf(opens, values.InRow(row)));
+                yield return new LaunchedRow(index, number + 1, place, person, ValuesOf(opens.Data, values.InRow(row)));
         }
     }
 }

@@ -3,12 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a meeting whose agenda is a shared sheet that no step uses. The agenda would always be empty.</summary>
-internal sealed class AgendaWithoutWork : DefinitionCheck
+internal sealed class AgendaWithoutWork() : WarningCheck("agenda-without-work")
 {
-    public override string Id => "agenda-without-work";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         // without the published procedures we cannot know which steps use a sheet

@@ -4,12 +4,8 @@ using Procedures.Rules;
 namespace Procedures.Checks;
 
 /// <summary>Finds a rule whose current value is our own assumption. Nobody has confirmed it, but it will decide cases.</summary>
-internal sealed class AssumedRule : DefinitionCheck
+internal sealed class AssumedRule() : WarningCheck("assumed-rule")
 {
-    public override string Id => "assumed-rule";
-
-    internal override bool OnlyWarns => true;
-
     internal override bool IsAboutOffice => true;
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>

@@ -8,10 +8,8 @@ namespace Procedures.Checks;
 /// Finds conflicts with the competence table: a committee votes although it has no part in the matter, a decision is issued without a vote
 /// of the competent body, or the table does not know the workflow's matter.
 /// </summary>
-internal sealed class BodyNotCompetent : DefinitionCheck
+internal sealed class BodyNotCompetent() : ErrorCheck("body-not-competent")
 {
-    public override string Id => "body-not-competent";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;

@@ -7,12 +7,8 @@ namespace Procedures.Checks;
 /// Finds a branch of a fork that can end alone and can also return to a step before the fork.
 /// After the other branches have continued, that return would start a second main path. See docs/developers/decisions/tokens.md.
 /// </summary>
-internal sealed class BranchEndsAndReturns : DefinitionCheck
+internal sealed class BranchEndsAndReturns() : WarningCheck("branch-ends-and-returns")
 {
-    public override string Id => "branch-ends-and-returns";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var map = drawing.Definition.Map;

@@ -4,10 +4,8 @@ using Procedures.Rules;
 namespace Procedures.Checks;
 
 /// <summary>Finds an opening whose last day for entry is before its opening day. Its cases would end before anybody sees them.</summary>
-internal sealed class ClosesBeforeOpening : DefinitionCheck
+internal sealed class ClosesBeforeOpening() : ErrorCheck("closes-before-opening")
 {
-    public override string Id => "closes-before-opening";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Facts is not { Rules: not null, Today: { } today })

@@ -7,10 +7,8 @@ namespace Procedures.Checks;
 /// Finds a condition that is never true, or true only by chance. It compares free text with fixed words, a choice with an option that the
 /// field lacks, or a step's outcome with an outcome that the step lacks.
 /// </summary>
-internal sealed class ComparedWithWords : DefinitionCheck
+internal sealed class ComparedWithWords() : ErrorCheck("compared-with-words")
 {
-    public override string Id => "compared-with-words";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var mention in drawing.Mentions.Where(mention => mention.Condition is not null))

@@ -4,12 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a step that has no deadline of its own and is in no span. It may take for ever, and nobody gets a reminder.</summary>
-internal sealed class DeadlineMissing : DefinitionCheck
+internal sealed class DeadlineMissing() : WarningCheck("deadline-missing")
 {
-    public override string Id => "deadline-missing";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
             .Steps.Where(step =>

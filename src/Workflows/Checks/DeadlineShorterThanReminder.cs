@@ -9,12 +9,8 @@ namespace Procedures.Checks;
 /// Finds a reminder that is typed at a step and would be due before the deadline starts.
 /// A reminder schedule serves deadlines of all lengths, so its early reminders are no defect of a workflow.
 /// </summary>
-internal sealed class DeadlineShorterThanReminder : DefinitionCheck
+internal sealed class DeadlineShorterThanReminder() : WarningCheck("deadline-shorter-than-reminder")
 {
-    public override string Id => "deadline-shorter-than-reminder";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps)

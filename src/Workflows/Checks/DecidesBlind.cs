@@ -4,11 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a step at which somebody must decide or answer, but the page shows no facts.</summary>
-internal sealed class DecidesBlind : DefinitionCheck
+internal sealed class DecidesBlind() : WarningCheck("decides-blind")
 {
-    public override string Id => "decides-blind";
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps.Where(step => drawing.Reachable.Contains(step.Id)))

@@ -14,9 +14,6 @@ public abstract class DefinitionCheck
     /// <summary>The check's id, in ASCII kebab-case. Every problem that the check finds carries it. It never changes.</summary>
     public abstract string Id { get; }
 
-    /// <summary>True if the check reports only warnings, never errors.</summary>
-    internal virtual bool OnlyWarns => false;
-
     /// <summary>True if the check finds a state of the office, which no edit of the workflow can fix.</summary>
     internal virtual bool IsAboutOffice => false;
 
@@ -45,4 +42,16 @@ public abstract class DefinitionCheck
             : new("Phần chung", "The procedure");
 
     private protected static Text At(Node node) => new($"Bước “{node.Label.Vi}”", $"Step “{node.Label.En}”");
+}
+
+/// <summary>A check that can report errors, which block publishing. It may also report warnings.</summary>
+internal abstract class ErrorCheck(string id) : DefinitionCheck
+{
+    public sealed override string Id => id;
+}
+
+/// <summary>A check that reports only warnings. It is skipped when the caller asks only for errors.</summary>
+internal abstract class WarningCheck(string id) : DefinitionCheck
+{
+    public sealed override string Id => id;
 }

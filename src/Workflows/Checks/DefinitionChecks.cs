@@ -83,10 +83,7 @@ public static class DefinitionChecks
 
     /// <summary>Only what blocks publishing. Checks that only warn do not run.</summary>
     public static ImmutableArray<DefinitionProblem> Errors(WorkflowDocument document, CheckFacts facts) =>
-        [
-            .. Run(document, facts, All.Where(check => !check.OnlyWarns))
-                .Where(problem => problem.Severity == Severity.Error),
-        ];
+        [.. Run(document, facts, All.OfType<ErrorCheck>()).Where(problem => problem.Severity == Severity.Error)];
 
     private static ImmutableArray<DefinitionProblem> Run(
         WorkflowDocument document,

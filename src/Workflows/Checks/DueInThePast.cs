@@ -5,12 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A deadline on or before a date whose field refuses the future. The step is due or late when it opens.</summary>
-internal sealed class DueInThePast : DefinitionCheck
+internal sealed class DueInThePast() : WarningCheck("due-in-the-past")
 {
-    public override string Id => "due-in-the-past";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps)

@@ -7,10 +7,8 @@ namespace Procedures.Checks;
 /// Finds duplicate ids among a step's outcomes or fields, dossier lines, spans, interrupts, cases of a switch and branches of a fork.
 /// For duplicate step ids see <see cref="Unreadable"/>.
 /// </summary>
-internal sealed class DuplicateIds : DefinitionCheck
+internal sealed class DuplicateIds() : ErrorCheck("duplicate-ids")
 {
-    public override string Id => "duplicate-ids";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;

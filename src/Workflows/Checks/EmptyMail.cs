@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds an email without recipients, subject or text, and a suggestion or alert without recipients.</summary>
-internal sealed class EmptyMail : DefinitionCheck
+internal sealed class EmptyMail() : ErrorCheck("empty-mail")
 {
-    public override string Id => "empty-mail";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var (node, mail) in drawing.Mails)

@@ -7,12 +7,8 @@ namespace Procedures.Checks;
 /// Finds a value in an email that is empty on some path: the case can skip the step that fills it, or that step can end without it.
 /// The email's sentence would have a gap. (A paper prints a dotted line there, to be filled in by hand.)
 /// </summary>
-internal sealed class EmptyOnSomePath : DefinitionCheck
+internal sealed class EmptyOnSomePath() : WarningCheck("empty-on-some-way")
 {
-    public override string Id => "empty-on-some-way";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var reachableCache = new Dictionary<string, IReadOnlySet<string>>();

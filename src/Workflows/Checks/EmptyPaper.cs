@@ -5,12 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a paper that would be empty: it has no template, so it prints the form of its step, and that form asks for no content.</summary>
-internal sealed class EmptyPaper : DefinitionCheck
+internal sealed class EmptyPaper() : WarningCheck("empty-paper")
 {
-    public override string Id => "empty-paper";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
             .Steps.Where(IssuesEmptyPaper)

@@ -3,15 +3,13 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a named term that no case could compute. It refers to itself through other terms, or depends on too many of them.</summary>
-internal sealed class EndlessTerm : DefinitionCheck
+internal sealed class EndlessTerm() : ErrorCheck("endless-term")
 {
     /// <summary>The longest chain of terms that name each other. It stays below <see cref="Running.LookupBudget.MaxDepth"/>.</summary>
     private const int MostDepth = 50;
 
     /// <summary>How many terms one value may need. A term that is named twice counts twice.</summary>
     private const int MaxTerms = 10_000;
-
-    public override string Id => "endless-term";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {

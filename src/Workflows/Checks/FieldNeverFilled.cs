@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A field that nobody can fill in: read-only without a value to show, a choice without options, a repeat without columns.</summary>
-internal sealed class FieldNeverFilled : DefinitionCheck
+internal sealed class FieldNeverFilled() : ErrorCheck("field-never-filled")
 {
-    public override string Id => "field-never-filled";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
             .. drawing.Steps.SelectMany(step =>

@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A step for another system lacks its connection, a value, or the deadline for the answer.</summary>
-internal sealed class IncompleteSending : DefinitionCheck
+internal sealed class IncompleteSending() : ErrorCheck("incomplete-sending")
 {
-    public override string Id => "incomplete-sending";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing.Definition.Nodes.Values.SelectMany(node =>
             node is ISendingStep step ? Find(drawing, node, step.Sending) : []

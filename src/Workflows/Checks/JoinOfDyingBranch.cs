@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a join that needs a token on every line although a branch before it can go elsewhere. The case would wait for ever.</summary>
-internal sealed class JoinOfDyingBranch : DefinitionCheck
+internal sealed class JoinOfDyingBranch() : ErrorCheck("join-of-dying-branch")
 {
-    public override string Id => "join-of-dying-branch";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var lines = drawing.Definition.Lines.Where(line => line.Port != HumanStep.Overdue).ToLookup(line => line.To);

@@ -8,12 +8,8 @@ namespace Procedures.Checks;
 /// Finds what would reveal a restricted case: a reminder schedule or notice for somebody who has no work in the case, or cases that query each other
 /// although one is restricted. Nothing is revealed at run time, so that part of the workflow has no effect.
 /// </summary>
-internal sealed class LeavesCircle : DefinitionCheck
+internal sealed class LeavesCircle() : WarningCheck("leaves-circle")
 {
-    public override string Id => "leaves-circle";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Reminders(drawing), .. Cases(drawing)];
 

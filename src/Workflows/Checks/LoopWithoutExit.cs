@@ -3,10 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a loop without an exit. A case that enters it repeats it for ever.</summary>
-internal sealed class LoopWithoutExit : DefinitionCheck
+internal sealed class LoopWithoutExit() : ErrorCheck("loop-without-exit")
 {
-    public override string Id => "loop-without-exit";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var ending = NoPathToAnEnd.NodesThatCanEnd(drawing);

@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a loop without a human step. It would run for ever.</summary>
-internal sealed class LoopWithoutPeople : DefinitionCheck
+internal sealed class LoopWithoutPeople() : ErrorCheck("loop-without-people")
 {
-    public override string Id => "loop-without-people";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var automaticNodes = drawing

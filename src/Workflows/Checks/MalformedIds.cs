@@ -5,10 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Ids of steps and outcomes must be kebab-case, and ids of fields camelCase, because paths and URLs contain them.</summary>
-internal sealed partial class MalformedIds : DefinitionCheck
+internal sealed partial class MalformedIds() : ErrorCheck("ids-in-form")
 {
-    public override string Id => "ids-in-form";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
             .. drawing

@@ -45,10 +45,8 @@ internal static class Mentions
             .. definition
                 .Dossier.Index()
                 .SelectMany(line => Of(null, $"dossier[#{line.Index}].when", line.Item.When, [])),
-            .. definition.Title is { } title
-                ? [new Mention(null, "title", [Reference.Path(title)], [])]
-                : Array.Empty<Mention>(),
-            .. definition.MatterAt is { } matterAt ? Of(null, "matterAt", new PathTerm(matterAt), []) : [],
+            .. OfValueAt(null, "title", definition.Title),
+            .. OfValueAt(null, "matterAt", definition.MatterAt),
             .. definition.Circle is { } circle ? OfCircle(circle) : [],
             .. Posts(null, "start.who", definition.Start.Who),
             .. definition.Start.Daily is { } daily
@@ -306,6 +304,9 @@ internal static class Mentions
         return kind is null || RecordKinds.Find(kind) is not null ? null : kind;
     }
 
+    private static IEnumerable<Mention> OfValueAt(string? node, string path, string? valuePath) =>
+        valuePath is null ? [] : [new Mention(node, path, [Reference.Path(valuePath)], [])];
+
     private static IEnumerable<Mention> OfRecordKind(string? node, string path, string? kind) =>
         kind is null ? [] : [new Mention(node, path, [Reference.Rule(OfficeRecords.RuleOf(kind))], [])];
 
@@ -332,12 +333,8 @@ internal static class Mentions
 
     private static IEnumerable<Mention> Posts(string? node, string path, Who who) =>
         [
-            .. who.Person is { } person
-                ? [new Mention(node, $"{path}.person", [Reference.Path(person)], [])]
-                : Array.Empty<Mention>(),
-            .. who.Of is { } of && Places.IsPath(of)
-                ? [new Mention(node, $"{path}.of", [Reference.Path(of)], [])]
-                : Array.Empty<Mention>(),
+            .. OfValueAt(node, $"{path}.person", who.Person),
+            .. who.Of is { } of && Places.IsPath(of) ? OfValueAt(node, $"{path}.of", of) : [],
             .. Of(node, $"{path}.when", who.When, []),
             .. who.OrElse is { } other ? Posts(node, $"{path}.orElse", other) : [],
         ];

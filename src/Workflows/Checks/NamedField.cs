@@ -35,7 +35,8 @@ internal static class NamedField
             ?? (names.Length > 1 ? Inside(FormOf(definition, names[0]), names.AsSpan(1)) : null);
     }
 
-    private static Field? Inside(ImmutableArray<Field> fields, ReadOnlySpan<string> names)
+    /// <summary>Finds a field by its id, and then its columns by the further names.</summary>
+    public static Field? Inside(ImmutableArray<Field> fields, ReadOnlySpan<string> names)
     {
         Field? found = null;
         foreach (var name in names)

@@ -4,12 +4,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a schedule that reminds no leader. Restricted work is exempt, because leaders may not know it.</summary>
-internal sealed class NoLeaderReminded : DefinitionCheck
+internal sealed class NoLeaderReminded() : WarningCheck("no-leader-reminded")
 {
-    public override string Id => "no-leader-reminded";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         from schedule in drawing.Schedules
         where schedule is { CanBeLate: true, IsRestricted: false }

@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A step from which the case can never end. Loops that nothing leaves have their own check.</summary>
-internal sealed class NoPathToAnEnd : DefinitionCheck
+internal sealed class NoPathToAnEnd() : ErrorCheck("no-way-to-an-end")
 {
-    public override string Id => "no-way-to-an-end";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var ending = NodesThatCanEnd(drawing);

@@ -4,16 +4,12 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a path that must name a person of the register but holds another type.</summary>
-internal sealed class NotAPerson : DefinitionCheck
+internal sealed class NotAPerson() : ErrorCheck("not-a-person")
 {
-    public override string Id => "not-a-person";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
-            .Uses.Where(use =>
-                use.Use is MemberUse { Of: var path } && TypeOf(drawing, path) is not (null or RecordPath.Member)
-            )
-            .Select(use => (use.Node, Use: (MemberUse)use.Use))
+            .UsesOf<MemberUse>()
+            .Where(entry => TypeOf(drawing, entry.Use.Of) is not (null or RecordPath.Member))
             .Select(entry =>
                 Error(
                     entry.Node.Id,
@@ -30,12 +26,7 @@ internal sealed class NotAPerson : DefinitionCheck
             return system.Type;
         var names = path.Split('.');
         var fields = drawing.Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
-        Field? found = null;
-        foreach (var name in names.Skip(1))
-        {
-            found = fields.FirstOrDefault(field => field.Id == name);
-            fields = found?.Fields ?? [];
-        }
+        var found = NamedField.Inside(fields, names.AsSpan(1));
         return found is null ? null : FieldKind.IdOf(found.Type);
     }
 }

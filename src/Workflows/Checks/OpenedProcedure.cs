@@ -9,10 +9,8 @@ namespace Procedures.Checks;
 /// Finds mistakes in a step, outcome or event that opens cases of a procedure: the procedure is not published, it lacks the named fields or
 /// steps, or the case would wait for ever.
 /// </summary>
-internal sealed class OpenedProcedure : DefinitionCheck
+internal sealed class OpenedProcedure() : ErrorCheck("opened-procedure")
 {
-    public override string Id => "opened-procedure";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
             .. drawing

@@ -6,10 +6,8 @@ namespace Procedures.Checks;
 /// Finds steps of one shared sheet that have different header fields.
 /// The header is typed once for all rows, so it would give answers to rows that do not ask for them.
 /// </summary>
-internal sealed class OtherSheetHeader : DefinitionCheck
+internal sealed class OtherSheetHeader() : ErrorCheck("other-sheet-header")
 {
-    public override string Id => "other-sheet-header";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var header = drawing

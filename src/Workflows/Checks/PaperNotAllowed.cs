@@ -8,10 +8,8 @@ namespace Procedures.Checks;
 /// Finds a type of document that the issuing body may not issue. For example, a cell issues no guidance.
 /// The allowed types are in the rules <c>papers.cell</c> and <c>papers.committee</c>.
 /// </summary>
-internal sealed class PaperNotAllowed : DefinitionCheck
+internal sealed class PaperNotAllowed() : ErrorCheck("paper-not-allowed")
 {
-    public override string Id => "paper-not-allowed";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps)

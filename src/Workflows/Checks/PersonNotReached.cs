@@ -4,7 +4,7 @@ using Procedures.Running;
 namespace Procedures.Checks;
 
 /// <summary>Finds a person of the case who is named for work, an email or a suggestion, and will never get it.</summary>
-internal sealed class PersonNotReached : DefinitionCheck
+internal sealed class PersonNotReached() : WarningCheck("person-not-reached")
 {
     private const string Concerned = "subject.person";
 
@@ -24,10 +24,6 @@ internal sealed class PersonNotReached : DefinitionCheck
         "người được xét sẽ không nhận được. Nếu cần, đánh dấu “Kể cả khi hồ sơ về chính người đó”",
         "the person concerned will not get this. If they should, tick “Even if the case is about that person”"
     );
-
-    public override string Id => "person-not-reached";
-
-    internal override bool OnlyWarns => true;
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {

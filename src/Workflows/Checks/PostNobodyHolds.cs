@@ -4,12 +4,8 @@ using Procedures.Organisations;
 namespace Procedures.Checks;
 
 /// <summary>Finds a post of the workflow that has no holder and no stand-in today in some units.</summary>
-internal sealed class PostNobodyHolds : DefinitionCheck
+internal sealed class PostNobodyHolds() : WarningCheck("post-nobody-holds")
 {
-    public override string Id => "post-nobody-holds";
-
-    internal override bool OnlyWarns => true;
-
     internal override bool IsAboutOffice => true;
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)

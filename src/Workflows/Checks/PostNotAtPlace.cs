@@ -5,12 +5,8 @@ using Procedures.Running;
 namespace Procedures.Checks;
 
 /// <summary>A step for a post that its place cannot have. A stand-in gets the work, often the person who sent it.</summary>
-internal sealed class PostNotAtPlace : DefinitionCheck
+internal sealed class PostNotAtPlace() : WarningCheck("post-not-at-place")
 {
-    public override string Id => "post-not-at-place";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var roles = drawing.Facts.Known.Roles;

@@ -6,10 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a reminder row without recipients, or with a recipient that names no person.</summary>
-internal sealed class ReminderToNobody : DefinitionCheck
+internal sealed class ReminderToNobody() : ErrorCheck("reminder-to-nobody")
 {
-    public override string Id => "reminder-to-nobody";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var schedule in drawing.Schedules)

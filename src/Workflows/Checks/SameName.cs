@@ -4,12 +4,8 @@ using Procedures.Running;
 namespace Procedures.Checks;
 
 /// <summary>Finds a procedure in which an organisation can have several cases at once, all named after it. They look the same in a list.</summary>
-internal sealed class SameName : DefinitionCheck
+internal sealed class SameName() : WarningCheck("same-name")
 {
-    public override string Id => "same-name";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (

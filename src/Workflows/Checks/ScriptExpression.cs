@@ -3,33 +3,24 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds an expression in a script language. Scripts never run here: conditions are rows, and everything else is a value.</summary>
-internal sealed class ScriptExpression : DefinitionCheck
+internal sealed class ScriptExpression() : ErrorCheck(DefinitionProblem.Script)
 {
     private static readonly string[] Allowed = ["Literal", "Object", "Condition"];
-
-    public override string Id => DefinitionProblem.Script;
 
     /// <summary>Reports scripts both in inputs that are read and in properties that are ignored.</summary>
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
-            .. drawing
-                .Document.Problems.Where(problem => problem.Check == Id)
-                .Select(problem => Unreadable.WithRelativePath(problem)),
+            .. drawing.Document.Problems.Where(problem => problem.Check == Id).Select(Unreadable.WithRelativePath),
             .. ((drawing.Document.Json["root"] as JsonObject)?["activities"] as JsonArray ?? [])
                 .OfType<JsonObject>()
                 .Where(step => step["id"] is JsonValue)
                 .SelectMany(step =>
                     In(step, "")
-                        .Select(found =>
-                            Error(step["id"]!.ToString(), found.Path, Source.ScriptVi(found.Type), En(found.Type))
-                        )
+                        .Select(found => Error(step["id"]!.ToString(), found.Path, found.Message.Vi, found.Message.En))
                 ),
         ];
 
-    private static string En(string type) =>
-        $"Expressions of type “{type}” are not supported. Use Condition, Literal or Object.";
-
-    private static IEnumerable<(string Path, string Type)> In(JsonNode? node, string path) =>
+    private static IEnumerable<(string Path, Text Message)> In(JsonNode? node, string path) =>
         node switch
         {
             JsonObject item => item.SelectMany(pair =>
@@ -37,7 +28,7 @@ internal sealed class ScriptExpression : DefinitionCheck
                 && pair.Value is JsonObject expression
                 && TypeOf(expression) is { } type
                 && !Allowed.Contains(type)
-                    ? [($"{path}expression.type", type)]
+                    ? [($"{path}expression.type", Source.UnsupportedScript(type))]
                     : In(pair.Value, $"{path}{pair.Key}.")
             ),
             JsonArray list => list.Index().SelectMany(item => In(item.Item, $"{path[..^1]}[#{item.Index}].")),

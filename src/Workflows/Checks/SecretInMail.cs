@@ -7,10 +7,8 @@ namespace Procedures.Checks;
 /// Finds an email or a case title that contains an identity number, or something that only people with access to a step may know.
 /// Emails leave the system, and emails and lists show the title.
 /// </summary>
-internal sealed class SecretInMail : DefinitionCheck
+internal sealed class SecretInMail() : ErrorCheck("secret-in-mail")
 {
-    public override string Id => "secret-in-mail";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var problem in drawing.Schedules.SelectMany(schedule => InReminders(drawing.Definition, schedule)))

@@ -5,10 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a step that would send restricted or private data to another system.</summary>
-internal sealed class SecretSentOut : DefinitionCheck
+internal sealed class SecretSentOut() : ErrorCheck("secret-sent-out")
 {
-    public override string Id => "secret-sent-out";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing.Definition.Nodes.Values.SelectMany(node =>
             node is ISendingStep step ? Find(drawing.Definition, node, step.Sending) : []

@@ -7,12 +7,10 @@ namespace Procedures.Checks;
 /// Explores every path of a case with the engine's tokens, up to a limit. Finds joins that wait for each other or for a branch that cannot
 /// arrive, connected steps that never open, and steps that open twice at once. Reports when it reaches the limit.
 /// </summary>
-internal sealed class Soundness : DefinitionCheck
+internal sealed class Soundness() : ErrorCheck("soundness")
 {
     /// <summary>The limit on explored states. A workflow of two hundred steps has a few hundred states.</summary>
     internal const int MaxStates = 20_000;
-
-    public override string Id => "soundness";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {

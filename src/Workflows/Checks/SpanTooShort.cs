@@ -5,12 +5,8 @@ using Procedures.Rules;
 namespace Procedures.Checks;
 
 /// <summary>Finds a span that is shorter than the sum of its steps' own deadlines along the main path.</summary>
-internal sealed class SpanTooShort : DefinitionCheck
+internal sealed class SpanTooShort() : WarningCheck("span-too-short")
 {
-    public override string Id => "span-too-short";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var (index, span) in drawing.Definition.Spans.Index())

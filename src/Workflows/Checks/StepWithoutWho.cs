@@ -3,10 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>A step that nobody handles, or a procedure that nobody may start.</summary>
-internal sealed class StepWithoutWho : DefinitionCheck
+internal sealed class StepWithoutWho() : ErrorCheck("step-without-who")
 {
-    public override string Id => "step-without-who";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps.Where(step => step.Who.IsEmpty && !step.IsUnattended))

@@ -3,12 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a statutory limit that is typed as a number. When the regulation changes, nobody would find it here.</summary>
-internal sealed class TypedStatutoryDeadline : DefinitionCheck
+internal sealed class TypedStatutoryDeadline() : WarningCheck("typed-statutory-deadline")
 {
-    public override string Id => "typed-statutory-deadline";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
             .Steps.Where(step => step.Deadline is { Statutory: true, Lasts.IsEmpty: false })

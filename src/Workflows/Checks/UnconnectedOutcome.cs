@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>An outcome, branch or answer from which the case cannot go on: no line leaves it and it returns to no step.</summary>
-internal sealed class UnconnectedOutcome : DefinitionCheck
+internal sealed class UnconnectedOutcome() : ErrorCheck("unconnected-outcome")
 {
-    public override string Id => "unconnected-outcome";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var node in drawing.Definition.Nodes.Values)

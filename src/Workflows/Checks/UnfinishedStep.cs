@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A step that can be read, but lacks what gives it a purpose. It is an error only if no case could pass the step.</summary>
-internal sealed class UnfinishedStep : DefinitionCheck
+internal sealed class UnfinishedStep() : ErrorCheck("unfinished-step")
 {
-    public override string Id => "unfinished-step";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>();
 

@@ -9,10 +9,8 @@ namespace Procedures.Checks;
 /// Finds a grade that is easier to propose than to decide, or that no body may decide under the competence table.
 /// Also finds a “none applies” line that no ballot leads to, or a missing one that a ballot needs.
 /// </summary>
-internal sealed class UnfitGrades : DefinitionCheck
+internal sealed class UnfitGrades() : ErrorCheck("unfit-grades")
 {
-    public override string Id => "unfit-grades";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var (node, ballot) in drawing.UsesOf<BallotUse>())

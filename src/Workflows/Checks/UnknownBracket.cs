@@ -8,10 +8,8 @@ namespace Procedures.Checks;
 /// Finds a name in square brackets in a paper or an email. The designer shows fields in brackets and stores them as paths,
 /// so a name that is still in brackets matches no field.
 /// </summary>
-internal sealed partial class UnknownBracket : DefinitionCheck
+internal sealed partial class UnknownBracket() : ErrorCheck("unknown-bracket")
 {
-    public override string Id => "unknown-bracket";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         from text in TextsOf(drawing)
         from name in Bracket().Matches(text.Words).Select(found => found.Value)

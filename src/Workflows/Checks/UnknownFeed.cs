@@ -5,10 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A workflow feeds a figure that does not exist, or counts by an outcome that it does not have. The figure would silently be wrong.</summary>
-internal sealed class UnknownFeed : DefinitionCheck
+internal sealed class UnknownFeed() : ErrorCheck("unknown-feed")
 {
-    public override string Id => "unknown-feed";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Definition.Feeds is not { } feed)

@@ -4,10 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A step of a kind that this product does not run.</summary>
-internal sealed class UnknownKind : DefinitionCheck
+internal sealed class UnknownKind() : ErrorCheck("unknown-kind")
 {
-    public override string Id => "unknown-kind";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
             .Definition.Nodes.Values.OfType<UnknownNode>()

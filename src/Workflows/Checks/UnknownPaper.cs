@@ -4,51 +4,38 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A code of a dossier line or document that the procedure does not have.</summary>
-internal sealed class UnknownPaper : DefinitionCheck
+internal sealed class UnknownPaper() : ErrorCheck("unknown-paper")
 {
-    public override string Id => "unknown-paper";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;
         var lines = definition.Dossier.Select(line => line.Code).ToHashSet();
         var issued = drawing
             .Steps.Select(step => step.Issues?.Code)
+            .Concat(drawing.Steps.SelectMany(step => step.Outcomes.Select(outcome => outcome.Document)))
+            .Concat(definition.Interrupts.Select(interrupt => interrupt.Document))
             .OfType<string>()
-            .Concat(
-                drawing.Steps.SelectMany(step => step.Outcomes.Select(outcome => outcome.Document)).OfType<string>()
-            )
-            .Concat(definition.Interrupts.Select(interrupt => interrupt.Document).OfType<string>())
             .ToHashSet();
         var allCodes = lines.Union(issued).ToHashSet();
 
-        IEnumerable<(string? Node, string Path, string Code, HashSet<string> Known)> uses =
-        [
-            .. drawing.Steps.SelectMany(step =>
-                step.Dossier.Select(line => ((string?)step.Id, $"dossier[{line.Code}]", line.Code, lines))
-            ),
-            .. drawing.Steps.SelectMany(step =>
-                step.Outcomes.SelectMany(outcome =>
-                    outcome.Lapse.Select(code => ((string?)step.Id, $"outcomes[{outcome.Id}].lapse", code, allCodes))
-                )
-            ),
-            .. definition
-                .Interrupts.Index()
-                .SelectMany(indexed =>
-                    indexed.Item.Lapse.Select(code =>
-                        ((string?)null, $"interrupts[#{indexed.Index}].lapse", code, allCodes)
-                    )
-                ),
-            .. drawing.UsesOf<PaperUse>().Select(use => ((string?)use.Node.Id, use.Use.Path, use.Use.Code, allCodes)),
-            .. drawing.Mentions.SelectMany(mention =>
-                mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "dossier."), lines))
-            ),
-            .. drawing.Mentions.SelectMany(mention =>
-                mention.References.Select(reference =>
-                    (mention.Node, mention.Path, Code(reference, "document."), issued)
-                )
-            ),
-        ];
+        var uses = new List<(string? Node, string Path, string Code, HashSet<string> Known)>();
+        foreach (var step in drawing.Steps)
+        foreach (var line in step.Dossier)
+            uses.Add((step.Id, $"dossier[{line.Code}]", line.Code, lines));
+        foreach (var step in drawing.Steps)
+        foreach (var outcome in step.Outcomes)
+        foreach (var code in outcome.Lapse)
+            uses.Add((step.Id, $"outcomes[{outcome.Id}].lapse", code, allCodes));
+        foreach (var (index, interrupt) in definition.Interrupts.Index())
+        foreach (var code in interrupt.Lapse)
+            uses.Add((null, $"interrupts[#{index}].lapse", code, allCodes));
+        foreach (var (node, use) in drawing.UsesOf<PaperUse>())
+            uses.Add((node.Id, use.Path, use.Code, allCodes));
+        foreach (var (prefix, codes) in new[] { ("dossier.", lines), ("document.", issued) })
+        foreach (var mention in drawing.Mentions)
+        foreach (var reference in mention.References)
+            uses.Add((mention.Node, mention.Path, Code(reference, prefix), codes));
+
         return uses.Where(entry => entry.Code.Length > 0 && !entry.Known.Contains(entry.Code))
             .Select(entry =>
                 Error(

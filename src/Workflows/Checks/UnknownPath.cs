@@ -8,7 +8,7 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A path in a term, condition or email that is never filled: no such step, field, term or word.</summary>
-internal sealed class UnknownPath : DefinitionCheck
+internal sealed class UnknownPath() : ErrorCheck("unknown-path")
 {
     private static readonly Dictionary<string, HashSet<string>> PropertiesByRoot = new()
     {
@@ -55,8 +55,6 @@ internal sealed class UnknownPath : DefinitionCheck
                 .Select(known => known.Path["organisation.".Length..]),
         ],
     };
-
-    public override string Id => "unknown-path";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing.Mentions.SelectMany(mention =>

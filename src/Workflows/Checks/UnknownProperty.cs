@@ -4,12 +4,8 @@ using Procedures.Formats;
 namespace Procedures.Checks;
 
 /// <summary>Finds a property that the program never reads, such as "requierd". Whatever it should have done does not happen.</summary>
-internal sealed class UnknownProperty : DefinitionCheck
+internal sealed class UnknownProperty() : WarningCheck("unknown-property")
 {
-    public override string Id => "unknown-property";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         UnknownProperties
             .In(drawing.Document)

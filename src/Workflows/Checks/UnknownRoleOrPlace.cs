@@ -6,10 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>A post, a body or a place that is not known.</summary>
-internal sealed class UnknownRoleOrPlace : DefinitionCheck
+internal sealed class UnknownRoleOrPlace() : ErrorCheck("unknown-role-or-place")
 {
-    public override string Id => "unknown-role-or-place";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         InPosts(drawing).Concat(InStepsAndPapers(drawing));
 
@@ -18,18 +16,14 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
         var known = drawing.Facts.Known;
         foreach (var (node, path, who) in PostsIn(drawing))
         {
+            var isNotice = node is not null && !drawing.Definition[node].MailsTo.IsEmpty;
             if (who.Role is { } role && !known.Roles.IsKnown(role))
-                yield return Error(
-                    node,
-                    $"{path}.role",
-                    $"{At(drawing, node).Vi}: không có chức danh “{role}”.",
-                    $"{At(drawing, node).En}: there is no post “{role}”."
-                );
+                yield return UnknownPost(drawing, node, $"{path}.role", role);
             if (who.Members is { } members)
             {
                 if (!Places.IsKnown(members))
                     yield return UnknownPlace(drawing, node, $"{path}.members", members);
-                else if (node is null || drawing.Definition[node].MailsTo.IsEmpty)
+                else if (!isNotice)
                     yield return Error(
                         node,
                         $"{path}.members",
@@ -37,14 +31,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                         $"{At(drawing, node).En}: only a notice can be sent to all members of an organisation."
                     );
             }
-            if (
-                who.Every
-                && (
-                    who.Of is not (Places.Cell or Places.Grassroots)
-                    || node is null
-                    || drawing.Definition[node].MailsTo.IsEmpty
-                )
-            )
+            if (who.Every && (who.Of is not (Places.Cell or Places.Grassroots) || !isNotice))
                 yield return Error(
                     node,
                     $"{path}.every",
@@ -75,12 +62,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                     $"{At(node).En}: there is no {(votes ? "voting " : "")}body “{body}”."
                 );
             else if (use is KindUse { OfPost: { } post } && !known.Roles.IsKnown(post))
-                yield return Error(
-                    node.Id,
-                    use.Path,
-                    $"{At(node).Vi}: không có chức danh “{post}”.",
-                    $"{At(node).En}: there is no post “{post}”."
-                );
+                yield return UnknownPost(drawing, node.Id, use.Path, post);
         foreach (var (node, path, paper) in drawing.Papers)
         {
             if (
@@ -89,12 +71,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             )
                 yield return UnknownPlace(drawing, node, $"{path}.issuer", paper.Issuer);
             if (paper.Signs is { } signs && !known.Roles.IsKnown(signs))
-                yield return Error(
-                    node,
-                    $"{path}.signs",
-                    $"{At(drawing, node).Vi}: không có chức danh “{signs}”.",
-                    $"{At(drawing, node).En}: there is no post “{signs}”."
-                );
+                yield return UnknownPost(drawing, node, $"{path}.signs", signs);
         }
     }
 
@@ -102,35 +79,26 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
     internal static IEnumerable<(string? Node, string Path, Who Who)> PostsIn(Drawing drawing)
     {
         var definition = drawing.Definition;
-        IEnumerable<(string? Node, string Path, ImmutableArray<Who> Who)> lists =
-        [
-            (null, "start.who", definition.Start.Who),
-            .. definition
-                .Start.Openings.Index()
-                .Select(indexed => ((string?)null, $"start.openings[#{indexed.Index}].alert.to", indexed.Item.AlertTo)),
-            .. definition
-                .Start.Openings.Index()
-                .Select(indexed =>
-                    ((string?)null, $"start.openings[#{indexed.Index}].suggest.to", indexed.Item.Suggest?.To ?? [])
-                ),
-            .. definition
-                .Spans.Index()
-                .SelectMany(span =>
-                    new[]
-                    {
-                        ((string?)null, $"spans[#{span.Index}].who", span.Item.Who),
-                        (null, $"spans[#{span.Index}].extendedBy", span.Item.ExtendedBy),
-                    }
-                ),
-            .. definition
-                .Interrupts.Index()
-                .Select(indexed => ((string?)null, $"interrupts[#{indexed.Index}].who", indexed.Item.Who)),
-            .. drawing.Steps.Select(step => ((string?)step.Id, "who", step.Who)),
-            .. drawing.Steps.SelectMany(step =>
-                step.Reminders.Select(reminder => ((string?)step.Id, $"reminders[{reminder.Id}].to", reminder.To))
-            ),
-            .. drawing.UsesOf<PostsUse>().Select(use => ((string?)use.Node.Id, use.Use.Path, use.Use.Who)),
-        ];
+        List<(string? Node, string Path, ImmutableArray<Who> Who)> lists = [(null, "start.who", definition.Start.Who)];
+        foreach (var (index, opening) in definition.Start.Openings.Index())
+            lists.Add((null, $"start.openings[#{index}].alert.to", opening.AlertTo));
+        foreach (var (index, opening) in definition.Start.Openings.Index())
+            lists.Add((null, $"start.openings[#{index}].suggest.to", opening.Suggest?.To ?? []));
+        foreach (var (index, span) in definition.Spans.Index())
+        {
+            lists.Add((null, $"spans[#{index}].who", span.Who));
+            lists.Add((null, $"spans[#{index}].extendedBy", span.ExtendedBy));
+        }
+        foreach (var (index, interrupt) in definition.Interrupts.Index())
+            lists.Add((null, $"interrupts[#{index}].who", interrupt.Who));
+        foreach (var step in drawing.Steps)
+            lists.Add((step.Id, "who", step.Who));
+        foreach (var step in drawing.Steps)
+        foreach (var reminder in step.Reminders)
+            lists.Add((step.Id, $"reminders[{reminder.Id}].to", reminder.To));
+        foreach (var (node, use) in drawing.UsesOf<PostsUse>())
+            lists.Add((node.Id, use.Path, use.Who));
+
         foreach (var (node, path, all) in lists)
         foreach (var (index, first) in all.Index())
         {
@@ -142,6 +110,14 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
         foreach (var (path, who) in schedule.Posts)
             yield return (schedule.Node, path, who);
     }
+
+    private DefinitionProblem UnknownPost(Drawing drawing, string? node, string path, string post) =>
+        Error(
+            node,
+            path,
+            $"{At(drawing, node).Vi}: không có chức danh “{post}”.",
+            $"{At(drawing, node).En}: there is no post “{post}”."
+        );
 
     private DefinitionProblem UnknownPlace(Drawing drawing, string? node, string path, string place) =>
         Error(

@@ -3,10 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>A shared sheet that names a field which its step does not have.</summary>
-internal sealed class UnknownSheetField : DefinitionCheck
+internal sealed class UnknownSheetField() : ErrorCheck("unknown-sheet-field")
 {
-    public override string Id => "unknown-sheet-field";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var step in drawing.Steps)

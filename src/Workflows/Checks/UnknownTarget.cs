@@ -7,10 +7,8 @@ namespace Procedures.Checks;
 /// Finds a return, reroute, span or interrupt that names a missing step or a step of the wrong kind.
 /// Also finds references to an outcome or field that the step lacks. For lines see <see cref="Unreadable"/>.
 /// </summary>
-internal sealed class UnknownTarget : DefinitionCheck
+internal sealed class UnknownTarget() : ErrorCheck("unknown-target")
 {
-    public override string Id => "unknown-target";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         MissingSteps(drawing).Concat(StepsOfWrongKind(drawing)).Concat(MissingWithinSteps(drawing));
 
@@ -20,60 +18,38 @@ internal sealed class UnknownTarget : DefinitionCheck
         var steps = definition.Nodes.Keys.ToHashSet();
         var stepsAndInterrupts = steps.Concat(definition.Interrupts.Select(interrupt => interrupt.Id)).ToHashSet();
 
-        IEnumerable<(string? Node, string Path, string? Target, HashSet<string> Known)> named =
-        [
-            .. drawing.Steps.SelectMany(step =>
-                step.Outcomes.SelectMany(outcome =>
-                    outcome.ReturnsTo.Select(to =>
-                        ((string?)step.Id, $"outcomes[{outcome.Id}].returnsTo", (string?)to, steps)
-                    )
-                )
-            ),
-            .. drawing
-                .UsesOf<StepUse>()
-                .Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)use.Use.Id, steps)),
-            .. definition
-                .Spans.Index()
-                .SelectMany(span =>
-                    (IEnumerable<(string?, string, string?, HashSet<string>)>)
-                        [
-                            (null, $"spans[#{span.Index}].startsAt", span.Item.StartsAt, stepsAndInterrupts),
-                            .. span.Item.Until.Select(step =>
-                                (
-                                    (string?)null,
-                                    $"spans[#{span.Index}].until",
-                                    (string?)step.Split('.')[0],
-                                    stepsAndInterrupts
-                                )
-                            ),
-                            .. span.Item.Without.Select(step =>
-                                ((string?)null, $"spans[#{span.Index}].without", (string?)step, stepsAndInterrupts)
-                            ),
-                        ]
-                ),
-            .. definition
-                .Interrupts.Index()
-                .SelectMany(indexed =>
-                    (IEnumerable<(string?, string, string?, HashSet<string>)>)
-                        [
-                            .. indexed.Item.At.Select(step =>
-                                ((string?)null, $"interrupts[#{indexed.Index}].at", (string?)step, steps)
-                            ),
-                            (null, $"interrupts[#{indexed.Index}].goTo", indexed.Item.GoTo, steps),
-                            (null, $"interrupts[#{indexed.Index}].after", indexed.Item.After, stepsAndInterrupts),
-                            (null, $"interrupts[#{indexed.Index}].before", indexed.Item.Before, stepsAndInterrupts),
-                        ]
-                ),
-            .. drawing.Steps.Select(step => ((string?)step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps)),
-            (null, "class.until", definition.Passing?.Until.Split('.')[0], steps),
-            .. definition.Circle?.Knows.Select(known => ((string?)null, "circle.knows", (string?)known.Key, steps))
-                ?? [],
-            .. definition
-                .Circle?.Sees.SelectMany(seen => seen.Value.Append(seen.Key))
-                .Select(step => ((string?)null, "circle.sees", (string?)step, steps))
-                ?? [],
-        ];
-        foreach (var (node, path, target, known) in named)
+        var references = new List<(string? Node, string Path, string? Target, HashSet<string> Known)>();
+        foreach (var step in drawing.Steps)
+        foreach (var outcome in step.Outcomes)
+        foreach (var target in outcome.ReturnsTo)
+            references.Add((step.Id, $"outcomes[{outcome.Id}].returnsTo", target, steps));
+        foreach (var (node, use) in drawing.UsesOf<StepUse>())
+            references.Add((node.Id, use.Path, use.Id, steps));
+        foreach (var (index, span) in definition.Spans.Index())
+        {
+            references.Add((null, $"spans[#{index}].startsAt", span.StartsAt, stepsAndInterrupts));
+            foreach (var step in span.Until)
+                references.Add((null, $"spans[#{index}].until", step.Split('.')[0], stepsAndInterrupts));
+            foreach (var step in span.Without)
+                references.Add((null, $"spans[#{index}].without", step, stepsAndInterrupts));
+        }
+        foreach (var (index, interrupt) in definition.Interrupts.Index())
+        {
+            foreach (var step in interrupt.At)
+                references.Add((null, $"interrupts[#{index}].at", step, steps));
+            references.Add((null, $"interrupts[#{index}].goTo", interrupt.GoTo, steps));
+            references.Add((null, $"interrupts[#{index}].after", interrupt.After, stepsAndInterrupts));
+            references.Add((null, $"interrupts[#{index}].before", interrupt.Before, stepsAndInterrupts));
+        }
+        foreach (var step in drawing.Steps)
+            references.Add((step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps));
+        references.Add((null, "class.until", definition.Passing?.Until.Split('.')[0], steps));
+        foreach (var step in definition.Circle?.Knows.Keys ?? [])
+            references.Add((null, "circle.knows", step, steps));
+        foreach (var step in definition.Circle?.Sees.SelectMany(pair => pair.Value.Append(pair.Key)) ?? [])
+            references.Add((null, "circle.sees", step, steps));
+
+        foreach (var (node, path, target, known) in references)
             if (target is not null && !known.Contains(target))
                 yield return Error(
                     node,
@@ -85,7 +61,7 @@ internal sealed class UnknownTarget : DefinitionCheck
 
     private IEnumerable<DefinitionProblem> StepsOfWrongKind(Drawing drawing)
     {
-        foreach (var (node, use) in drawing.Uses.Select(use => (use.Node, Use: use.Use as StepUse)))
+        foreach (var (node, use) in drawing.UsesOf<StepUse>())
             if (
                 use is { Kinds.IsEmpty: false }
                 && drawing.Definition.Nodes.TryGetValue(use.Id, out var other)

@@ -8,14 +8,12 @@ namespace Procedures.Checks;
 /// Finds a paper whose template is missing, is unreadable or names a value that is never filled.
 /// Also finds a paper printed from a missing step, and a letter that an outcome or interrupt sends but the workflow does not define.
 /// </summary>
-internal sealed class UnknownTemplate : DefinitionCheck
+internal sealed class UnknownTemplate() : ErrorCheck("unknown-template")
 {
     private static readonly Text Remedy = new(
         "Đề nghị bỏ trường này khỏi mẫu ở trang Quy định, mục Mẫu văn bản, hoặc sửa lời văn ngay tại bước.",
         "Remove the field from the template under Rules > Paper templates, or edit the wording in the step."
     );
-
-    public override string Id => "unknown-template";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {

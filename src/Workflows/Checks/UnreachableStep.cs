@@ -3,10 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>A step to which no case can ever come.</summary>
-internal sealed class UnreachableStep : DefinitionCheck
+internal sealed class UnreachableStep() : ErrorCheck("unreachable-step")
 {
-    public override string Id => "unreachable-step";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
             .Definition.Nodes.Values.Where(node => !drawing.Reachable.Contains(node.Id))

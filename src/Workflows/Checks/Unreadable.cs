@@ -4,10 +4,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>What could not be read in the file: broken lines, missing properties, wrong values, duplicate step ids.</summary>
-internal sealed partial class Unreadable : DefinitionCheck
+internal sealed partial class Unreadable() : ErrorCheck("unreadable")
 {
-    public override string Id => "unreadable";
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
             .Document.Problems

@@ -4,12 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>Finds a step that reads the form of another step which can never be completed before it.</summary>
-internal sealed class UsedBeforeFilled : DefinitionCheck
+internal sealed class UsedBeforeFilled() : WarningCheck("used-before-filled")
 {
-    public override string Id => "used-before-filled";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var mention in drawing.Mentions.Where(mention => mention.Node is not null))

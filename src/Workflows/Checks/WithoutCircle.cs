@@ -3,12 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>Finds a restricted procedure that does not say who has access. Whoever once had work in a case would keep access to it for ever.</summary>
-internal sealed class WithoutCircle : DefinitionCheck
+internal sealed class WithoutCircle() : WarningCheck("without-circle")
 {
-    public override string Id => "without-circle";
-
-    internal override bool OnlyWarns => true;
-
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Definition is { Class: var @class, Circle: null } && @class.IsNeedToKnow())

@@ -13,13 +13,12 @@ public static partial class Merge
     /// <summary>Replaces every <c>{path}</c> by the printed value (dates 05/02/2026), in both languages. An empty value prints nothing.</summary>
     /// <exception cref="Rules.RuleFaultException">A rule it names has no value on the day.</exception>
     public static Text Fill(Text text, IValues values) =>
-        new(
-            Fill(text.Vi, values, words => words.Vi),
-            text.English is { } english ? Fill(english, values, words => words.En) : null
-        );
+        Fill(text, rule => values.RuleInWords(rule), path => values.At(path).Print());
 
     /// <summary>Replaces only the <c>{rule.id}</c> fields. Use it for a text that is shown without a case.</summary>
-    public static Text FillRules(Text text, Func<string, Text> inWords)
+    public static Text FillRules(Text text, Func<string, Text> inWords) => Fill(text, inWords, path => $"{{{path}}}");
+
+    private static Text Fill(Text text, Func<string, Text> inWords, Func<string, string> valueAt)
     {
         return new(
             Filled(text.Vi, words => words.Vi),
@@ -31,7 +30,7 @@ public static partial class Merge
                 .Replace(template, match =>
                     match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
                         ? language(inWords(name[Rule.Length..]))
-                        : match.Value
+                        : valueAt(name)
                 );
     }
 
@@ -45,14 +44,6 @@ public static partial class Merge
                 name.StartsWith(Rule, StringComparison.Ordinal)
                     ? Reference.Rule(name[Rule.Length..])
                     : Reference.Path(name)
-            );
-
-    private static string Fill(string text, IValues values, Func<Text, string> language) =>
-        Placeholder()
-            .Replace(text, match =>
-                match.Groups[1].Value is var name && name.StartsWith(Rule, StringComparison.Ordinal)
-                    ? language(values.RuleInWords(name[Rule.Length..]))
-                    : values.At(name).Print()
             );
 
     [GeneratedRegex(@"\{([A-Za-z][\w.-]*)\}", RegexOptions.CultureInvariant)]

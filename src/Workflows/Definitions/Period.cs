@@ -16,10 +16,7 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
         Id.Length switch
         {
             4 => new($"năm {Id}", $"{Id}"),
-            > 7 => new(
-                string.Create(CultureInfo.InvariantCulture, $"đợt {End.Print()}"),
-                string.Create(CultureInfo.InvariantCulture, $"the {End.Print()} round")
-            ),
+            > 7 => new($"đợt {End.Print()}", $"the {End.Print()} round"),
             _ when Id[5] == 'Q' => new(
                 $"quý {Quarters[(End.Month - 1) / 3]}/{End.Year}",
                 $"Q{(End.Month + 2) / 3} {End.Year}"

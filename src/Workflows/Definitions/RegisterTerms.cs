@@ -53,9 +53,7 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
         if (Place is not null)
             json["of"] = Place.ToJson();
         if (!With.IsEmpty)
-            json["with"] = new JsonObject(
-                With.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson()))
-            );
+            json["with"] = TermJson.WriteColumns(With);
         return json;
     }
 }

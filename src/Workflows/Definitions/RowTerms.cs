@@ -43,9 +43,7 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
         if (That is not null)
             json["that"] = That.ToJson();
         if (!With.IsEmpty)
-            json["with"] = new JsonObject(
-                With.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson()))
-            );
+            json["with"] = TermJson.WriteColumns(With);
         return json;
     }
 }
@@ -61,16 +59,11 @@ public sealed record Mean(ImmutableArray<Term> Among) : ComputedTerm
 
     public override Value Of(IValues values)
     {
-        DateOnly[] days =
-        [
-            .. Among.SelectMany(part => part.Of(values).Items).Select(item => item.Day).OfType<DateOnly>(),
-        ];
+        var items = Among.SelectMany(part => part.Of(values).Items);
+        DateOnly[] days = [.. items.Select(item => item.Day).OfType<DateOnly>()];
         if (days.Length > 0)
             return Value.Of(DateOnly.FromDayNumber((int)(days.Sum(day => (long)day.DayNumber) / days.Length)));
-        decimal[] numbers =
-        [
-            .. Among.SelectMany(part => part.Of(values).Items).Select(item => item.Number).OfType<decimal>(),
-        ];
+        decimal[] numbers = [.. items.Select(item => item.Number).OfType<decimal>()];
         return numbers.Length == 0 ? Value.Empty : Value.Of(decimal.Truncate(numbers.Sum() * 10 / numbers.Length) / 10);
     }
 }

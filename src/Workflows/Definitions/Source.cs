@@ -88,11 +88,11 @@ internal readonly record struct Source(
     public void Missing(string vi, string en) =>
         Error($"Thiếu “{InputLabel?.Vi ?? vi}”.", $"“{InputLabel?.En ?? en}” is missing.");
 
-    internal static string ScriptVi(string type) =>
-        $"Công thức viết bằng “{type}” không chạy ở đây; đề nghị đặt lại bằng các lựa chọn của bước.";
-
-    private void AddScriptError(string vi, string en) =>
-        Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node, Check = DefinitionProblem.Script });
+    internal static Text UnsupportedScript(string type) =>
+        new(
+            $"Công thức viết bằng “{type}” không chạy ở đây; đề nghị đặt lại bằng các lựa chọn của bước.",
+            $"Expressions of type “{type}” are not supported. Use Condition, Literal or Object."
+        );
 
     /// <summary>The items of a list; a single thing is a list of one.</summary>
     public IEnumerable<Source> Items
@@ -258,10 +258,12 @@ internal readonly record struct Source(
                         return value with { Json = default };
                     }
                 default:
-                    (expression with { Path = $"{expression.Path}.type" }).AddScriptError(
-                        ScriptVi(type),
-                        $"Expressions of type “{type}” are not supported. Use Condition, Literal or Object."
+                    var problem = new DefinitionProblem(
+                        $"{expression.Path}.type",
+                        UnsupportedScript(type),
+                        Severity.Error
                     );
+                    Problems.Add(problem with { Node = Node, Check = DefinitionProblem.Script });
                     return value with { Json = default };
             }
         }

@@ -141,9 +141,7 @@ public sealed record CountTerm(string Path, Condition? That = null) : Term
         if (That is not null)
             json["that"] = That.ToJson();
         if (!Where.IsEmpty)
-            json["where"] = new JsonObject(
-                Where.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson()))
-            );
+            json["where"] = TermJson.WriteColumns(Where);
         return json;
     }
 }

@@ -157,6 +157,9 @@ internal static class TermJson
                 )
             : ImmutableSortedDictionary<string, Term>.Empty;
 
+    public static JsonObject WriteColumns(ImmutableSortedDictionary<string, Term> columns) =>
+        new(columns.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson())));
+
     /// <summary>Returns the name of the computation that a JSON object describes, or null.</summary>
     public static string? ComputationName(JsonElement json)
     {

@@ -22,7 +22,7 @@ public sealed record RegisterFigures(
 
     /// <summary>Counts the members of a unit and their changes in a period.</summary>
     public MemberCounts CountsOf(OrganisationId unit, FigurePeriod period) =>
-        MemberCounts.Of(Members, period, 1, (cell, day) => IsWithin(cell, unit, day) ? 0 : -1)[0];
+        MemberCounts.Of(Members, period, 1, (cell, day) => Tree.IsWithin(cell, unit, day) ? 0 : -1)[0];
 
     /// <param name="counts">its members, who have been counted already</param>
     public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period, MemberCounts counts)
@@ -70,13 +70,13 @@ public sealed record RegisterFigures(
         {
             Figure.Members => Members
                 .On(period.Last)
-                .Where(member => IsWithin(member.Cell, unit, period.Last))
+                .Where(member => Tree.IsWithin(member.Cell, unit, period.Last))
                 .Select(member => (member, period.Last)),
             Figure.Admitted => Moves(unit, period, MemberMoves.Admitted),
             Figure.StruckOff => Moves(unit, period, MemberMoves.StruckOff, MemberMoves.StruckOffProbationary),
             Figure.AdmittedDecided => Members
                 .Decided(period)
-                .Where(decision => IsWithin(decision.Who.Cell, unit, decision.Day)),
+                .Where(decision => Tree.IsWithin(decision.Who.Cell, unit, decision.Day)),
             _ => [],
         };
 
@@ -142,8 +142,6 @@ public sealed record RegisterFigures(
     ) =>
         Members
             .In(period)
-            .Moves.Where(move => kinds.Contains(move.Kind) && IsWithin(move.Cell, unit, move.Day))
+            .Moves.Where(move => kinds.Contains(move.Kind) && Tree.IsWithin(move.Cell, unit, move.Day))
             .Select(move => (move.Who, move.Day));
-
-    private bool IsWithin(OrganisationId cell, OrganisationId unit, DateOnly day) => Tree.IsWithin(cell, unit, day);
 }

@@ -52,7 +52,7 @@ public sealed class SmallGroups
                 nameof(counted)
             );
         var table = new SmallGroups(counted, least);
-        return table.Protect() ? table.Visible() : table.TotalAlone();
+        return table.Protect() ? table.ToTable(table.UnlessHidden) : table.ToTable(table.OnlyIfTotal);
     }
 
     private bool IsSmall(int figure) => figure > 0 && figure < least;
@@ -78,33 +78,18 @@ public sealed class SmallGroups
         return true;
     }
 
-    private ToldFigures Visible() =>
-        new([
-            .. figures.Select(
-                (row, at) =>
-                    row.Select(
-                            (figure, column) =>
-                                hidden[at][column]
-                                    ? new ToldFigure(null, IsSmall(figure))
-                                    : new ToldFigure(figure, false)
-                        )
-                        .ToImmutableArray()
-            ),
-        ]);
+    private ToldFigures ToTable(Func<int, int, ToldFigure> figureAt) =>
+        new([.. figures.Select((cells, row) => cells.Select((_, column) => figureAt(row, column)).ToImmutableArray())]);
 
-    private ToldFigures TotalAlone() =>
-        new([
-            .. figures.Select(
-                (row, at) =>
-                    row.Select(
-                            (figure, column) =>
-                                at < rows || column < columns ? new ToldFigure(null, false)
-                                : IsSmall(figure) ? new ToldFigure(null, true)
-                                : new ToldFigure(figure, false)
-                        )
-                        .ToImmutableArray()
-            ),
-        ]);
+    private ToldFigure UnlessHidden(int row, int column) =>
+        hidden[row][column] ? new(null, IsSmall(figures[row][column])) : new(figures[row][column], false);
+
+    private ToldFigure OnlyIfTotal(int row, int column)
+    {
+        if (row < rows || column < columns)
+            return new(null, false);
+        return IsSmall(figures[row][column]) ? new(null, true) : new(figures[row][column], false);
+    }
 
     /// <summary>The cheapest ring through a figure along which it would be one more, or one less; null when there is none.</summary>
     private (int Cost, List<(int Row, int Column)> Cells)? Ring(int row, int column, int step)

@@ -50,25 +50,19 @@ public static class TreeCounts
     )
     {
         var counts = new Dictionary<string, long>();
-        var heads = 0L;
-        var secretaries = 0L;
-        var villages = 0L;
+        var villages = new List<Village>();
         foreach (var organisation in Within(unit, tree, day))
         {
             foreach (var figure in CountedIn(organisation, unit, tree, day, profiles))
                 counts[figure] = counts.GetValueOrDefault(figure) + 1;
-            foreach (var village in profiles.GetValueOrDefault(organisation.Id)?.Villages ?? [])
-            {
-                villages++;
-                if (village.IsCountedIn(Figure.VillageHeads))
-                    heads++;
-                if (village.IsCountedIn(Figure.VillageSecretaries))
-                    secretaries++;
-            }
+            villages.AddRange(profiles.GetValueOrDefault(organisation.Id)?.Villages ?? []);
         }
         var cells = counts.GetValueOrDefault(Figure.Cells);
         // without any village data the figure is unknown, not zero
-        FigureNumber OfVillages(long count) => villages == 0 ? FigureNumber.Unknown : new(count, villages);
+        FigureNumber OfVillages(string figure) =>
+            villages.Count == 0
+                ? FigureNumber.Unknown
+                : new(villages.Count(village => village.IsCountedIn(figure)), villages.Count);
         var found = new Dictionary<string, FigureNumber>
         {
             [Figure.Committees] = new(counts.GetValueOrDefault(Figure.Committees)),
@@ -78,8 +72,8 @@ public static class TreeCounts
                 counts.GetValueOrDefault(Figure.VillageCommittees),
                 counts.GetValueOrDefault(Figure.VillageCells)
             ),
-            [Figure.VillageHeads] = OfVillages(heads),
-            [Figure.VillageSecretaries] = OfVillages(secretaries),
+            [Figure.VillageHeads] = OfVillages(Figure.VillageHeads),
+            [Figure.VillageSecretaries] = OfVillages(Figure.VillageSecretaries),
         };
         foreach (var (figure, count) in counts)
             if (figure.StartsWith(Figure.Kinds, StringComparison.Ordinal))

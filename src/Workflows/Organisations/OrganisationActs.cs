@@ -517,7 +517,7 @@ public static partial class OrganisationActs
         "A cell cannot have subordinate organisations."
     );
 
-    private static Text MembersWithoutCell(int members) =>
+    internal static Text MembersWithoutCell(int members) =>
         new(
             $"Còn {members} đảng viên chưa có nơi sinh hoạt mới.",
             $"{Plural.Of(members, "member still needs", "members still need")} a new cell."

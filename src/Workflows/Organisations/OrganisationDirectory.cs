@@ -15,7 +15,7 @@ public sealed partial class OrganisationDirectory
     private readonly Dictionary<PersonId, ImmutableArray<Position>> postsOfPerson;
     private readonly Dictionary<PersonId, ImmutableArray<Absence>> absences;
     private readonly Dictionary<(OrganisationId, string), ImmutableArray<BodyMember>> bodies;
-    private readonly Dictionary<PersonId, string> names;
+    private readonly Dictionary<PersonId, string> names = [];
     private readonly Lazy<ILookup<PersonId, BodyMember>> seatsOfPerson;
     private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
@@ -62,15 +62,15 @@ public sealed partial class OrganisationDirectory
             .GroupBy(seat => (seat.Organisation, seat.Body))
             .ToDictionary(group => group.Key, group => group.ToImmutableArray());
         seatsOfPerson = new(() => seats.ToLookup(seat => seat.Person));
-        var namesByPerson = new Dictionary<PersonId, string>();
+
         foreach (var post in held)
-            namesByPerson[post.Person] = post.Name;
+            names[post.Person] = post.Name;
         foreach (var seat in seats)
-            namesByPerson.TryAdd(seat.Person, seat.Name);
+            names.TryAdd(seat.Person, seat.Name);
         foreach (var absence in away)
             if (absence is { Substitute: { } substitute, SubstituteName: { } name })
-                namesByPerson.TryAdd(substitute, name);
-        names = namesByPerson;
+                names.TryAdd(substitute, name);
+
         Root = RootOf(all);
         RefuseCycles(all);
     }

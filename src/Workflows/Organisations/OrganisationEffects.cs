@@ -105,11 +105,8 @@ public sealed record OrganisationDissolved([property: JsonRequired] DateOnly Fro
     : OrganisationEffect
 {
     public override Text? Refusal(TreeLook look) =>
-        look.MembersOf(Place, From) is > 0 and var left
-            ? new(
-                $"Còn {left} đảng viên chưa có nơi sinh hoạt mới.",
-                $"{Plural.Of(left, "member still needs", "members still need")} a new cell."
-            )
+        look.MembersOf(Place, From) is > 0 and var members
+            ? OrganisationActs.MembersWithoutCell(members)
             : base.Refusal(look);
 
     private protected override OrganisationAct Act(TreeLook look) =>

@@ -114,9 +114,7 @@ public sealed record OrganisationField(
         Read(profile) switch
         {
             null => new(""),
-            CommitteeTerm term => new(
-                string.Create(CultureInfo.InvariantCulture, $"{term.Name} ({term.From.Print()})")
-            ),
+            CommitteeTerm term => new($"{term.Name} ({term.From.Print()})"),
             string word => Id switch
             {
                 "type" => OrganisationTypes.LabelOf(word),

@@ -125,7 +125,10 @@ internal sealed class RoutingComparison(
         }
     }
 
-    private sealed record Seat(string Role, PersonId Person, bool OnPaper, bool Away, PersonId? Substitute);
+    private sealed record Seat(string Role, PersonId Person, bool OnPaper, bool Away, PersonId? Substitute)
+    {
+        public (string, PersonId) Key => (Role, Person);
+    }
 
     private static Seat[] InOrder(IEnumerable<Seat> seats) =>
         [.. seats.OrderBy(seat => seat.Role, StringComparer.Ordinal).ThenBy(seat => seat.Person)];
@@ -146,31 +149,19 @@ internal sealed class RoutingComparison(
 
     private IEnumerable<Text> PostWords(Seat[] oldSeats, Seat[] newSeats)
     {
-        foreach (
-            var leaver in oldSeats.ExceptBy(newSeats.Select(seat => (seat.Role, seat.Person)), seat =>
-                (seat.Role, seat.Person)
-            )
-        )
+        foreach (var leaver in oldSeats.ExceptBy(newSeats.Select(seat => seat.Key), seat => seat.Key))
             yield return new(
                 $"Đồng chí {Name(leaver.Person)} thôi giữ chức danh {after.Roles.NameOf(leaver.Role).LowerFirst()}.",
                 $"{Name(leaver.Person)} no longer holds the post of {after.Roles.LabelOf(leaver.Role).En.LowerFirst()}."
             );
-        foreach (
-            var newcomer in newSeats.ExceptBy(oldSeats.Select(seat => (seat.Role, seat.Person)), seat =>
-                (seat.Role, seat.Person)
-            )
-        )
+        foreach (var newcomer in newSeats.ExceptBy(oldSeats.Select(seat => seat.Key), seat => seat.Key))
             yield return new(
                 $"Đồng chí {Name(newcomer.Person)} giữ chức danh {after.Roles.NameOf(newcomer.Role).LowerFirst()}.",
                 $"{Name(newcomer.Person)} holds the post of {after.Roles.LabelOf(newcomer.Role).En.LowerFirst()}."
             );
         foreach (
             var seat in newSeats
-                .Where(seat =>
-                    oldSeats.Any(before =>
-                        before.Role == seat.Role && before.Person == seat.Person && before.OnPaper != seat.OnPaper
-                    )
-                )
+                .Where(seat => oldSeats.Any(before => before.Key == seat.Key && before.OnPaper != seat.OnPaper))
                 .DistinctBy(seat => seat.Person)
         )
             yield return seat.OnPaper

@@ -131,20 +131,10 @@ public sealed class PaperFields
             case FieldType.Repeat:
                 ImmutableArray<PaperField> columns = [.. OfForm("", field.Fields, group)];
                 var rows = new PaperField(path, field.Label, group) { Columns = columns };
-                return field.Fields.Any(column => column.Type == FieldType.Member)
-                    ?
-                    [
-                        rows,
-                        new(
-                            path + PaperWords.ByName,
-                            new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, sorted by name"),
-                            group
-                        )
-                        {
-                            Columns = columns,
-                        },
-                    ]
-                    : [rows];
+                if (field.Fields.All(column => column.Type != FieldType.Member))
+                    return [rows];
+                Text sortedLabel = new($"{field.Label.Vi}, theo thứ tự tên", $"{field.Label.En}, sorted by name");
+                return [rows, rows with { Path = path + PaperWords.ByName, Label = sortedLabel }];
             case FieldType.YesNo:
                 return [new(path, field.Label, group), FlagField($"{path}-yes", field.Label, new("có", "yes"), group)];
             case FieldType.Organisation when field.OptionsFrom?.Split('.') is not [_, _]:
@@ -177,49 +167,24 @@ public sealed class PaperFields
     private IEnumerable<PaperField> OfScores(string path, Field field, Text group)
     {
         var grade = new Text("mức", "grade");
-        return
-        [
-            new($"{path}.{Scores.Sum}", NestedLabel(field.Label, new("tổng điểm", "total score")), group),
-            .. (Latest(field.Scores!.Criteria)?.Content as CriteriaRule)?.InOrder.Select(part => new PaperField(
-                $"{path}.{Scores.Group}.{part.Id}",
-                NestedLabel(field.Label, new(part.Vi, part.En)),
-                group
-            ))
-                ?? [],
-            new($"{path}.{Scores.Band}", NestedLabel(field.Label, new("mức theo điểm", "grade by score")), group),
-            new(
-                $"{path}.{Scores.Ceiling}",
-                NestedLabel(field.Label, new("mức cao nhất được xếp", "highest eligible grade")),
-                group
-            ),
-            new($"{path}.{Scores.Grade}", NestedLabel(field.Label, grade), group),
-            new(
-                $"{path}.{Scores.Differs}",
-                NestedLabel(field.Label, new("khác lần chấm trước", "differs from the previous column")),
-                group
-            )
-            {
-                IsAsked = true,
-            },
-            new(
-                $"{path}.{Scores.Blocked}",
-                NestedLabel(field.Label, new("các mức không được xếp", "ineligible grades")),
-                group
-            )
-            {
-                Columns = [new(Scores.Grade, grade, group), new("why", new("Lý do", "Reason"), group)],
-            },
-            .. field.Scores.Bands is { } bands && Latest(bands)?.Content is BandsRule rule
-                ? rule.Bands.Select(band => new PaperField(
-                    $"{path}.{Scores.Shut}.{band.Id}",
-                    NestedLabel(field.Label, new($"không được xếp {band.Vi}", $"not eligible: {band.En}")),
-                    group
-                )
-                {
-                    IsAsked = true,
-                })
-                : [],
-        ];
+        var criteria = Latest(field.Scores!.Criteria)?.Content as CriteriaRule;
+        var bands = field.Scores.Bands is { } rule ? Latest(rule)?.Content as BandsRule : null;
+        yield return Part(Scores.Sum, new("tổng điểm", "total score"));
+        foreach (var criteriaGroup in criteria?.InOrder ?? [])
+            yield return Part($"{Scores.Group}.{criteriaGroup.Id}", criteriaGroup.Name);
+        yield return Part(Scores.Band, new("mức theo điểm", "grade by score"));
+        yield return Part(Scores.Ceiling, new("mức cao nhất được xếp", "highest eligible grade"));
+        yield return Part(Scores.Grade, grade);
+        yield return Flag(Scores.Differs, new("khác lần chấm trước", "differs from the previous column"));
+        yield return Part(Scores.Blocked, new("các mức không được xếp", "ineligible grades")) with
+        {
+            Columns = [new(Scores.Grade, grade, group), new("why", new("Lý do", "Reason"), group)],
+        };
+        foreach (var band in bands?.Bands ?? [])
+            yield return Flag($"{Scores.Shut}.{band.Id}", new($"không được xếp {band.Vi}", $"not eligible: {band.En}"));
+
+        PaperField Part(string name, Text label) => new($"{path}.{name}", NestedLabel(field.Label, label), group);
+        PaperField Flag(string name, Text label) => Part(name, label) with { IsAsked = true };
     }
 
     /// <summary>Lists the merge fields for the step's outcome and for the results of its kind.</summary>

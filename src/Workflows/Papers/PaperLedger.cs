@@ -71,46 +71,33 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <param name="isSure">true if the user has confirmed a number that is far ahead</param>
     public Refusal? Notes(ImmutableArray<BookNumber> wanted, string state, bool isSure)
     {
-        const string Path = "numbers";
         if (Shut is { } refusal)
             return refusal;
         if (wanted.IsDefaultOrEmpty)
-            return Refusal.At(
-                Path,
-                "invalid",
-                new(
-                    $"Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa {BookNumber.MostTyped} số.",
-                    $"Enter a number or a range, e.g. 30 or 19–21, up to {BookNumber.MostTyped} numbers at a time."
-                )
+            return Invalid(
+                $"Đề nghị ghi số, ví dụ 30 hoặc 19–21. Mỗi lần tối đa {BookNumber.MostTyped} số.",
+                $"Enter a number or a range, e.g. 30 or 19–21, up to {BookNumber.MostTyped} numbers at a time."
             );
         foreach (var number in wanted)
         {
             if (Find(number) is { } existing && existing.State != PaperStates.Held)
                 return RefuseAsTaken(existing);
             if (number.Serial <= before)
-                return Refusal.At(
-                    Path,
-                    "invalid",
-                    new(
-                        $"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.",
-                        $"Numbers up to {before:00} were registered before this system was introduced."
-                    )
+                return Invalid(
+                    $"Đến số {before:00} đã ghi ở sổ trước khi dùng chương trình.",
+                    $"Numbers up to {before:00} were registered before this system was introduced."
                 );
             if (state == PaperStates.Unused && number.Serial > Last)
-                return Refusal.At(
-                    Path,
-                    "invalid",
-                    new(
-                        $"Chưa đến số {number.Serial:00}: số tiếp theo là {Next:00}.",
-                        $"Number {number.Serial:00} has not been reached yet. The next number is {Next:00}."
-                    )
+                return Invalid(
+                    $"Chưa đến số {number.Serial:00}: số tiếp theo là {Next:00}.",
+                    $"Number {number.Serial:00} has not been reached yet. The next number is {Next:00}."
                 );
         }
         var highest = wanted.Max(number => number.Serial);
         var jump = wanted.Min(number => number.Serial) - Next;
         return jump > FarAhead && !isSure
             ? Refusal.At(
-                Path,
+                "numbers",
                 "far-ahead",
                 new(
                     $"Số {highest:00} cách số tiếp theo ({Next:00}) {jump} số. Nếu đúng, đề nghị đánh dấu “Đúng số này”.",
@@ -125,13 +112,9 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public Refusal? BeginsAfter(int last) =>
         Shut is { } refusal ? refusal
         : last <= before || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null
-            ? Refusal.At(
-                "numbers",
-                "invalid",
-                new(
-                    "Chỉ các số đầu sổ, trước số đầu tiên đã ghi, mới dùng trước khi có chương trình.",
-                    "Only numbers before the register’s first entry can be marked as used before this system."
-                )
+            ? Invalid(
+                "Chỉ các số đầu sổ, trước số đầu tiên đã ghi, mới dùng trước khi có chương trình.",
+                "Only numbers before the register’s first entry can be marked as used before this system."
             )
         : null;
 
@@ -207,6 +190,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             )
             : null;
     }
+
+    private static Refusal Invalid(string vi, string en) => Refusal.At("numbers", "invalid", new(vi, en));
 
     private Refusal RefuseAsTaken(BookedNumber existing)
     {

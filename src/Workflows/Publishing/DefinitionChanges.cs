@@ -85,41 +85,30 @@ public static class DefinitionChanges
         {
             if (before.Name.Vi != after.Name.Vi)
                 Add(
-                    null,
                     $"Tên quy trình: “{after.Name.Vi}” thay vì “{before.Name.Vi}”.",
                     $"The procedure was {Renamed(before.Name, after.Name)}."
                 );
             if (before.Class != after.Class)
                 Add(
-                    null,
                     $"Mức bảo mật của hồ sơ: {after.Class} thay vì {before.Class}.",
                     $"Confidentiality: {after.Class} instead of {before.Class}."
                 );
             if (before.Passing != after.Passing)
-                Add(
-                    null,
-                    "Hồ sơ hạn chế đến bước nào thay đổi.",
-                    "The step at which cases stop being restricted changed."
-                );
-            if (!AreEqual(Procedure(beforeFile)["circle"], Procedure(afterFile)["circle"]))
-                Add(null, "Người được biết hồ sơ thay đổi.", "Access to cases changed.");
+                Add("Hồ sơ hạn chế đến bước nào thay đổi.", "The step at which cases stop being restricted changed.");
+            if (Differs(file => Procedure(file)["circle"]))
+                Add("Người được biết hồ sơ thay đổi.", "Access to cases changed.");
             if (before.Matter != after.Matter)
                 Add(
-                    null,
                     "Việc theo bảng thẩm quyền thay đổi: cấp đề nghị và cấp quyết định có thể khác trước.",
                     "The matter in the competence table changed, so the proposing and deciding bodies may be "
                         + "different."
                 );
             if (!PhaseStarts(before).SequenceEqual(PhaseStarts(after)))
-                Add(null, "Cách chia giai đoạn thay đổi.", "The phases changed.");
+                Add("Cách chia giai đoạn thay đổi.", "The phases changed.");
             if (before.Feeds != after.Feeds)
-                Add(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that cases count towards changed.");
+                Add("Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that cases count towards changed.");
             if (before.Topic != after.Topic)
-                Add(
-                    null,
-                    $"Quy trình nay thuộc nhóm “{after.Topic.Name.Vi}”.",
-                    $"Its topic is now “{after.Topic.Name.En}”."
-                );
+                Add($"Quy trình nay thuộc nhóm “{after.Topic.Name.Vi}”.", $"Its topic is now “{after.Topic.Name.En}”.");
             CompareStart();
             CompareList("dossier", "code", "giấy tờ", "paper");
             CompareList("papers", "code", "văn bản in ra", "printed paper");
@@ -135,9 +124,8 @@ public static class DefinitionChanges
                     ("subject", "Đối tượng của hồ sơ", "Case subject"),
                 }
             )
-                if (!AreEqual(Procedure(beforeFile)[name], Procedure(afterFile)[name]))
+                if (Differs(file => Procedure(file)[name]))
                     Add(
-                        null,
                         $"{vi}: “{Procedure(afterFile)[name]}” thay vì “{Procedure(beforeFile)[name]}”.",
                         $"{en}: “{Procedure(afterFile)[name]}” instead of “{Procedure(beforeFile)[name]}”."
                     );
@@ -145,13 +133,12 @@ public static class DefinitionChanges
 
         private void CompareStart()
         {
-            if (!AreEqual(Procedure(beforeFile)["situations"], Procedure(afterFile)["situations"]))
-                Add(null, "Các tình huống lập hồ sơ thay đổi.", "The situations that start it changed.");
+            if (Differs(file => Procedure(file)["situations"]))
+                Add("Các tình huống lập hồ sơ thay đổi.", "The situations that start it changed.");
             if (!before.Start.For.SequenceEqual(after.Start.For))
-                Add(null, "Đối tượng được chọn khi lập hồ sơ thay đổi.", "The available case subjects changed.");
+                Add("Đối tượng được chọn khi lập hồ sơ thay đổi.", "The available case subjects changed.");
             if (before.Start.Single != after.Start.Single)
                 Add(
-                    null,
                     after.Start.Single
                         ? "Một đối tượng nay chỉ có một hồ sơ đang mở."
                         : "Một đối tượng nay có thể có nhiều hồ sơ cùng lúc.",
@@ -160,18 +147,16 @@ public static class DefinitionChanges
                         : "A subject may now have several open cases."
                 );
             if (StartChanged("openings") || StartChanged("daily") || StartChanged("every"))
-                Add(null, "Lịch mở hồ sơ thay đổi.", "The schedule for opening cases changed.");
+                Add("Lịch mở hồ sơ thay đổi.", "The schedule for opening cases changed.");
             if (StartChanged("byOrder"))
                 Add(
-                    null,
                     "Yêu cầu có văn bản cho áp dụng quy trình thay đổi.",
                     "The need for an order to switch it on changed."
                 );
             if (StartChanged("asks"))
-                Add(null, "Lời hỏi tên khi lập hồ sơ thay đổi.", "The prompt for the subject's name changed.");
+                Add("Lời hỏi tên khi lập hồ sơ thay đổi.", "The prompt for the subject's name changed.");
             if (StartChanged("who"))
                 Add(
-                    null,
                     $"Người được mở hồ sơ: {People(after.Start.Who).Vi} thay vì {People(before.Start.Who).Vi}.".Replace(
                         "  ",
                         " ",
@@ -182,10 +167,11 @@ public static class DefinitionChanges
         }
 
         private bool StartChanged(string property) =>
-            !AreEqual(
-                (Procedure(beforeFile)["start"] as JsonObject)?[property],
-                (Procedure(afterFile)["start"] as JsonObject)?[property]
-            );
+            Differs(file => (Procedure(file)["start"] as JsonObject)?[property]);
+
+        /// <summary>Checks whether a part of the file differs between the two versions.</summary>
+        private bool Differs(Func<WorkflowDocument, JsonNode?> partOf) =>
+            !AreEqual(partOf(beforeFile), partOf(afterFile));
 
         /// <summary>Describes a new name in English. If the English name is unchanged, it quotes the Vietnamese.</summary>
         private static string Renamed(Text previous, Text current) =>
@@ -200,27 +186,18 @@ public static class DefinitionChanges
                 var previous = before.Spans.FirstOrDefault(candidate => candidate.Id == span.Id);
                 if (previous is null)
                     Add(
-                        null,
                         $"Thêm thời hạn “{span.Name.Vi}”{Length(span.Rule, ": {0}").Vi}.",
                         $"The deadline “{span.Name.En}” was added{Length(span.Rule, ": {0}").En}."
                     );
                 else if (previous.Rule != span.Rule && Instead(previous.Rule, span.Rule) is { } instead)
-                    Add(
-                        null,
-                        $"Thời hạn “{span.Name.Vi}”: {instead.Vi}.",
-                        $"The deadline “{span.Name.En}”: {instead.En}."
-                    );
-                else if (!AreEqual(SpanWithoutReminders(beforeFile, span.Id), SpanWithoutReminders(afterFile, span.Id)))
-                    Add(null, $"Thời hạn “{span.Name.Vi}” thay đổi.", $"The deadline “{span.Name.En}” changed.");
+                    Add($"Thời hạn “{span.Name.Vi}”: {instead.Vi}.", $"The deadline “{span.Name.En}”: {instead.En}.");
+                else if (Differs(file => SpanWithoutReminders(file, span.Id)))
+                    Add($"Thời hạn “{span.Name.Vi}” thay đổi.", $"The deadline “{span.Name.En}” changed.");
                 foreach (var change in previous is null ? [] : ReminderChanges(previous.Plan, span.Plan))
-                    Add(
-                        null,
-                        $"Thời hạn “{span.Name.Vi}”: {change.Vi}.",
-                        $"The deadline “{span.Name.En}”: {change.En}."
-                    );
+                    Add($"Thời hạn “{span.Name.Vi}”: {change.Vi}.", $"The deadline “{span.Name.En}”: {change.En}.");
             }
             foreach (var removed in before.Spans.Where(span => after.Spans.All(candidate => candidate.Id != span.Id)))
-                Add(null, $"Bỏ thời hạn “{removed.Name.Vi}”.", $"The deadline “{removed.Name.En}” was removed.");
+                Add($"Bỏ thời hạn “{removed.Name.Vi}”.", $"The deadline “{removed.Name.En}” was removed.");
         }
 
         private static IEnumerable<(string Step, string Name)> PhaseStarts(Definition definition) =>
@@ -232,11 +209,10 @@ public static class DefinitionChanges
         {
             var oldName = before.TermNames.GetValueOrDefault(key) ?? new(key);
             var name = after.TermNames.GetValueOrDefault(key) ?? oldName;
-            if (!AreEqual(Procedure(beforeFile)["terms"]?[key], Procedure(afterFile)["terms"]?[key]))
-                Add(null, $"Cách tính “{name.Vi}” thay đổi.", $"The named value “{name.En}” changed.");
+            if (Differs(file => Procedure(file)["terms"]?[key]))
+                Add($"Cách tính “{name.Vi}” thay đổi.", $"The named value “{name.En}” changed.");
             else if (name.Vi != oldName.Vi)
                 Add(
-                    null,
                     $"Cách tính “{oldName.Vi}” nay có tên “{name.Vi}”.",
                     $"A named value was {Renamed(oldName, name)}."
                 );
@@ -255,7 +231,7 @@ public static class DefinitionChanges
             if (
                 previous is FlowDecision
                 && node is FlowDecision
-                && !AreEqual(NodeJson(beforeFile, node.Id)["condition"], NodeJson(afterFile, node.Id)["condition"])
+                && Differs(file => NodeJson(file, node.Id)["condition"])
             )
                 AddForNode(node, "điều kiện rẽ nhánh thay đổi", "its condition changed");
             if (previous is FlowSwitch switchBefore && node is FlowSwitch switchAfter)
@@ -322,7 +298,7 @@ public static class DefinitionChanges
         private void CompareStep(HumanStep previous, HumanStep step)
         {
             CompareDeadline(previous, step);
-            if (!AreEqual(NodeJson(beforeFile, step.Id)["who"], NodeJson(afterFile, step.Id)["who"]))
+            if (Differs(file => NodeJson(file, step.Id)["who"]))
             {
                 var vi = People(step.Who).Vi;
                 var en = People(step.Who).En;
@@ -361,12 +337,7 @@ public static class DefinitionChanges
                         $"kết quả “{outcome.Label.Vi}” thay vì “{old.Label.Vi}”",
                         $"an outcome was {Renamed(old.Label, outcome.Label)}"
                     );
-                else if (
-                    !AreEqual(
-                        InStep(beforeFile, step.Id, "outcomes", outcome.Id),
-                        InStep(afterFile, step.Id, "outcomes", outcome.Id)
-                    )
-                )
+                else if (Differs(file => InStep(file, step.Id, "outcomes", outcome.Id)))
                     AddForNode(
                         step,
                         $"kết quả “{outcome.Label.Vi}” thay đổi",
@@ -393,12 +364,7 @@ public static class DefinitionChanges
                         $"mục “{field.Label.Vi}” {(field.Required ? "nay bắt buộc" : "không còn bắt buộc")}",
                         $"the field “{field.Label.En}” is {(field.Required ? "now" : "no longer")} required"
                     );
-                else if (
-                    !AreEqual(
-                        InStep(beforeFile, step.Id, "fields", field.Id),
-                        InStep(afterFile, step.Id, "fields", field.Id)
-                    )
-                )
+                else if (Differs(file => InStep(file, step.Id, "fields", field.Id)))
                     AddForNode(step, $"mục “{field.Label.Vi}” thay đổi", $"the field “{field.Label.En}” changed");
             }
             foreach (var removed in previous.Fields.Where(field => step.Field(field.Id) is null))
@@ -457,11 +423,7 @@ public static class DefinitionChanges
                     AddForNode(step, "ngày bắt đầu tính hạn thay đổi", "its deadline has a different start date");
             }
 
-            bool HasChanged(string property) =>
-                !AreEqual(
-                    NodeJson(beforeFile, step.Id)["deadline"]?[property],
-                    NodeJson(afterFile, step.Id)["deadline"]?[property]
-                );
+            bool HasChanged(string property) => Differs(file => NodeJson(file, step.Id)["deadline"]?[property]);
         }
 
         private IEnumerable<Text> ReminderChanges(Deadlines.ReminderPlan previous, Deadlines.ReminderPlan current)
@@ -529,10 +491,7 @@ public static class DefinitionChanges
                 AddForNode(node, $"thêm nhánh “{port}”", $"the branch “{port}” was added");
             foreach (var port in old.Except(next))
                 AddForNode(node, $"bỏ nhánh “{port}”", $"the branch “{port}” was removed");
-            if (
-                old.ToHashSet().SetEquals(next)
-                && !AreEqual(NodeJson(beforeFile, node.Id)[property], NodeJson(afterFile, node.Id)[property])
-            )
+            if (old.ToHashSet().SetEquals(next) && Differs(file => NodeJson(file, node.Id)[property]))
                 AddForNode(node, "điều kiện của các nhánh thay đổi", "the conditions of its branches changed");
         }
 
@@ -543,19 +502,20 @@ public static class DefinitionChanges
             var current = ItemsByKey(Procedure(afterFile)[list], key);
             foreach (var (id, item) in current)
                 if (!previous.TryGetValue(id, out var old))
-                    Add(null, $"Thêm {vi} “{Label(item, id).Vi}”.", $"The {en} “{Label(item, id).En}” was added.");
+                    Add($"Thêm {vi} “{Label(item, id).Vi}”.", $"The {en} “{Label(item, id).En}” was added.");
                 else if (!AreEqual(old, item))
                     Add(
-                        null,
                         $"{vi.UpperFirst()} “{Label(item, id).Vi}” thay đổi.",
                         $"The {en} “{Label(item, id).En}” changed."
                     );
             foreach (var (id, node) in previous.Where(pair => !current.ContainsKey(pair.Key)))
-                Add(null, $"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” was removed.");
+                Add($"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” was removed.");
         }
 
         private void AddForNode(Node node, string vi, string en) =>
             Add(node.Id, $"{TitleOf(node).Vi}: {vi}.", $"{TitleOf(node).En}: {en}.");
+
+        private void Add(string vi, string en) => Add(node: null, vi, en);
 
         private void Add(string? node, string vi, string en) =>
             changes.Add(new DefinitionChange(node, new Text(vi, en)));

@@ -171,10 +171,7 @@ public sealed partial class SimulatedProvince
         JsonElement data,
         string? outcome,
         Func<IValues, T> read
-    ) =>
-        WithFacts(@case, facts =>
-            read(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now).Values(step, data, outcome))
-        );
+    ) => Evaluate(@case, run => read(run.Values(step, data, outcome)));
 
     /// <summary>Runs a function on the engine's own view of a case.</summary>
     internal T Evaluate<T>(SimulatedCase @case, Func<Run, T> read) =>

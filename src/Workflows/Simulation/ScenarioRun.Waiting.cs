@@ -24,8 +24,7 @@ public sealed partial class ScenarioRun
             opened.AddRange(run.Opened);
         else
             (waitedInVain, decision) = (true, new Refused(NothingComes(until)));
-        if (opened.LastOrDefault() is { } newCase)
-            current = newCase;
+        current = opened.LastOrDefault() ?? current;
     }
 
     /// <summary>If the case only waits for a day, moves the clock until there is work again.</summary>

@@ -431,14 +431,8 @@ public sealed partial class ScenarioRun
         of switch
         {
             _ when ground.Places.TryGetValue(of, out var named) => named,
-            _ when of.StartsWith("organisation-", StringComparison.Ordinal)
-                    && int.TryParse(
-                        of["organisation-".Length..],
-                        NumberStyles.None,
-                        CultureInfo.InvariantCulture,
-                        out var id
-                    )
-                    && Province.Organisations.Find(new(id)) is { } real => real.Id,
+            _ when NumberAfter("organisation-", of) is { } id && Province.Organisations.Find(new(id)) is { } real =>
+                real.Id,
             Places.Decider => Competent.Decider,
             Places.Proposer => Competent.Proposer,
             _ => Province.Organisations.Place(of, Home, Province.Today),
@@ -474,20 +468,20 @@ public sealed partial class ScenarioRun
     {
         if (name == "helper")
             return (ground.Helper ?? throw new InvalidOperationException("The scene has no mentor.")).Value;
-        if (Numbered("person-") is { } person)
+        if (NumberAfter("person-", name) is { } person)
             return person;
-        if (Numbered("official-") is { } official)
+        if (NumberAfter("official-", name) is { } official)
             return official >= 1 && official <= ground.Officials.Length
                 ? ground.Officials[official - 1].Value
                 : throw new InvalidOperationException($"The cell has no full member number {official}.");
         return (Place(name) ?? throw new InvalidOperationException($"“@{name}” is not a place in the scene.")).Value;
-
-        int? Numbered(string prefix) =>
-            name.StartsWith(prefix, StringComparison.Ordinal)
-            && int.TryParse(name[prefix.Length..], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                ? number
-                : null;
     }
+
+    private static int? NumberAfter(string prefix, string name) =>
+        name.StartsWith(prefix, StringComparison.Ordinal)
+        && int.TryParse(name[prefix.Length..], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
 
     private static string Describe(Refusal refusal) =>
         $"{refusal.Code}: {refusal.Sentence.Vi} {string.Join(" ", refusal.Errors.Select(error => $"[{error.Key}: {string.Join(" ", error.Value.Select(text => text.Vi))}]"))}";

@@ -120,81 +120,43 @@ public sealed class SceneTree
 
     private void AddOrganisations()
     {
-        Add(Province, null, "Đảng bộ tỉnh Mẫu", "Mẫu Province", OrganisationTypes.Province);
-        Add(
-            Commune,
-            Province,
-            "Đảng bộ xã Mẫu 01",
-            "Mẫu 01 Commune",
-            OrganisationTypes.DirectSuperior,
-            OrganisationTypes.GrassrootsCommittee
-        );
-        Add(
-            OtherCommune,
-            Province,
-            "Đảng bộ xã Mẫu 02",
-            "Mẫu 02 Commune",
-            OrganisationTypes.DirectSuperior,
-            OrganisationTypes.GrassrootsCommittee
-        );
-        Add(
-            OtherGrassroots,
-            OtherCommune,
-            "Đảng bộ cơ sở Mẫu 02",
-            "Mẫu 02 Grassroots Committee",
-            OrganisationTypes.GrassrootsCommittee,
-            OrganisationTypes.SubGrassrootsCommittee
-        );
-        Add(OtherCommuneCell, OtherGrassroots, "Chi bộ Mẫu 02-1", "Cell 1 of Mẫu 02", OrganisationTypes.Cell);
-        Add(
-            Offices,
-            Commune,
-            "Chi bộ Văn phòng",
-            "Office Cell",
-            OrganisationTypes.GrassrootsCell,
-            OrganisationTypes.Cell
-        );
+        Add(Province, null, "Đảng bộ tỉnh Mẫu", "Mẫu Province", Always(OrganisationTypes.Province));
+        var communeTypes = Reformed(OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee);
+        var grassrootsTypes = Reformed(OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee);
+        var grassrootsCellTypes = Reformed(OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell);
+        var cellTypes = Always(OrganisationTypes.Cell);
+        Add(Commune, Province, "Đảng bộ xã Mẫu 01", "Mẫu 01 Commune", communeTypes);
+        Add(OtherCommune, Province, "Đảng bộ xã Mẫu 02", "Mẫu 02 Commune", communeTypes);
+        Add(OtherGrassroots, OtherCommune, "Đảng bộ cơ sở Mẫu 02", "Mẫu 02 Grassroots Committee", grassrootsTypes);
+        Add(OtherCommuneCell, OtherGrassroots, "Chi bộ Mẫu 02-1", "Cell 1 of Mẫu 02", cellTypes);
+        Add(Offices, Commune, "Chi bộ Văn phòng", "Office Cell", grassrootsCellTypes);
         if (IsGrassrootsCell)
         {
-            Add(Cell, Commune, "Chi bộ Mẫu 01", "Cell 1", OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell);
-            Add(
-                OtherCell,
-                Commune,
-                "Chi bộ Mẫu 01-2",
-                "Cell 2",
-                OrganisationTypes.GrassrootsCell,
-                OrganisationTypes.Cell
-            );
+            Add(Cell, Commune, "Chi bộ Mẫu 01", "Cell 1", grassrootsCellTypes);
+            Add(OtherCell, Commune, "Chi bộ Mẫu 01-2", "Cell 2", grassrootsCellTypes);
             return;
         }
-        Add(
-            Grassroots,
-            Commune,
-            "Đảng bộ cơ sở Mẫu 01",
-            "Grassroots Committee",
-            OrganisationTypes.GrassrootsCommittee,
-            OrganisationTypes.SubGrassrootsCommittee,
-            scene.Delegated ? OrganisationFlags.DelegatedToAdmit : null
-        );
+        var flag = scene.Delegated ? OrganisationFlags.DelegatedToAdmit : null;
+        Add(Grassroots, Commune, "Đảng bộ cơ sở Mẫu 01", "Grassroots Committee", grassrootsTypes, flag);
+        var sectionalTypes = Always(OrganisationTypes.SectionalCommittee);
         if (scene.Sectional)
-            Add(
-                Sectional,
-                Grassroots,
-                "Đảng bộ bộ phận Mẫu 01",
-                "Sectional Committee",
-                OrganisationTypes.SectionalCommittee
-            );
-        Add(Cell, scene.Sectional ? Sectional : Grassroots, "Chi bộ Mẫu 01", "Cell 1", OrganisationTypes.Cell);
-        Add(OtherCell, Grassroots, "Chi bộ Mẫu 01-2", "Cell 2", OrganisationTypes.Cell);
+            Add(Sectional, Grassroots, "Đảng bộ bộ phận Mẫu 01", "Sectional Committee", sectionalTypes);
+        Add(Cell, scene.Sectional ? Sectional : Grassroots, "Chi bộ Mẫu 01", "Cell 1", cellTypes);
+        Add(OtherCell, Grassroots, "Chi bộ Mẫu 01-2", "Cell 2", cellTypes);
     }
+
+    private static ImmutableArray<Dated<string>> Always(string type) => Dated.Since(type, Founded);
+
+    /// <summary>The types before and after communes became the grassroots level.</summary>
+    private static ImmutableArray<Dated<string>> Reformed(string before, string after) =>
+        [new(before, Founded, LastDateOfOldTypes), new(after, LastDateOfOldTypes.AddDays(1))];
 
     private void Add(
         OrganisationId id,
         OrganisationId? parent,
         string name,
         string english,
-        string before,
-        string? after = null,
+        ImmutableArray<Dated<string>> types,
         string? flag = null
     ) =>
         organisations.Add(
@@ -204,9 +166,7 @@ public sealed class SceneTree
                 name,
                 english,
                 Dated.Since(parent, Founded),
-                after is null
-                    ? Dated.Since(before, Founded)
-                    : [new(before, Founded, LastDateOfOldTypes), new(after, LastDateOfOldTypes.AddDays(1))],
+                types,
                 flag is null ? [] : [new(flag, Founded, LastDateOfOldTypes)],
                 "rural",
                 Founded

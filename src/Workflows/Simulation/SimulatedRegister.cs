@@ -52,23 +52,17 @@ public sealed class SimulatedRegister
         MemberHistory.AsOf(History(person), on, known);
 
     /// <summary>Returns the members of a cell on a day, by id, including temporary members.</summary>
-    public ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on, Instant known)
-    {
-        if (this.known is { } loaded && !loaded.Cells.Contains(cell))
-            throw new MissingPeopleException { Cell = cell };
-        return [.. RecordsOf(cell, on, known).Select(record => RollMember.Of(record) with { HasMail = true })];
-    }
+    public ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on, Instant known) =>
+        [.. RecordsOf(cell, on, known).Select(record => RollMember.Of(record) with { HasMail = true })];
 
     /// <summary>Returns the full register data of everybody who counts in the cell on a day.</summary>
-    internal ImmutableArray<MemberRecord> In(OrganisationId cell, DateOnly on, Instant known)
-    {
-        if (this.known is { } loaded && !loaded.Cells.Contains(cell))
-            throw new MissingPeopleException { Cell = cell };
-        return [.. RecordsOf(cell, on, known).Where(record => !record.TemporaryHere)];
-    }
+    internal ImmutableArray<MemberRecord> In(OrganisationId cell, DateOnly on, Instant known) =>
+        [.. RecordsOf(cell, on, known).Where(record => !record.TemporaryHere)];
 
     private MemberRecord[] RecordsOf(OrganisationId cell, DateOnly on, Instant known)
     {
+        if (this.known is { } loaded && !loaded.Cells.Contains(cell))
+            throw new MissingPeopleException { Cell = cell };
         if (rolls.TryGetValue((cell, on, known), out var roll))
             return roll;
         var members = rows

@@ -21,22 +21,18 @@ public static class FigureLocking
         var period = book.Register.Period;
         if (today <= period.Last)
             return Refuse(
-                new(
-                    "period-runs",
-                    $"Kỳ này đến hết ngày {period.Last.Print()} mới chốt được.",
-                    $"This period can be locked after {period.Last.Print()}."
-                )
+                "period-runs",
+                $"Kỳ này đến hết ngày {period.Last.Print()} mới chốt được.",
+                $"This period can be locked after {period.Last.Print()}."
             );
         if (!ReportingUnits.Reports(unit, tree, period.Last))
             return Refuse(
-                new(
-                    "does-not-report",
-                    $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
-                    $"{tree.LabelOf(unit).En} does not submit its own forms for this period."
-                )
+                "does-not-report",
+                $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
+                $"{tree.LabelOf(unit).En} does not submit its own forms for this period."
             );
         if (book.IsLocked(unit))
-            return Refuse(new("locked", "Số liệu kỳ này đã chốt.", "The figures for this period are already locked."));
+            return Refuse("locked", "Số liệu kỳ này đã chốt.", "The figures for this period are already locked.");
         OrganisationId[] open = [.. OpenBelow(book, unit)];
         if (open.Length > 0 && !forThoseBelow)
         {
@@ -58,11 +54,9 @@ public static class FigureLocking
         foreach (var organisation in open.Append(unit))
             if (FaultOf(book, organisation) is { } fault)
                 return Refuse(
-                    new(
-                        "does-not-add-up",
-                        $"{tree.NameOf(organisation)}: {fault.Vi}",
-                        $"{tree.LabelOf(organisation).En}: {fault.En}"
-                    )
+                    "does-not-add-up",
+                    $"{tree.NameOf(organisation)}: {fault.Vi}",
+                    $"{tree.LabelOf(organisation).En}: {fault.En}"
                 );
         return new(null, [.. open.Append(unit).Select(organisation => (organisation, book.Of(organisation)))]);
     }
@@ -82,6 +76,8 @@ public static class FigureLocking
         var balance = MovementBalance.Of(figures);
         return balance.Off == 0 ? null : balance.Words;
     }
+
+    private static LockDecision Refuse(string code, string vi, string en) => Refuse(new(code, vi, en));
 
     private static LockDecision Refuse(Refusal refusal) => new(refusal, []);
 }

@@ -123,7 +123,7 @@ internal sealed class CompetenceKind : OwnKind
         drawing.Definition.Matter != key
             ? []
             : drawing
-                .Uses.Where(use => use.Use is MatterUse)
+                .UsesOf<MatterUse>()
                 .Select(use => use.Node.Id)
                 .Distinct()
                 .Select(node => new UsedAt(node))

@@ -65,35 +65,11 @@ public sealed class KnownPeople(int expected = 0)
     {
         if (member)
             Members++;
-        Add(
-            new Entry
-            {
-                Person = person.Value,
-                Cell = cell.Value,
-                Name = keys.Name,
-                Personal = keys.Personal,
-                Born = keys.Born?.First.DayNumber ?? -1,
-                Part = keys.Born?.Part ?? default,
-                Member = member,
-            },
-            keys
-        );
+        Add(new Entry { Person = person.Value, Member = member }, keys, cell);
     }
 
     /// <summary>Adds a new person from a line, so that a later line about the same person is detected.</summary>
-    public void AddLine(int line, PersonKeys keys, OrganisationId cell) =>
-        Add(
-            new Entry
-            {
-                Cell = cell.Value,
-                Name = keys.Name,
-                Personal = keys.Personal,
-                Born = keys.Born?.First.DayNumber ?? -1,
-                Part = keys.Born?.Part ?? default,
-                Line = line,
-            },
-            keys
-        );
+    public void AddLine(int line, PersonKeys keys, OrganisationId cell) => Add(new Entry { Line = line }, keys, cell);
 
     /// <summary>Finds the person whom a line refers to. A certain match is marked as present in the list.</summary>
     /// <param name="cells">the cells that the line may mean</param>
@@ -196,9 +172,18 @@ public sealed class KnownPeople(int expected = 0)
         return new(by, people.IsEmpty ? default : people[0], people.IsEmpty ? entries[indexes[0]].Line : 0, people);
     }
 
-    private void Add(Entry entry, PersonKeys keys)
+    private void Add(Entry entry, PersonKeys keys, OrganisationId cell)
     {
-        entries.Add(entry);
+        entries.Add(
+            entry with
+            {
+                Cell = cell.Value,
+                Name = keys.Name,
+                Personal = keys.Personal,
+                Born = keys.Born?.First.DayNumber ?? -1,
+                Part = keys.Born?.Part ?? default,
+            }
+        );
         var at = entries.Count - 1;
         Link(Personal, keys.Personal, at);
         Link(Card, keys.Card, at);

@@ -67,10 +67,7 @@ public sealed record ListedOrganisation(
             known with
             {
                 Name = SameWords.Are(known.Name, Name) ? known.Name : Name,
-                NameEn =
-                    NameEn is null ? known.NameEn
-                    : SameWords.Are(known.NameEn, NameEn) ? known.NameEn
-                    : NameEn,
+                NameEn = NameEn is null || SameWords.Are(known.NameEn, NameEn) ? known.NameEn : NameEn,
                 FormerNames = renamed
                     ? known.FormerNames.Add(new(now, known.Name, known.NameEn, known.Place))
                     : known.FormerNames,

@@ -79,13 +79,10 @@ public sealed class OrganisationMatching
             Resolve(at, 0);
             var (id, known, fault) = matches[at];
             if (fault is not null || id is not { } found)
-                results.Add(new(RowState.Error, null, [], fault));
+                results.Add(Rejected(fault));
             else if (!seen.TryAdd(found, at))
                 results.Add(
-                    new(
-                        RowState.Error,
-                        null,
-                        [],
+                    Rejected(
                         new($"“{lines[at].Name}” có hai lần trong tệp.", $"“{lines[at].Name}” is in the file twice.")
                     )
                 );
@@ -110,23 +107,18 @@ public sealed class OrganisationMatching
             return;
         var line = lines[at];
         if (depth > 10)
-            matches[at] = (
-                null,
-                false,
-                new($"{line.Name} nằm trong chính nó.", $"{line.Name} cannot be subordinate to itself.")
+            matches[at] = Unmatched(
+                $"{line.Name} nằm trong chính nó.",
+                $"{line.Name} cannot be subordinate to itself."
             );
         else if (!line.Provisional && byCode.TryGetValue(line.Code, out var found))
             matches[at] = (found, true, null);
         else if (line.Type == OrganisationTypes.Province)
             matches[at] = Province(line);
         else if (line.Parent is { } parent && !lineOf.ContainsKey(parent) && !byCode.ContainsKey(parent))
-            matches[at] = (
-                null,
-                false,
-                new(
-                    $"Không có tổ chức cấp trên mã {parent}.",
-                    $"There is no parent organisation with the code {parent}."
-                )
+            matches[at] = Unmatched(
+                $"Không có tổ chức cấp trên mã {parent}.",
+                $"There is no parent organisation with the code {parent}."
             );
         else
         {
@@ -135,13 +127,9 @@ public sealed class OrganisationMatching
                 Resolve(above, depth + 1);
                 if (matches[above].Fault is not null)
                 {
-                    matches[at] = (
-                        null,
-                        false,
-                        new(
-                            $"Dòng của tổ chức cấp trên ({lines[above].Name}) chưa dùng được.",
-                            $"The row for the parent organisation ({lines[above].Name}) cannot be used."
-                        )
+                    matches[at] = Unmatched(
+                        $"Dòng của tổ chức cấp trên ({lines[above].Name}) chưa dùng được.",
+                        $"The row for the parent organisation ({lines[above].Name}) cannot be used."
                     );
                     return;
                 }
@@ -154,18 +142,18 @@ public sealed class OrganisationMatching
             matches[at] =
                 named.Length == 1 ? (named[0], true, null)
                 : named.Length > 1
-                    ? (
-                        null,
-                        false,
-                        new(
-                            $"Trong sổ có {named.Length} tổ chức tên “{line.Name}” cùng trực thuộc; cần có mã.",
-                            $"{named.Length} organisations under the same parent are named “{line.Name}”. Add "
-                                + "the code."
-                        )
+                    ? Unmatched(
+                        $"Trong sổ có {named.Length} tổ chức tên “{line.Name}” cùng trực thuộc; cần có mã.",
+                        $"{named.Length} organisations under the same parent are named “{line.Name}”. Add "
+                            + "the code."
                     )
                 : (new OrganisationId(++lastId), false, null);
         }
     }
+
+    private static (OrganisationId?, bool, Text?) Unmatched(string vi, string en) => (null, false, new(vi, en));
+
+    private static MatchedOrganisation Rejected(Text? reason) => new(RowState.Error, null, [], reason);
 
     /// <summary>Matches a line to the province. An installation has exactly one province, which starts without a real name.</summary>
     private (OrganisationId?, bool, Text?) Province(ListedOrganisation line)
@@ -173,13 +161,9 @@ public sealed class OrganisationMatching
         var root = directory.Get(directory.Root);
         return root.Code == "000" || root.ProvisionalCode || line.Provisional || SameWords.Are(root.Name, line.Name)
             ? (root.Id, true, null)
-            : (
-                null,
-                false,
-                new(
-                    $"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.",
-                    $"This system belongs to {root.NameEn} and can hold only one province."
-                )
+            : Unmatched(
+                $"Hệ thống này là của {root.Name}; mỗi hệ thống có một đảng bộ tỉnh.",
+                $"This system belongs to {root.NameEn} and can hold only one province."
             );
     }
 
@@ -252,10 +236,7 @@ public sealed class OrganisationMatching
             {
                 if (up == moved.Id)
                 {
-                    results[at] = new(
-                        RowState.Error,
-                        null,
-                        [],
+                    results[at] = Rejected(
                         new($"{moved.Name} nằm trong chính nó.", $"{moved.Name} cannot be subordinate to itself.")
                     );
                     parents[moved.Id] = directory.ParentAt(moved.Id, from);

@@ -29,16 +29,7 @@ public enum RowState
 public static class RowStates
 {
     /// <summary>In the order in which they are shown.</summary>
-    public static readonly IReadOnlyList<RowState> All =
-    [
-        RowState.New,
-        RowState.Changed,
-        RowState.Same,
-        RowState.Conflict,
-        RowState.Error,
-        RowState.Skipped,
-        RowState.Missing,
-    ];
+    public static readonly IReadOnlyList<RowState> All = [.. Enum.GetValues<RowState>()];
 
     public static string Id(this RowState state) =>
         state switch

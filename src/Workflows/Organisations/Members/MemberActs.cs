@@ -469,23 +469,13 @@ public static class MemberActs
             errors.Add("birthDate", new($"Ngày sinh {born} không thể đúng.", $"{born} is not a valid date of birth."));
         if (FaultOfCell(record.Cell, facts.Today, facts.Directory) is { } fault)
             errors.Add("cell", fault);
-        CheckOrder("joinDate", record.Joined, "ngày sinh", "the date of birth", record.Born);
-        CheckOrder("decisionDate", ToKnownDay(record.DecisionDate), "ngày sinh", "the date of birth", record.Born);
-        CheckOrder(
-            "officialDate",
-            ToKnownDay(record.OfficialDate),
-            "ngày vào Đảng",
-            "the admission date",
-            record.Joined
-        );
-        CheckOrder(
-            "probationEnd",
-            ToKnownDay(record.ProbationEnd),
-            "ngày vào Đảng",
-            "the admission date",
-            record.Joined
-        );
-        CheckOrder("votingFrom", ToKnownDay(record.VotingFrom), "ngày vào Đảng", "the admission date", record.Joined);
+        Text birth = new("ngày sinh", "the date of birth");
+        Text admission = new("ngày vào Đảng", "the admission date");
+        CheckOrder("joinDate", record.Joined, birth, record.Born);
+        CheckOrder("decisionDate", ToKnownDay(record.DecisionDate), birth, record.Born);
+        CheckOrder("officialDate", ToKnownDay(record.OfficialDate), admission, record.Joined);
+        CheckOrder("probationEnd", ToKnownDay(record.ProbationEnd), admission, record.Joined);
+        CheckOrder("votingFrom", ToKnownDay(record.VotingFrom), admission, record.Joined);
         if (record.MemberNumber?.Length > 30)
             errors.TryAdd("memberNumber", new("Số lý lịch quá dài.", "The member number is too long."));
         // an existing error in another field is no reason to refuse this correction
@@ -494,12 +484,12 @@ public static class MemberActs
                 errors.Remove(other);
         return errors;
 
-        void CheckOrder(string field, KnownDay? day, string earlierVi, string earlierEn, KnownDay? before)
+        void CheckOrder(string field, KnownDay? day, Text label, KnownDay? before)
         {
             if (day is { } later && before is { } earlier && later.Last < earlier.First)
                 errors.TryAdd(
                     field,
-                    new($"Ngày {later} ở trước {earlierVi} ({earlier}).", $"{later} is before {earlierEn} ({earlier}).")
+                    new($"Ngày {later} ở trước {label.Vi} ({earlier}).", $"{later} is before {label.En} ({earlier}).")
                 );
             else if (day is { } known && field != "probationEnd" && known.First > facts.Today)
                 errors.TryAdd(field, FutureDate(field, known.First).Sentence);

@@ -66,11 +66,7 @@ public static class MemberAmendments
             );
 
         var before = MemberTimeline.Of(facts.History, facts.Now);
-        var after = before.Change(
-            before.Stretches[0].From,
-            _ => true,
-            known => known with { State = MemberStates.Out }
-        );
+        var after = before.Change(before.Stretches[0].From, known => known with { State = MemberStates.Out });
         var rows = after.RowsSince(before, facts.Now, facts.Cause);
         if (kept is null)
             return new(
@@ -103,10 +99,12 @@ public static class MemberAmendments
         if (correctedDate == day)
             return MemberDecision.Refuse(MemberActs.Unchanged);
 
-        var after = before.Change(
-            day,
-            _ => true,
-            record => record with { State = member.State, ExitDecisionNo = member.ExitDecisionNo }
+        var after = before.Change(day, record =>
+            record with
+            {
+                State = member.State,
+                ExitDecisionNo = member.ExitDecisionNo,
+            }
         );
         var posts = PostsEndedBefore(day, member.Id, at: null, facts);
         var name = MemberStates.OpenLabelOf(ended.State);
@@ -114,10 +112,12 @@ public static class MemberAmendments
             return BuildDecision(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
         if (MemberActs.FaultOfEndDay(after, date, facts.Directory) is { } fault)
             return Refuse("from", fault);
-        after = after.Change(
-            date,
-            _ => true,
-            record => record with { State = ended.State, ExitDecisionNo = ended.ExitDecisionNo }
+        after = after.Change(date, record =>
+            record with
+            {
+                State = ended.State,
+                ExitDecisionNo = ended.ExitDecisionNo,
+            }
         );
         return BuildDecision(
             before,
@@ -140,7 +140,7 @@ public static class MemberAmendments
         if (MemberActs.IsMerger(day, left, arrived, facts.Directory))
             return Refuse("from", TreeCheck.EndedOn(facts.Directory.Get(left.Cell)));
 
-        var after = before.Change(day, _ => true, record => record with { Cell = left.Cell });
+        var after = before.Change(day, record => record with { Cell = left.Cell });
         var postsLeft = PostsEndedBefore(day, left.Id, left.Cell, facts);
         var postsThere = facts
             .Directory.AllPostsOf(left.Id)
@@ -176,7 +176,7 @@ public static class MemberAmendments
                     $"The move must be before {end.Print()}, when the member left the register."
                 )
             );
-        after = after.Change(date, _ => true, record => record with { Cell = arrived.Cell });
+        after = after.Change(date, record => record with { Cell = arrived.Cell });
         return BuildDecision(
             before,
             after,

@@ -60,6 +60,9 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
         ]);
     }
 
+    public MemberTimeline Change(DateOnly from, Func<MemberRecord, MemberRecord> change) =>
+        Change(from, _ => true, change);
+
     /// <summary>Returns the timeline in which the person belongs to the successor of a merged cell from the day of the merger.</summary>
     public MemberTimeline FollowingMergers(OrganisationDirectory directory)
     {

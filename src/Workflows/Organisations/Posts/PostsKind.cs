@@ -150,10 +150,9 @@ internal sealed class PostsKind : OwnKind
                 ?? [.. PostWords.ToGive.Where(right => form.TextsOf(May).Contains(WordOf(right)))],
         };
         if (
-            look.Known.Roles.Kinds.FirstOrDefault(other =>
+            look.Known.Roles.Kinds.Any(other =>
                 other.Id != key && string.Equals(other.Vi, name, StringComparison.OrdinalIgnoreCase)
             )
-            is not null
         )
             return OwnContent.Wrong(Vi, "Đã có chức danh tên này.", "A post with this name already exists.");
         return look.Known.FaultOf(post) is { } fault
@@ -190,9 +189,7 @@ internal sealed class PostsKind : OwnKind
                 .Where(named => named.Who.Role == key)
                 .Select(named => named.Node)
                 .Concat(
-                    drawing
-                        .Uses.Where(use => use.Use is KindUse { OfPost: { } post } && post == key)
-                        .Select(use => (string?)use.Node.Id)
+                    drawing.UsesOf<KindUse>().Where(use => use.Use.OfPost == key).Select(use => (string?)use.Node.Id)
                 )
                 .Distinct()
                 .Select(node => new UsedAt(node)),

@@ -57,17 +57,12 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         ];
 
     /// <summary>Returns the gates whose conditions can be chosen: the rule's own, or those of all rules if the rule is new.</summary>
-    private static IEnumerable<Gate> KnownGates(GatesRule? current, RuleFormContext context) =>
-        (current?.Gates ?? [])
-            .Concat(
-                current is not null
-                    ? []
-                    : context
-                        .Rules.All.Select(value => value.Content)
-                        .OfType<GatesRule>()
-                        .SelectMany(rule => rule.Gates)
-            )
-            .DistinctBy(gate => gate.Id);
+    private static IEnumerable<Gate> KnownGates(GatesRule? current, RuleFormContext context)
+    {
+        var allRules = context.Rules.All.Select(value => value.Content).OfType<GatesRule>();
+        var rules = current is null ? allRules : [current];
+        return rules.SelectMany(rule => rule.Gates).DistinctBy(gate => gate.Id);
+    }
 
     private static ImmutableArray<FieldOption> Grades(GatesRule? current, RuleFormContext context)
     {
