@@ -10,6 +10,8 @@ public abstract class PortalComponent : ComponentBase
     [Inject]
     internal CurrentViewer Current { get; set; } = default!;
 
+    private protected HttpContext Http => Current.Http;
+
     protected Language Language => Current.Language;
     protected bool English => Language == Language.English;
 

@@ -13,14 +13,31 @@ namespace Procedures.Api.Portal;
 /// </summary>
 public abstract class PortalPage : PortalComponent, IHandleEvent
 {
-    [CascadingParameter]
-    internal HttpContext Http { get; set; } = default!;
-
     [Inject]
     internal NavigationManager Navigation { get; set; } = default!;
 
     [Inject]
     internal RefusedFormCookie SavedForms { get; set; } = default!;
+
+    [Inject]
+    internal SearchProtector SearchProtector { get; set; } = default!;
+
+    /// <summary>Where this page of a list begins. See <see cref="Pager"/>.</summary>
+    [SupplyParameterFromQuery]
+    private protected string? Cursor { get; set; }
+
+    /// <summary>The action that redirected here, for the page's success message.</summary>
+    [SupplyParameterFromQuery]
+    private protected string? Done { get; set; }
+
+    /// <summary>The encrypted form of <see cref="SearchedText"/>.</summary>
+    [SupplyParameterFromQuery(Name = "s")]
+    private protected string? SealedSearch { get; set; }
+
+    private protected string? SearchedText => field ??= SearchProtector.Open(SealedSearch);
+
+    /// <summary>Begins the page's title after a refused post.</summary>
+    private protected string ErrorPrefix => PostErrors.Any ? T("Có lỗi: ", "Error: ") : "";
 
     private protected Viewer Viewer { get; private set; } = default!;
 
@@ -67,7 +84,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         await LoadAsync();
     }
 
-    protected abstract Task LoadAsync();
+    protected virtual Task LoadAsync() => Task.CompletedTask;
 
     /// <summary>Renders after the handler only. Most handlers redirect, and then nothing is rendered again.</summary>
     [SuppressMessage("Design", "CA1033", Justification = "Only the renderer calls it.")]

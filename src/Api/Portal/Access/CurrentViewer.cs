@@ -19,6 +19,8 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
             ? OfAsync(user)
             : Task.FromResult<Viewer?>(null);
 
+    internal HttpContext Http => accessor.HttpContext!;
+
     public Language Language => accessor.HttpContext?.Language() ?? Language.Vietnamese;
 
     /// <summary>The page is fetched to be stored on a device.</summary>

@@ -1,6 +1,6 @@
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;
 
@@ -42,15 +42,6 @@ public sealed class PasswordProofs(IDataProtectionProvider protection, Logins lo
         return new(account, content.NewKey is null ? null : new(content.NewKey));
     }
 
-    private Content? Open(string proof)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<Content>(protector.Unprotect(proof));
-        }
-        catch (CryptographicException)
-        {
-            return null;
-        }
-    }
+    private Content? Open(string proof) =>
+        protector.UnprotectOrNull(proof) is { } json ? JsonSerializer.Deserialize<Content>(json) : null;
 }

@@ -28,29 +28,16 @@ public static class Policies
     public static void Add(AuthorizationOptions options)
     {
         options.AddPolicy(Service, policy => policy.AddAuthenticationSchemes(Service).RequireAuthenticatedUser());
-        options.AddPolicy(SignedIn, policy =>
-            policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false))
-        );
-        options.AddPolicy(Administrator, policy =>
-            policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: true))
-        );
-        options.AddPolicy(Rules, policy =>
-            policy
-                .RequireAuthenticatedUser()
-                .AddRequirements(new KnownViewer(Administrator: false) { KeepsRules = true })
-        );
-        options.AddPolicy(Closing, policy =>
-            policy
-                .RequireAuthenticatedUser()
-                .AddRequirements(new KnownViewer(Administrator: false) { ClosesCases = true })
-        );
-        options.AddPolicy(Account, policy =>
-            policy
-                .RequireAuthenticatedUser()
-                .AddRequirements(new KnownViewer(Administrator: false, AllowsUnfinishedAccount: true))
-        );
+        AddViewerPolicy(SignedIn, new(Administrator: false));
+        AddViewerPolicy(Administrator, new(Administrator: true));
+        AddViewerPolicy(Rules, new(Administrator: false) { KeepsRules = true });
+        AddViewerPolicy(Closing, new(Administrator: false) { ClosesCases = true });
+        AddViewerPolicy(Account, new(Administrator: false, AllowsUnfinishedAccount: true));
         options.DefaultPolicy = options.GetPolicy(SignedIn)!;
         options.FallbackPolicy = options.DefaultPolicy;
+
+        void AddViewerPolicy(string name, KnownViewer requirement) =>
+            options.AddPolicy(name, policy => policy.RequireAuthenticatedUser().AddRequirements(requirement));
     }
 }
 

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.DataProtection;
+using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Portal.Access;
 
@@ -145,14 +146,7 @@ public sealed class KnownBrowsers(IDataProtectionProvider protection)
     {
         if (http.Request.Cookies[Cookie] is not { Length: > 0 } text)
             return null;
-        try
-        {
-            return protector.Unprotect(text).Split('\n');
-        }
-        catch (CryptographicException)
-        {
-            return null;
-        }
+        return protector.UnprotectOrNull(text)?.Split('\n');
     }
 
     /// <summary>Groups IPv6 addresses by prefix, because one home connection has millions of them.</summary>

@@ -1,8 +1,8 @@
 using System.Security.Claims;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Portal.Devices;
 
@@ -29,7 +29,7 @@ internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins l
 
     public async Task<OwnerState> CheckAsync(string ticket)
     {
-        if (Open(ticket) is not [var stamp, var userName])
+        if (protector.UnprotectOrNull(ticket)?.Split('\n', 2) is not [var stamp, var userName])
             return OwnerState.Revoked;
         return await logins.FindAsync(userName, default) switch
         {
@@ -37,17 +37,5 @@ internal sealed class DeviceTickets(IDataProtectionProvider protection, Logins l
             { } account when account.Stamp == stamp => OwnerState.Valid,
             _ => OwnerState.Revoked,
         };
-    }
-
-    private string[] Open(string ticket)
-    {
-        try
-        {
-            return protector.Unprotect(ticket).Split('\n', 2);
-        }
-        catch (CryptographicException)
-        {
-            return [];
-        }
     }
 }

@@ -10,27 +10,27 @@ internal static class ImportPageWords
     /// <summary>"412 mới, 37 thay đổi, 3 lỗi".</summary>
     public static string Result(ImportView import, Language language)
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var counts = string.Join(
             ", ",
             new[]
             {
-                (import.Counts.New, Say("mới", "new")),
-                (import.Counts.Changed, Say("thay đổi", "changed")),
-                (import.Counts.Conflict, Say("cần chọn", "to review")),
-                (import.Counts.Error, Say("lỗi", "with errors")),
+                (import.Counts.New, language.Say("mới", "new")),
+                (import.Counts.Changed, language.Say("thay đổi", "changed")),
+                (import.Counts.Conflict, language.Say("cần chọn", "to review")),
+                (import.Counts.Error, language.Say("lỗi", "with errors")),
             }
                 .Where(entry => entry.Item1 > 0)
                 .Select(entry => $"{language.Number(entry.Item1)} {entry.Item2}")
         );
         return import.State switch
         {
-            ImportStates.Reading => Say("Đang đọc", "Processing"),
-            ImportStates.Refused => Say("Không dùng được", "Failed"),
-            ImportStates.Left => Say("Đã bỏ, không ghi gì", "Cancelled"),
-            ImportStates.Undone => Say("Đã hoàn tác", "Undone"),
-            ImportStates.Read => Say("Chưa ghi", "Not imported yet") + (counts.Length > 0 ? $": {counts}" : ""),
-            _ => counts.Length > 0 ? counts : Say("Không có gì thay đổi", "No changes"),
+            ImportStates.Reading => language.Say("Đang đọc", "Processing"),
+            ImportStates.Refused => language.Say("Không dùng được", "Failed"),
+            ImportStates.Left => language.Say("Đã bỏ, không ghi gì", "Cancelled"),
+            ImportStates.Undone => language.Say("Đã hoàn tác", "Undone"),
+            ImportStates.Read => language.Say("Chưa ghi", "Not imported yet")
+                + (counts.Length > 0 ? $": {counts}" : ""),
+            _ => counts.Length > 0 ? counts : language.Say("Không có gì thay đổi", "No changes"),
         };
     }
 }

@@ -1,5 +1,5 @@
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.DataProtection;
+using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 
@@ -14,17 +14,5 @@ public sealed class SearchProtector(IDataProtectionProvider protection)
     public string? Seal(string? words) => string.IsNullOrWhiteSpace(words) ? null : protector.Protect(words.Trim());
 
     /// <summary>Returns null for empty input, and for a value that this host did not seal.</summary>
-    public string? Open(string? seal)
-    {
-        if (string.IsNullOrEmpty(seal))
-            return null;
-        try
-        {
-            return protector.Unprotect(seal);
-        }
-        catch (CryptographicException)
-        {
-            return null;
-        }
-    }
+    public string? Open(string? seal) => string.IsNullOrEmpty(seal) ? null : protector.UnprotectOrNull(seal);
 }

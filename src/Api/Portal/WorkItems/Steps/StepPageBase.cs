@@ -86,6 +86,13 @@ public abstract class StepPageBase : PortalPage
 
     private protected string TitleOnDevice => $"{View!.Step.Name} · {View.Case.Subject.Name}";
 
+    private protected (string, string)[] TrailTo(WorkItemView item) =>
+        [
+            ("/work", T("Việc của tôi", "My tasks")),
+            ($"/cases/{item.Case.Id}", item.Case.Number),
+            ($"/work-items/{item.Id}", item.Step.Name),
+        ];
+
     private string EndOfForm => HasRoll ? $"{Here}#agenda" : $"{Here}#f-outcome";
 
     protected override async Task LoadAsync()
