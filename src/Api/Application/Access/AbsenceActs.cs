@@ -15,9 +15,9 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
     internal override async ValueTask<Refusal?> DecideAsync(UserActContext context)
     {
         if (!IsValidDate(From))
-            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
+            return InvalidDate("from");
         if (!IsValidDate(To))
-            return Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
+            return InvalidDate("to");
         if (To < From)
             return Invalid(
                 "to",
@@ -100,7 +100,7 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
         if (absence.To < context.Today)
             return new(new Refusal("already-ended", "Lần vắng mặt này đã qua.", "This absence has already ended."));
         if (To == default)
-            return new(Invalid("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026."));
+            return new(InvalidDate("to"));
         if (To > absence.To)
             return new(
                 Invalid(

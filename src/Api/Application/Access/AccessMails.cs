@@ -32,7 +32,6 @@ public sealed class AccessMails(
         return SendAsync(new Mailbox(message.To, message.Name), content, cancel);
     }
 
-    /// <summary>Sends one test email.</summary>
     /// <returns>what the server answered</returns>
     public Task<RecipientResult> SendTestAsync(
         string address,

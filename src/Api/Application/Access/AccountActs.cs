@@ -15,6 +15,13 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
             + "hyphens or underscores."
     );
 
+    internal static Refusal UserNameTaken(string userName) =>
+        Invalid(
+            "userName",
+            $"Tên đăng nhập {userName} đã có người dùng. Đề nghị chọn tên khác.",
+            $"The username {userName} is already taken. Choose another."
+        );
+
     public override string Name => UserAudit.AccountCreated.Code;
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
@@ -32,11 +39,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
             return BadUserName;
         var usedNames = await context.Changes.UserNamesLikeAsync(wanted);
         if (usedNames.Contains(wanted) && UserName is { Length: > 0 })
-            return Invalid(
-                "userName",
-                $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
-                $"The username {wanted} is already taken. Choose another."
-            );
+            return UserNameTaken(wanted);
         context.RequestRerouting($"Đồng chí {context.Name} đã có tài khoản.", $"{context.Name} now has an account.");
         if (context.Directory.AllPostsOf(Person).Any(post => post.OnPaper))
             context.Changes.WorksOnPaper(Person, false);

@@ -52,32 +52,7 @@ public sealed class AccountHandOuts(
         bool keepsAnApprover = false
     )
     {
-        if (!by.Administrator)
-            return HandingOutResult.Refused(Refusal.NotAllowed);
-        if (!AvailableMethods.Contains(way))
-            return HandingOutResult.Refused(
-                Refusal.At(
-                    "way",
-                    "invalid",
-                    new("Đề nghị chọn cách giao tài khoản.", "Choose how to deliver the sign-in details.")
-                )
-            );
-        if (rows.Count == 0)
-            return HandingOutResult.Refused(
-                Refusal.At("rows", "invalid", new("Đề nghị chọn ít nhất một người.", "Choose at least one person."))
-            );
-        if (rows.Count > MaxRows)
-            return HandingOutResult.Refused(
-                Refusal.At(
-                    "rows",
-                    "invalid",
-                    new(
-                        $"Mỗi lần nhiều nhất {Numbers.Of(MaxRows).Vi} người.",
-                        $"You can select up to {Numbers.Of(MaxRows).En} people at a time."
-                    )
-                )
-            );
-        if (rows.SelectMany(row => new ContactChange(row.Person, row.Email).Faults()).ToRefusal() is { } invalid)
+        if (Validate(by, way, rows) is { } invalid)
             return HandingOutResult.Refused(invalid);
         // Create the passwords before taking the lock, so that nobody has to wait for them.
         var passwords =
@@ -96,6 +71,27 @@ public sealed class AccountHandOuts(
         await referenceData.RefreshAsync();
         await rerouting.RerouteSoonAsync();
         return result;
+    }
+
+    private Refusal? Validate(ActingUser by, string way, IReadOnlyCollection<PostHolder> rows)
+    {
+        if (!by.Administrator)
+            return Refusal.NotAllowed;
+        if (!AvailableMethods.Contains(way))
+            return UserAct.Invalid(
+                "way",
+                "Đề nghị chọn cách giao tài khoản.",
+                "Choose how to deliver the sign-in details."
+            );
+        if (rows.Count == 0)
+            return UserAct.Invalid("rows", "Đề nghị chọn ít nhất một người.", "Choose at least one person.");
+        if (rows.Count > MaxRows)
+            return UserAct.Invalid(
+                "rows",
+                $"Mỗi lần nhiều nhất {Numbers.Of(MaxRows).Vi} người.",
+                $"You can select up to {Numbers.Of(MaxRows).En} people at a time."
+            );
+        return rows.SelectMany(row => new ContactChange(row.Person, row.Email).Faults()).ToRefusal();
     }
 
     private async Task<HandingOutResult> WriteAsync(

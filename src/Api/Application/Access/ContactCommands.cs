@@ -16,13 +16,10 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
 {
     private const int MaxRows = 20_000;
 
-    private static readonly Refusal WrongRows = Refusal.At(
+    private static readonly Refusal WrongRows = UserAct.Invalid(
         "rows",
-        "invalid",
-        new(
-            $"Mỗi người một dòng, nhiều nhất {MaxRows} dòng.",
-            $"Send one row per person, up to {Plural.Of(MaxRows, "row")}."
-        )
+        $"Mỗi người một dòng, nhiều nhất {MaxRows} dòng.",
+        $"Send one row per person, up to {Plural.Of(MaxRows, "row")}."
     );
 
     private static readonly Text ConfirmFirst = new(

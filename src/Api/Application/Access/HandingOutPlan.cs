@@ -122,10 +122,10 @@ internal sealed class HandingOutPlan(
     private Refusal? FaultOf(PostHolder row)
     {
         if (row.From > today)
-            return Refusal.At(
+            return UserAct.Invalid(
                 "from",
-                "invalid",
-                new("Đề nghị ghi hôm nay hoặc một ngày đã qua.", "Enter today's date or an earlier one.")
+                "Đề nghị ghi hôm nay hoặc một ngày đã qua.",
+                "Enter today's date or an earlier one."
             );
         var (name, state, _) = known.People[row.Person];
         return PostRules.FaultOf(directory, row, name, state, today)
@@ -142,17 +142,8 @@ internal sealed class HandingOutPlan(
         var from = row.FirstDay(directory, today);
         NewPosts.Add((row, name));
         await changes.AssignPostAsync(row.Person, name, row.Role, row.Organisation, from);
-        changes.Log(
-            UserAudit.PostGiven,
-            new(
-                row.Person,
-                name,
-                known.Accounts.GetValueOrDefault(row.Person)?.UserName,
-                row.Role,
-                row.Organisation,
-                from
-            )
-        );
+        var userName = known.Accounts.GetValueOrDefault(row.Person)?.UserName;
+        changes.Log(UserAudit.PostGiven, new(row.Person, name, userName, row.Role, row.Organisation, from));
         return null;
     }
 
@@ -198,19 +189,14 @@ internal sealed class HandingOutPlan(
     private void RequestRerouting()
     {
         // Where somebody works on paper, colleagues without an account cannot step in either. The work goes to the organisation officer.
-        foreach (
-            var place in Accounts
-                .Where(_ => way == HandOutMethods.Paper)
-                .Select(handedOut => handedOut.Organisation)
-                .Distinct()
-        )
-        foreach (
-            var post in directory
-                .AllPostsAt(place)
-                .Where(post => post.Covers(today) && !known.Accounts.ContainsKey(post.Person))
-        )
-            changes.WorksOnPaper(post.Person, true);
-        if (Accounts.Count > 0 && way != HandOutMethods.Paper)
+        if (way == HandOutMethods.Paper)
+        {
+            var places = Accounts.Select(handedOut => handedOut.Organisation).Distinct();
+            foreach (var post in places.SelectMany(directory.AllPostsAt))
+                if (post.Covers(today) && !known.Accounts.ContainsKey(post.Person))
+                    changes.WorksOnPaper(post.Person, true);
+        }
+        else if (Accounts.Count > 0)
             changes.Reroute(
                 Accounts.Select(handedOut => handedOut.Person),
                 new(

@@ -17,20 +17,20 @@ internal static class PostRules
     )
     {
         if (!directory.Roles.IsKnown(post.Role) || directory.Roles.IsCasePerson(post.Role))
-            return Invalid("role", "Đề nghị chọn chức danh.", "Choose the post.");
+            return UserAct.Invalid("role", "Đề nghị chọn chức danh.", "Choose the post.");
         if (directory.Find(post.Organisation) is not { } organisation)
-            return Invalid("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
+            return UserAct.Invalid("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         if (from == default)
-            return Invalid("from", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter a date, such as 05/02/2026.");
+            return UserAct.InvalidDate("from");
         if (!organisation.Exists(from))
-            return Invalid(
+            return UserAct.Invalid(
                 "from",
                 $"{organisation.Name} không hoạt động vào ngày này.",
                 $"{organisation.NameEn} is not active on that date."
             );
         var type = directory.TypeAt(post.Organisation, from);
         if (!directory.Roles.At(type).Contains(post.Role))
-            return Invalid(
+            return UserAct.Invalid(
                 "role",
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
                 $"The post of {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} does not exist in "
@@ -47,9 +47,7 @@ internal static class PostRules
             .Any(held =>
                 held.Role == post.Role && held.Organisation == post.Organisation && (held.To is null || held.To >= from)
             )
-            ? Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} already holds this post.")
+            ? UserAct.Invalid("role", $"Đồng chí {name} đã giữ chức danh này.", $"{name} already holds this post.")
             : null;
     }
-
-    private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
 }

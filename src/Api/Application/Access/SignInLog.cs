@@ -27,19 +27,9 @@ public sealed class SignInLog(IDatabase database, CaseClock clock)
                 var recorded = await SignInLogStore.CountSinceSignInAsync(transaction, account?.Person, act.Code);
                 var most = account is null ? MostFailuresOfUnknownNames : MostFailuresOfAccount;
                 List<Call> entries = [];
+                var entry = EntryOf(account, origin);
                 if (recorded < most)
-                {
-                    entries.Add(
-                        await AuditLog.AddingAsync(
-                            transaction,
-                            clock.Now,
-                            by: null,
-                            byName: "",
-                            act,
-                            EntryOf(account, origin)
-                        )
-                    );
-                }
+                    entries.Add(await AuditLog.AddingAsync(transaction, clock.Now, by: null, byName: "", act, entry));
                 await transaction.CommitAsync(entries);
                 return entries.Count;
             },

@@ -71,16 +71,7 @@ public sealed class UserCommands(
                         )
                     );
             if (await changes.AccountAsync(wanted) is not null)
-                return UserActResult.Refused(
-                    Refusal.At(
-                        "userName",
-                        "invalid",
-                        new(
-                            $"Tên đăng nhập {wanted} đã có người dùng. Đề nghị chọn tên khác.",
-                            $"The username {wanted} is already taken. Choose another."
-                        )
-                    )
-                );
+                return UserActResult.Refused(CreateAccount.UserNameTaken(wanted));
             await changes.EnsureProvinceAsync();
             var person = await changes.AddPersonAsync(name, directory.Root);
             var account = new Account(wanted, null, person, true, name).WithOneTime(

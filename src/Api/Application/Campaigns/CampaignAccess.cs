@@ -88,19 +88,12 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         );
         foreach (var stored in list)
         {
-            var hasRestrictedAccess =
-                stored.Class.IsNeedToKnow()
-                && visibleCases.Contains(stored.Id)
-                && withRestrictedAccess.Contains(stored.Id);
-            if (
-                stored.Class.IsNeedToKnow()
-                    ? hasRestrictedAccess
-                    : visibleCases.Contains(stored.Id) || withOwnRows.Contains(stored.Id)
-            )
-                if (stored.DefinitionIn(referenceData.Current) is { } definition)
-                    found.Add(
-                        new(stored, definition, hasRestrictedAccess, visibleCases.Contains(stored.Id), IsManager: false)
-                    );
+            var seesCase = visibleCases.Contains(stored.Id);
+            var isRestricted = stored.Class.IsNeedToKnow();
+            var hasRestrictedAccess = isRestricted && seesCase && withRestrictedAccess.Contains(stored.Id);
+            var isVisible = isRestricted ? hasRestrictedAccess : seesCase || withOwnRows.Contains(stored.Id);
+            if (isVisible && stored.DefinitionIn(referenceData.Current) is { } definition)
+                found.Add(new(stored, definition, hasRestrictedAccess, seesCase, IsManager: false));
         }
         return found;
     }

@@ -60,13 +60,8 @@ public sealed class CampaignCommands(
             return Refusal.NotAllowed;
         if (to is not { } day)
             return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new date."));
-        var actor = new Actor(
-            viewer.Person,
-            viewer.Name,
-            viewer.Posts.FirstOrDefault()?.Role,
-            viewer.Posts.FirstOrDefault()?.Organisation,
-            viewer.Administrator
-        );
+        var post = viewer.Posts.FirstOrDefault();
+        var actor = new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, viewer.Administrator);
         var result = await runner.RunAsync(
             id,
             new MoveMilestone(visible.Stored.Step, milestone ?? "", day, reason ?? "") { By = actor },

@@ -78,13 +78,8 @@ public sealed class CampaignQueries(
         if (stored is null || access.ForUnits(stored) is not { } visible)
             return [];
         var context = views.Context(reader, Language.Vietnamese);
-        var tallies = await VisibleTalliesAsync(
-            visible,
-            reader,
-            context,
-            BoardProcedures.ShownIndex(visible.Definition, null),
-            default
-        );
+        var opens = BoardProcedures.ShownIndex(visible.Definition, null);
+        var tallies = await VisibleTalliesAsync(visible, context, opens, default);
         return TallySums.Below(unit, tallies, context.Organisations, context.Today).ToDictionary();
     }
 
@@ -169,18 +164,10 @@ public sealed class CampaignQueries(
         var items = new List<CampaignListView>(visible.Count);
         foreach (var (stored, definition, hasRestrictedAccess, _, _) in visible)
         {
-            var total = TallySums.Of(
-                (
-                    await VisibleTalliesAsync(
-                        tallies[(stored.Id, stored.Step)],
-                        hasRestrictedAccess,
-                        viewer,
-                        context,
-                        path => PartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
-                    )
-                ).Values,
-                context.Today
+            var own = await LimitToViewerAsync(tallies[(stored.Id, stored.Step)], hasRestrictedAccess, context, path =>
+                PartAsync(stored, BoardProcedures.ShownIndex(definition, null), path)
             );
+            var total = TallySums.Of(own.Values, context.Today);
             items.Add(
                 new(
                     stored.Id.ToString(),
@@ -242,13 +229,13 @@ public sealed class CampaignQueries(
         )
             return null;
         var opens = BoardProcedures.ShownIndex(visible.Definition, filter);
-        var all = (await VisibleTalliesAsync(visible, viewer, context, opens, cancel))
+        var all = (await VisibleTalliesAsync(visible, context, opens, cancel))
             .Where(pair => context.Organisations.IsWithin(pair.Key, shownUnit, context.Today))
             .ToDictionary();
         var choices = UnitChoices.Of(all.Keys, visible.Definition, context);
         var milestoneIndex = filter?.MilestoneIn(visible.Definition);
         var counted = milestoneIndex is { } milestone
-            ? await OfMilestoneAsync(visible, milestone, shownUnit, opens, viewer, context, cancel)
+            ? await OfMilestoneAsync(visible, milestone, shownUnit, opens, context, cancel)
             : all;
         var filtered =
             filter is null || filter == UnitFilter.None
@@ -266,7 +253,7 @@ public sealed class CampaignQueries(
                 : await subCases.TallyAsync(visible.Stored, unitPath, context.Today, cancel, opens);
         var isMainPage = opens is null && units.Count > 0 && !isFiltered && cursor is null;
         var path = context.Organisations.ReachAt(shownUnit, context.Today);
-        var view = BuildBoard(visible, opens, total, units, shownUnit, cursor, viewer, context) with
+        var view = BuildBoard(visible, opens, total, units, shownUnit, cursor, context) with
         {
             Choices = choices,
             Procedures = BoardProcedures.Of(visible.Definition, opens, referenceData.Current.Definitions, context),
@@ -276,21 +263,18 @@ public sealed class CampaignQueries(
                     ? await plans.OfAsync(visible.Stored, visible.Definition, path, context, cancel)
                     : null,
         };
-        return opens is null || view.Units.Count == 0
-            ? view
-            : view with
-            {
-                Units = await WithOtherProceduresAsync(
-                    visible,
-                    opens.Value,
-                    view.Units,
-                    shownUnit,
-                    filter,
-                    viewer,
-                    context,
-                    cancel
-                ),
-            };
+        if (opens is null || view.Units.Count == 0)
+            return view;
+        var withOthers = await WithOtherProceduresAsync(
+            visible,
+            opens.Value,
+            view.Units,
+            shownUnit,
+            filter,
+            context,
+            cancel
+        );
+        return view with { Units = withOthers };
     }
 
     /// <summary>Adds to each unit the progress of the campaign's other procedures.</summary>
@@ -300,7 +284,6 @@ public sealed class CampaignQueries(
         IReadOnlyList<CampaignUnitView> units,
         OrganisationId top,
         UnitFilter? filter,
-        Viewer viewer,
         ViewContext context,
         CancellationToken cancel
     )
@@ -308,7 +291,7 @@ public sealed class CampaignQueries(
         var otherProcedures = units.ToDictionary(unit => unit.Unit.Id, _ => new List<BesideView>());
         foreach (var (index, opens) in visible.Definition.Opens.Index().Where(opens => opens.Index != shown))
         {
-            var all = (await VisibleTalliesAsync(visible, viewer, context, index, cancel))
+            var all = (await VisibleTalliesAsync(visible, context, index, cancel))
                 .Where(pair =>
                     context.Organisations.IsWithin(pair.Key, top, context.Today)
                     && filter?.Matches(pair.Key, context.Organisations, context.Today) != false
@@ -326,30 +309,20 @@ public sealed class CampaignQueries(
         int milestone,
         OrganisationId shownUnit,
         int? opens,
-        Viewer viewer,
         ViewContext context,
         CancellationToken cancel
     )
     {
         var path = context.Organisations.ReachAt(shownUnit, context.Today);
         var found = new Dictionary<OrganisationId, Tally>();
-        foreach (
-            var part in visible.HasRestrictedAccess || viewer.Sees(path)
-                ? [path]
-                : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal))
-        )
-        foreach (
-            var (organisation, tally) in await campaigns.TalliesAsync(
-                visible.Stored,
-                milestone,
-                part,
-                context.Today,
-                opens,
-                cancel
-            )
-        )
-            if (!found.TryAdd(organisation, tally))
-                found[organisation].Add(tally);
+        var parts = visible.HasRestrictedAccess ? [path] : VisibleParts(context.Viewer, path);
+        foreach (var part in parts)
+        {
+            var tallies = await campaigns.TalliesAsync(visible.Stored, milestone, part, context.Today, opens, cancel);
+            foreach (var (organisation, tally) in tallies)
+                if (!found.TryAdd(organisation, tally))
+                    found[organisation].Add(tally);
+        }
         return found;
     }
 
@@ -372,10 +345,7 @@ public sealed class CampaignQueries(
             return null;
         var path = context.Organisations.ReachAt(shownUnit, context.Today);
         // A viewer who sees only a part of the unit gets that part.
-        var paths = viewer.Sees(path)
-            ? [path]
-            : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal)).Take(1).ToArray();
-        if (paths is not [var within])
+        if (VisibleParts(viewer, path).FirstOrDefault() is not { } within)
             return null;
         var ofOneUnit =
             OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shownUnit, context.Today))
@@ -425,7 +395,6 @@ public sealed class CampaignQueries(
         IReadOnlyList<(OrganisationId Unit, Tally Tally)> units,
         OrganisationId shownUnit,
         string? cursor,
-        Viewer viewer,
         ViewContext context
     )
     {
@@ -463,7 +432,7 @@ public sealed class CampaignQueries(
             CampaignWords.DueOf(definition.Until, stored),
             context.Organisation(shownUnit),
             visible.IsManager,
-            CampaignReminders.MayRemindBelow(viewer, visible, shownUnit, context),
+            CampaignReminders.MayRemindBelow(visible, shownUnit, context),
             visible.SeesCase,
             CampaignWords.Headline(definition, total, context),
             CampaignWords.Scope(total, context),
@@ -564,21 +533,20 @@ public sealed class CampaignQueries(
     /// <param name="opens">the index of one procedure of the campaign; null: all procedures</param>
     private async Task<Dictionary<OrganisationId, Tally>> VisibleTalliesAsync(
         VisibleCampaign visible,
-        Viewer viewer,
         ViewContext context,
         int? opens,
         CancellationToken cancel
     )
     {
         var stored = visible.Stored;
-        if (SeesWhole(visible, viewer))
+        if (SeesWhole(visible, context.Viewer))
             return await sums.GetAsync(
                 (stored.Id, stored.Step, opens),
                 async () => WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel)),
                 version: (stored.State, stored.NotifiedMoves, await campaigns.CountsVersionAsync(stored))
             );
         var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
-        return await VisibleTalliesAsync(WithQuotas(own), visible.HasRestrictedAccess, viewer, context, path =>
+        return await LimitToViewerAsync(WithQuotas(own), visible.HasRestrictedAccess, context, path =>
             subCases.TallyAsync(stored, path, context.Today, cancel, opens)
         );
 
@@ -594,14 +562,14 @@ public sealed class CampaignQueries(
 
     /// <param name="all">by grassroots organisation</param>
     /// <param name="part">counts a unit below a grassroots organisation</param>
-    private static async Task<Dictionary<OrganisationId, Tally>> VisibleTalliesAsync(
+    private static async Task<Dictionary<OrganisationId, Tally>> LimitToViewerAsync(
         Dictionary<OrganisationId, Tally> all,
         bool hasRestrictedAccess,
-        Viewer viewer,
         ViewContext context,
         Func<string, Task<Tally>> part
     )
     {
+        var viewer = context.Viewer;
         if (hasRestrictedAccess || viewer.Paths.Contains(OrganisationDirectory.Everywhere))
             return all;
         var own = all.Where(pair =>
@@ -625,6 +593,10 @@ public sealed class CampaignQueries(
                 own[unit] = tally;
         return own;
     }
+
+    /// <summary>Returns the unit's path if the viewer sees it all, otherwise the viewer's paths within it.</summary>
+    internal static IEnumerable<string> VisibleParts(Viewer viewer, string path) =>
+        viewer.Sees(path) ? [path] : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal));
 
     private static bool SeesWhole(VisibleCampaign visible, Viewer viewer) =>
         visible.HasRestrictedAccess || viewer.Sees(OrganisationDirectory.Everywhere);

@@ -146,17 +146,11 @@ public sealed class CampaignReminders(
             }
         }
         foreach (var letter in batch.Letters)
-            if (
-                await mailer.QueueAsync(
-                    campaign,
-                    letter,
-                    today,
-                    null,
-                    letter.Lines.All(line => line.Due >= today),
-                    cancel
-                )
-            )
+        {
+            var ahead = letter.Lines.All(line => line.Due >= today);
+            if (await mailer.QueueAsync(campaign, letter, today, note: null, ahead, cancel))
                 queued++;
+        }
         return queued;
     }
 
@@ -216,13 +210,9 @@ public sealed class CampaignReminders(
         );
 
     /// <summary>Whether the viewer may remind any unit on this unit's board. A cell's board has only the cell itself.</summary>
-    internal static bool MayRemindBelow(
-        Viewer viewer,
-        VisibleCampaign visible,
-        OrganisationId unit,
-        ViewContext context
-    )
+    internal static bool MayRemindBelow(VisibleCampaign visible, OrganisationId unit, ViewContext context)
     {
+        var viewer = context.Viewer;
         var path = context.Organisations.PathAt(unit, context.Today);
         var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today));
         return isCell

@@ -70,16 +70,17 @@ internal static class CampaignWords
             return null;
         var launched = context.Number(total.ScopeAtLaunch);
         var now = context.Number(total.Scope);
-        var changes = new List<Text>();
+        var changes = new List<string>();
         if (total.Added > 0)
-            changes.Add(new($"thêm {context.Number(total.Added)}", $"{context.Number(total.Added)} added"));
+            changes.Add(context.Say($"thêm {context.Number(total.Added)}", $"{context.Number(total.Added)} added"));
         if (total.Removed > 0)
-            changes.Add(new($"bớt {context.Number(total.Removed)}", $"{context.Number(total.Removed)} removed"));
-        var vi = changes.Select(change => change.Vi);
-        var en = changes.Select(change => change.En);
+            changes.Add(
+                context.Say($"bớt {context.Number(total.Removed)}", $"{context.Number(total.Removed)} removed")
+            );
+        var listed = string.Join(", ", changes);
         return context.Say(
-            $"Phạm vi lúc phát động {launched}, {string.Join(", ", vi)}, nay {now}",
-            $"Scope at launch: {launched}, {string.Join(", ", en)}, now {now}"
+            $"Phạm vi lúc phát động {launched}, {listed}, nay {now}",
+            $"Scope at launch: {launched}, {listed}, now {now}"
         );
     }
 
@@ -281,13 +282,8 @@ internal static class CampaignWords
             case SubCaseRow.Planned:
                 return (context.Say("Chưa mở hồ sơ", "No case yet"), "");
             case SubCaseRow.Removed:
-                return (
-                    context.Say(
-                        $"Đã đưa ra: {ScopeGrounds.NameOf(row.Reason ?? "").Vi.ToLowerInvariant()}",
-                        $"Removed: {ScopeGrounds.NameOf(row.Reason ?? "").En.ToLowerInvariant()}"
-                    ),
-                    "paused"
-                );
+                var ground = context.Say(ScopeGrounds.NameOf(row.Reason ?? "")).ToLowerInvariant();
+                return (context.Say($"Đã đưa ra: {ground}", $"Removed: {ground}"), "paused");
             case SubCaseRow.Excluded:
                 return (
                     campaign.Excluded.FirstOrDefault(exclusion => exclusion.Id == row.Reason) is { } reason

@@ -52,27 +52,12 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
             var top = opens.Under is { } under
                 ? referenceData.Directory.Place(under, organisation, launch.On) ?? organisation
                 : organisation;
+            var search = new ScopeSearch(index, top, campaign, launch, referenceData);
             var subjects = opens.For switch
             {
-                OrganisationsIn organisations => OrganisationsAsync(
-                    organisations.Condition,
-                    index,
-                    top,
-                    campaign,
-                    launch,
-                    referenceData,
-                    cancel
-                ),
-                MembersIn members => MembersAsync(
-                    members.Condition,
-                    index,
-                    top,
-                    campaign,
-                    launch,
-                    referenceData,
-                    cancel
-                ),
-                _ => RowsAsync(index, launch, referenceData),
+                OrganisationsIn organisations => OrganisationsAsync(organisations.Condition, search, cancel),
+                MembersIn members => MembersAsync(members.Condition, search, cancel),
+                _ => FormRows(index, launch, referenceData.Directory).ToAsyncEnumerable(),
             };
             await foreach (var subject in subjects)
                 if (TakesPart(subject.Organisation, opens, organisation, referenceData))
@@ -95,14 +80,11 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
 
     private async IAsyncEnumerable<ScopeSubject> OrganisationsAsync(
         Condition condition,
-        int index,
-        OrganisationId top,
-        Campaign campaign,
-        CampaignLaunched launch,
-        ReferenceData referenceData,
+        ScopeSearch search,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
+        var (index, top, campaign, launch, referenceData) = search;
         var facts = await scopes.OrganisationsAsync(launch.On, cancel);
         foreach (var id in referenceData.Directory.WithinAt(top, launch.On).Order())
         {
@@ -118,14 +100,11 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
 
     private async IAsyncEnumerable<ScopeSubject> MembersAsync(
         Condition condition,
-        int index,
-        OrganisationId top,
-        Campaign campaign,
-        CampaignLaunched launch,
-        ReferenceData referenceData,
+        ScopeSearch search,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
+        var (index, top, campaign, launch, referenceData) = search;
         var path = referenceData.Directory.ReachAt(top, launch.On);
         var needsOnlyColumns = condition
             .References.Concat(campaign.Excluded.SelectMany(exclusion => exclusion.When.References))
@@ -150,28 +129,25 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
         }
     }
 
-    private static async IAsyncEnumerable<ScopeSubject> RowsAsync(
+    private static IEnumerable<ScopeSubject> FormRows(
         int index,
         CampaignLaunched launch,
-        ReferenceData referenceData
-    )
-    {
-        await Task.CompletedTask;
-        foreach (
-            var row in launch.Rows.Where(row =>
-                row.Opens == index && referenceData.Directory.Find(row.Organisation) is not null
-            )
-        )
-            yield return new(
-                new(index, row.Row),
-                row.Organisation,
-                row.Person,
-                row.Person is { } person
-                    ? referenceData.Directory.NameOf(person) ?? ""
-                    : referenceData.Directory.NameOf(row.Organisation)
-            );
-    }
+        OrganisationDirectory directory
+    ) =>
+        from row in launch.Rows
+        where row.Opens == index && directory.Find(row.Organisation) is not null
+        let name = row.Person is { } person ? directory.NameOf(person) ?? "" : directory.NameOf(row.Organisation)
+        select new ScopeSubject(new(index, row.Row), row.Organisation, row.Person, name);
 
     private static string? ExcludedBy(Campaign campaign, IValues values) =>
         campaign.Excluded.FirstOrDefault(exclusion => exclusion.When.Holds(values))?.Id;
+
+    /// <param name="Index">which of the campaign's procedures the subjects are for</param>
+    private sealed record ScopeSearch(
+        int Index,
+        OrganisationId Top,
+        Campaign Campaign,
+        CampaignLaunched Launch,
+        ReferenceData ReferenceData
+    );
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -156,7 +157,7 @@ public sealed class ClosingQueries(
         if (context.Organisations.Find(new OrganisationId(id)) is null)
             return [];
         var path = context.Organisations.ReachAt(new OrganisationId(id), context.Today);
-        return closer.Sees(path) ? [path] : closer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal));
+        return CampaignQueries.VisibleParts(closer, path);
     }
 
     /// <summary>Adds the stale sub-cases within the viewer's reach, level by level, for as long as the closing has room.</summary>

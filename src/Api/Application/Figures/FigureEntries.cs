@@ -88,18 +88,13 @@ public sealed class FigureEntries(
             async session =>
             {
                 await AuditLog.LockAsync(session);
-                foreach (
-                    var period in entries
-                        .Where(entry => entry.Kind != FigureEntry.Target)
-                        .Select(entry => entry.Period)
-                        .Distinct()
-                )
-                    if (
-                        (await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync)).Contains(
-                            organisation
-                        )
-                    )
+                var results = entries.Where(entry => entry.Kind != FigureEntry.Target);
+                foreach (var period in results.Select(entry => entry.Period).Distinct())
+                {
+                    var locked = await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync);
+                    if (locked.Contains(organisation))
                         return Locked;
+                }
                 var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
                 await session.CommitAsync([
                     .. entries.Select(entry => FigureEntryStore.Adding(found.Id, entry, clock.Now, viewer.Person)),

@@ -59,6 +59,7 @@ public sealed class FigureLists(
         };
         if (FigureCaseStore.Has(figure))
             return await cases.OfAsync(view, unit, elapsed, cursor, size, context, cancel);
+        var paging = new PageRequest(cursor, size);
         if (figure == Figure.Rhythm)
         {
             var path = context.Organisations.ReachAt(unit, context.Today);
@@ -71,20 +72,19 @@ public sealed class FigureLists(
                 view,
                 owing.Where(cell => cell.Keeps).Select(cell => cell.Cell),
                 owing.Where(cell => !cell.Keeps).Select(cell => cell.Cell),
-                cursor,
-                size,
+                paging,
                 context
             );
         }
         var register = await board.RegisterAsync(wholePeriod, cancel);
         if (found.IsOfPeople)
         {
-            var people = await PeopleAsync(view, register, unit, elapsed, cursor, size, context, cancel);
+            var people = await PeopleAsync(view, register, unit, elapsed, paging, context, cancel);
             var figureLock = await locks.OfAsync(unit, wholePeriod, cancel);
             var locked = figureLock?.Figures.GetValueOrDefault(figure).N;
             return people with { Locked = locked == people.Count ? null : (int?)locked };
         }
-        return OfOrganisations(view, register, unit, elapsed, cursor, size, context);
+        return OfOrganisations(view, register, unit, elapsed, paging, context);
     }
 
     private static FigureListView OfOrganisations(
@@ -92,8 +92,7 @@ public sealed class FigureLists(
         RegisterFigures register,
         OrganisationId unit,
         FigurePeriod period,
-        string? cursor,
-        int size,
+        PageRequest paging,
         ViewContext context
     ) =>
         view.Figure switch
@@ -101,8 +100,7 @@ public sealed class FigureLists(
             Figure.VillageHeads or Figure.VillageSecretaries => Villages(
                 view,
                 [.. register.Villages(unit, period.Last)],
-                cursor,
-                size,
+                paging,
                 context
             ),
             Figure.VillageCommittees => Organisations(
@@ -111,8 +109,7 @@ public sealed class FigureLists(
                 register
                     .Organisations(Figure.VillageCells, unit, period)
                     .Except(register.Organisations(view.Figure, unit, period)),
-                cursor,
-                size,
+                paging,
                 context
             ),
             Figure.VacantSeats => Vacancies(
@@ -120,11 +117,10 @@ public sealed class FigureLists(
                 register
                     .Vacancies(unit, period.Last)
                     .ToDictionary(vacancy => vacancy.Organisation, vacancy => (vacancy.Vacant, vacancy.Seats)),
-                cursor,
-                size,
+                paging,
                 context
             ),
-            _ => Organisations(view, register.Organisations(view.Figure, unit, period), null, cursor, size, context),
+            _ => Organisations(view, register.Organisations(view.Figure, unit, period), null, paging, context),
         };
 
     /// <summary>Sorts by day, then by person id, so that a page continues where the last one ended even if people were added.</summary>
@@ -133,12 +129,12 @@ public sealed class FigureLists(
         RegisterFigures register,
         OrganisationId unit,
         FigurePeriod period,
-        string? cursor,
-        int size,
+        PageRequest paging,
         ViewContext context,
         CancellationToken cancel
     )
     {
+        var (cursor, size) = paging;
         var people = register
             .People(view.Figure, unit, period)
             .Select(entry => (entry.Day, entry.Who.Person, entry.Who.Cell));
@@ -184,14 +180,13 @@ public sealed class FigureLists(
         FigureListView view,
         IEnumerable<OrganisationId> counted,
         IEnumerable<OrganisationId>? others,
-        string? cursor,
-        int size,
+        PageRequest paging,
         ViewContext context
     )
     {
         OrganisationId[] all = [.. counted];
         OrganisationId[]? missing = others is null ? null : [.. others];
-        var (page, next) = Page(view.ShowsMissing && missing is not null ? missing : all, cursor, size, context);
+        var (page, next) = Page(view.ShowsMissing && missing is not null ? missing : all, paging, context);
         return view with
         {
             Count = all.Length,
@@ -204,12 +199,11 @@ public sealed class FigureLists(
     private static FigureListView Vacancies(
         FigureListView view,
         Dictionary<OrganisationId, (int Vacant, int Seats)> vacant,
-        string? cursor,
-        int size,
+        PageRequest paging,
         ViewContext context
     )
     {
-        var (page, next) = Page(vacant.Keys, cursor, size, context);
+        var (page, next) = Page(vacant.Keys, paging, context);
         return view with
         {
             Head = view.Head with { Said = context.Say("Khuyết", "Vacant") },
@@ -223,14 +217,13 @@ public sealed class FigureLists(
     private static FigureListView Villages(
         FigureListView view,
         IReadOnlyCollection<(OrganisationId Cell, Village Village)> all,
-        string? cursor,
-        int size,
+        PageRequest paging,
         ViewContext context
     )
     {
         var shown = all.Where(entry => entry.Village.IsCountedIn(view.Figure) != view.ShowsMissing)
             .ToLookup(entry => entry.Cell, entry => entry.Village);
-        var (page, next) = Page(shown.Select(cell => cell.Key), cursor, size, context);
+        var (page, next) = Page(shown.Select(cell => cell.Key), paging, context);
         var counted = all.Count(entry => entry.Village.IsCountedIn(view.Figure));
         return view with
         {
@@ -261,14 +254,13 @@ public sealed class FigureLists(
 
     private static (IReadOnlyList<OrganisationId> Items, string? Next) Page(
         IEnumerable<OrganisationId> all,
-        string? cursor,
-        int size,
+        PageRequest paging,
         ViewContext context
     ) =>
         OrganisationQueries.PageAfter(
             all.Order(TreePosition.OrderIn(context.Organisations, context.Today)),
-            cursor,
-            size,
+            paging.Cursor,
+            paging.Size,
             context.Organisations,
             context.Today
         );
@@ -284,4 +276,6 @@ public sealed class FigureLists(
         {
             Address = $"/organisations/{id}",
         };
+
+    private sealed record PageRequest(string? Cursor, int Size);
 }

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Figures.Statistics;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
@@ -24,8 +25,6 @@ public sealed class FigureQueries(
     ViewContexts views
 )
 {
-    private const string SmallGroupRule = GuardedOverrides.SmallGroup;
-
     /// <returns>null if the viewer may not see that unit</returns>
     public async Task<FigureBoardView?> BoardAsync(
         Viewer viewer,
@@ -213,20 +212,11 @@ public sealed class FigureQueries(
         if (figure.Id != Figure.Disciplined || MaySeeSanctions(unit, context))
             return view;
         // The province's published figure shows no small number, and no number from which a small one could be derived.
-        var minGroupSize = context.Rules.At(SmallGroupRule, context.Today).Count;
+        var minGroupSize = context.Rules.At(GuardedOverrides.SmallGroup, context.Today).Count;
         string InWords(FigureNumber number) =>
-            number.N is { } n
-                ? context.Say(
-                    SmallGroups
-                        .Tell(
-                            [
-                                [(int)n],
-                            ],
-                            minGroupSize
-                        )
-                        .Total.Words(minGroupSize)
-                )
-                : context.Say(number.Words);
+            context.Say(
+                number.N is { } n ? DisciplineFigures.Masked((int)n, minGroupSize).Words(minGroupSize) : number.Words
+            );
         bool CanDisclose(FigureNumber number) => number.N is null or 0 || number.N >= minGroupSize;
         return CanDisclose(line.Now) && CanDisclose(line.Before)
             ? view

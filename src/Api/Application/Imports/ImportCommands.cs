@@ -314,21 +314,15 @@ public sealed class ImportCommands(
         return (act, import!, (await referenceData.AtAsync(version, transaction.ReadAsync)).Directory);
     }
 
-    private Task<Call> AuditCallAsync(
-        ITransaction transaction,
-        Viewer viewer,
-        AuditAct act,
-        Import import,
-        Text detail
-    ) =>
-        AuditLog.AddingAsync(
-            transaction,
-            clock.Now,
-            viewer.Person,
-            viewer.Name,
-            act,
-            new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi)
+    private Task<Call> AuditCallAsync(ITransaction transaction, Viewer by, AuditAct act, Import import, Text detail)
+    {
+        var entry = new AuditLogEntry(
+            First: import.AsOf,
+            Other: $"{import.Number}: {import.FileName}",
+            Detail: detail.Vi
         );
+        return AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, act, entry);
+    }
 
     /// <summary>Updates the database's statistics, and re-routes open tasks if needed.</summary>
     private async Task AfterCommitAsync(Import import, bool needsRerouting)
@@ -366,21 +360,9 @@ public sealed class ImportCommands(
                     );
                 // Keep the question with the line, so that the user can choose again.
                 var remarks = staged.RemarksJson is { } json ? ImportJson.Read<LineRemarks>(json) : LineRemarks.Nothing;
-                calls.Add(
-                    (
-                        staged with
-                        {
-                            Line = ImportJson.Write(row.Line),
-                            RemarksJson = ImportJson.Write(
-                                remarks with
-                                {
-                                    Reason = row.Remarks.Reason,
-                                    Choices = row.Remarks.Choices,
-                                }
-                            ),
-                        }
-                    ).Replacing(import.Number)
-                );
+                remarks = remarks with { Reason = row.Remarks.Reason, Choices = row.Remarks.Choices };
+                staged = staged with { Line = ImportJson.Write(row.Line), RemarksJson = ImportJson.Write(remarks) };
+                calls.Add(staged.Replacing(import.Number));
             }
         if (calls.Count > 0)
             await database.WriteAsync(calls);

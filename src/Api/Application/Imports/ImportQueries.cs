@@ -220,7 +220,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             new(
                 question.Id,
                 context.Say(question.Words),
-                Choices(question.Choices.Select(choice => (choice.Id, choice.Words)), context),
+                [.. question.Choices.Select(choice => ChoiceOf(choice.Id, choice.Words, context))],
                 import.Answers.GetValueOrDefault(question.Id)
             );
     }
@@ -240,7 +240,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             line.State is RowState.New ? null : line.Person?.Value,
             line.Organisation is { } at && context.Organisations.Find(at) is not null ? context.Organisation(at) : null,
             [
-                .. OrEmpty((ImmutableArray<FieldChange>?)line.Remarks.Changes)
+                .. OrEmpty<FieldChange>(line.Remarks.Changes)
                     .Select(change => new ImportChangeView(
                         change.Field,
                         context.Say(ImportWords.Field(change.Field, import.Kind)),
@@ -249,20 +249,14 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                     )),
             ],
             line.Remarks.Reason is { } reason ? context.Say(reason) : null,
-            Choices(
-                OrEmpty((ImmutableArray<RowChoice>?)line.Remarks.Choices).Select(choice => (choice.Id, choice.Words)),
-                context
-            ),
+            [.. OrEmpty<RowChoice>(line.Remarks.Choices).Select(choice => ChoiceOf(choice.Id, choice.Words, context))],
             import.Answers.GetValueOrDefault(place),
-            [.. OrEmpty((ImmutableArray<Text>?)line.Remarks.Notes).Select(context.Say)],
+            [.. OrEmpty<Text>(line.Remarks.Notes).Select(context.Say)],
             line.PostWords
         );
     }
 
-    private static IReadOnlyList<ImportChoiceView> Choices(
-        IEnumerable<(string Id, Text Words)> choices,
-        ViewContext context
-    ) => [.. choices.Select(choice => new ImportChoiceView(choice.Id, context.Say(choice.Words)))];
+    private static ImportChoiceView ChoiceOf(string id, Text words, ViewContext context) => new(id, context.Say(words));
 
     private static ImmutableArray<T> OrEmpty<T>(ImmutableArray<T>? array) =>
         array is { IsDefault: false } items ? items : [];

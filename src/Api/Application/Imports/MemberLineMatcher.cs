@@ -56,6 +56,11 @@ internal sealed class MemberLineMatcher(
         Comparison.JoinDate,
         Comparison.Cell,
     ];
+    private static readonly Text CellOutOfReach = new(
+        "Chi bộ này không thuộc phạm vi của đồng chí.",
+        "You do not have access to this cell."
+    );
+
     public static readonly ImmutableArray<RowChoice> DuplicateChoices =
     [
         new(RowChoice.Follow, new("Lấy dòng này", "Use this row")),
@@ -237,12 +242,7 @@ internal sealed class MemberLineMatcher(
                 [.. listed.Cells.Select(option => RowChoice.Of(option, NameWithParent(option)))]
             );
         if (!IsWithin(cell))
-            return WithState(
-                line,
-                staged,
-                RowState.Error,
-                new("Chi bộ này không thuộc phạm vi của đồng chí.", "You do not have access to this cell.")
-            );
+            return WithState(line, staged, RowState.Error, CellOutOfReach);
         var record = listed.Begin(default, cell, probationMonths);
         return staged with
         {
@@ -324,16 +324,7 @@ internal sealed class MemberLineMatcher(
         if (compared.State is RowState.Same or RowState.Conflict)
             return staged with { Line = compared.State == RowState.Same ? null : staged.Line };
         if (compared.State == RowState.Changed && !IsWithin(record.Cell))
-            return staged with
-            {
-                State = RowState.Error,
-                RemarksJson = RemarksJsonOf(
-                    line,
-                    [],
-                    new("Chi bộ này không thuộc phạm vi của đồng chí.", "You do not have access to this cell."),
-                    []
-                ),
-            };
+            return WithState(line, staged, RowState.Error, CellOutOfReach);
         var card = compared.Changes.Any(change => change.Field is Comparison.CardNumber or Comparison.PersonalId);
         return staged with
         {

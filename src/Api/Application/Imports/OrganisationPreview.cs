@@ -31,14 +31,12 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
             .All()
             .Zip(used)
             .ToDictionary(pair => pair.Second.At, pair => pair.First);
-        var counts = new Dictionary<string, int>();
         var staged = lines
             .Select(
                 (line, index) => Stage(index + 1, line, matched.GetValueOrDefault(line.At), import.Reach, directory)
             )
             .ToArray();
-        foreach (var line in staged)
-            counts[line.State.Id()] = counts.GetValueOrDefault(line.State.Id()) + 1;
+        var counts = staged.CountBy(line => line.State.Id()).ToDictionary();
         foreach (var block in staged.Chunk(BatchSize))
             await ImportLineStore.AddAsync(database, import.Number, block, cancel);
         return (ImportCounts.From(counts), ImportHeads.Of(file.Head));

@@ -19,17 +19,7 @@ internal static class InvitationContent
         return new MailContent
         {
             Language = context.Language,
-            Subject = meeting.News switch
-            {
-                MeetingNews.Convened when meeting.Changed is null => words.Say(
-                    "subject",
-                    ("day", day),
-                    ("meeting", title)
-                ),
-                MeetingNews.Convened => words.Say("subjectChanged", ("day", day), ("meeting", title)),
-                MeetingNews.Postponed => words.Say("subjectPostponed", ("day", day), ("meeting", title)),
-                MeetingNews.CalledOff => words.Say("subjectOff", ("day", day), ("meeting", title)),
-            },
+            Subject = words.Say(SubjectKey(meeting), ("day", day), ("meeting", title)),
             Greeting = words.Say("greeting", ("name", context.Name)),
             Lead = Lead(meeting, words, day, title),
             Lines = [.. Lines(meeting, context)],
@@ -57,6 +47,14 @@ internal static class InvitationContent
             },
         };
     }
+
+    private static string SubjectKey(MeetingCalled meeting) =>
+        meeting.News switch
+        {
+            MeetingNews.Convened => meeting.Changed is null ? "subject" : "subjectChanged",
+            MeetingNews.Postponed => "subjectPostponed",
+            MeetingNews.CalledOff => "subjectOff",
+        };
 
     private static string Lead(MeetingCalled meeting, MailWords words, string day, string title) =>
         meeting.News switch

@@ -111,28 +111,15 @@ internal static class ReminderContent
     }
 
     /// <summary>Writes the email for a day that simply arrives, such as the end of a probation. Nobody can be late for it.</summary>
-    private static MailContent ForWatchedDate(
-        ReminderMail reminder,
-        MailContext context,
-        string name,
-        MailWords words
-    ) =>
-        new()
+    private static MailContent ForWatchedDate(ReminderMail reminder, MailContext context, string name, MailWords words)
+    {
+        var due = reminder.Due.InWords(context.Language);
+        return new()
         {
             Language = context.Language,
-            Subject = words.Say(
-                "daySubject",
-                ("step", name),
-                ("case", context.CaseName),
-                ("due", reminder.Due.InWords(context.Language))
-            ),
+            Subject = words.Say("daySubject", ("step", name), ("case", context.CaseName), ("due", due)),
             Greeting = words.Say("greeting", ("name", context.Name)),
-            Lead = words.Say(
-                "dayLead",
-                ("step", name),
-                ("case", context.CaseName),
-                ("due", reminder.Due.InWords(context.Language))
-            ),
+            Lead = words.Say("dayLead", ("step", name), ("case", context.CaseName), ("due", due)),
             Lines =
             [
                 new(context.Say("Hồ sơ", "Case"), $"{context.Case.Number} · {context.ProcedureName}"),
@@ -141,6 +128,7 @@ internal static class ReminderContent
             Button = context.Button(context.WorkItemFor(reminder.Deadline)),
             Footer = words.Say("footer"),
         };
+    }
 
     /// <summary>A restricted step: nothing but the number of the case and the day.</summary>
     private static MailContent ForRestrictedStep(

@@ -129,15 +129,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         if (source.Case is not { } @case || ModelOf(mail, source) is not { } model)
             return null;
         var step = model is ReminderMail reminder ? reminder.Of : ((NoticeMail)model).Step;
-        return new(
-            mail.Id,
-            mail.QueuedAt,
-            model,
-            ContextOf(mail, @case, step, Language.Vietnamese) with
-            {
-                AsOf = today,
-            }
-        );
+        var context = ContextOf(mail, @case, step, Language.Vietnamese) with { AsOf = today };
+        return new(mail.Id, mail.QueuedAt, model, context);
     }
 
     private static MailModel? ModelOf(OutboxMail mail, MailSource source)
@@ -153,7 +146,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
     {
         var current = referenceData.Current;
         var definition = current.Definitions.Find(@case.DefinitionVersion);
-        var @class = Max(mail.Class, Projection.ClassOf(step, @case.Class, definition));
+        var stepClass = Projection.ClassOf(step, @case.Class, definition);
+        var @class = mail.Class > stepClass ? mail.Class : stepClass;
         return new(@case, definition, current, @class, mail.Person, mail.Name, mail.QueuedAt.Day, addresses, language);
     }
 
@@ -196,6 +190,4 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             ? PasswordContent.Of(model, mail.Name, password, addresses)
             : null;
     }
-
-    private static Confidentiality Max(Confidentiality a, Confidentiality b) => a > b ? a : b;
 }

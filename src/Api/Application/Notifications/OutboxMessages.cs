@@ -72,22 +72,19 @@ public sealed class OutboxMessages(
         var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
             return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");
-        return (
-            new MailMessage
-            {
-                MessageId = addresses.MessageIdOf(mail),
-                References = mail.Case is { } thread && !mail.Class.IsNeedToKnow() ? [addresses.ThreadOf(thread)] : [],
-                Date = mail.QueuedAt,
-                From = smtp.Sender,
-                To = [new Mailbox(mail.Address!, mail.Name)],
-                Subject = content.Subject,
-                TextBody = content.ToPlainText(),
-                HtmlBody = await renderer.HtmlAsync(content),
-                Calendar = content.Calendar is { } meeting
-                    ? MeetingCalendar.Of(meeting, smtp.Sender, new Mailbox(mail.Address!, mail.Name))
-                    : null,
-            },
-            null
-        );
+        var recipient = new Mailbox(mail.Address!, mail.Name);
+        var message = new MailMessage
+        {
+            MessageId = addresses.MessageIdOf(mail),
+            References = mail.Case is { } thread && !mail.Class.IsNeedToKnow() ? [addresses.ThreadOf(thread)] : [],
+            Date = mail.QueuedAt,
+            From = smtp.Sender,
+            To = [recipient],
+            Subject = content.Subject,
+            TextBody = content.ToPlainText(),
+            HtmlBody = await renderer.HtmlAsync(content),
+            Calendar = content.Calendar is { } meeting ? MeetingCalendar.Of(meeting, smtp.Sender, recipient) : null,
+        };
+        return (message, null);
     }
 }

@@ -55,8 +55,8 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         var context = views.Context(viewer, language);
         if (TopOf(viewer, query, context) is not { } top)
             return null;
-        var counts = await VisibleCountsAsync(viewer, query, query.Year, top, context, cancel);
-        var before = await VisibleCountsAsync(viewer, query, query.Year - 1, top, context, cancel);
+        var counts = await VisibleCountsAsync(query, query.Year, top, context, cancel);
+        var before = await VisibleCountsAsync(query, query.Year - 1, top, context, cancel);
         var grades = GradesOf(query.Year, counts, context);
         OrganisationId UnitOf(OrganisationId place) =>
             context
@@ -103,13 +103,12 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         var context = views.Context(viewer, Language.Vietnamese);
         if (TopOf(viewer, query, context) is not { } top)
             return 0;
-        var places = await VisibleCountsAsync(viewer, query, query.Year, top, context, cancel);
+        var places = await VisibleCountsAsync(query, query.Year, top, context, cancel);
         return places.Sum(place => place.Count.UnderReview);
     }
 
     /// <summary>Counts of one kind of rating in the places that the viewer sees, as the tree stands today.</summary>
     internal async Task<(string Path, RatingCount Count)[]> VisibleCountsAsync(
-        Viewer viewer,
         RatingQuery query,
         int year,
         OrganisationId top,
@@ -117,7 +116,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         CancellationToken cancel
     )
     {
-        var seesAll = viewer.Sees(context.Organisations.PathAt(top, context.Today));
+        var seesAll = context.Viewer.Sees(context.Organisations.PathAt(top, context.Today));
         var (key, value) = query.Only?.Split(':', 2) is [var by, var wanted] ? (by, wanted) : (null, null);
         return
         [
@@ -125,7 +124,7 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
                 entry.Count.Object == query.Object
                 && context.Organisations.Find(entry.Count.Place) is not null
                 && context.Organisations.IsWithin(entry.Count.Place, top, context.Today)
-                && (seesAll || viewer.Sees(context.Organisations.PathAt(entry.Count.Place, context.Today)))
+                && (seesAll || context.Viewer.Sees(context.Organisations.PathAt(entry.Count.Place, context.Today)))
                 && (key is null || AttributeOf(key, entry.Count.Place, context) == value)
             ),
         ];
@@ -190,35 +189,20 @@ public sealed class RatingFigures(RatingStore store, ViewContexts views)
         var rated = RatingRow.Rated(row.Grades, gradeIds);
         var before = RatingRow.Rated(row.Before, gradeIds);
         var isPartial = IsPartial(rated, before, context.Rules.At(ComparablePercent, context.Today).Count);
-        return new(
-            row.Key,
-            name,
-            hasUnits,
-            rated,
-            before,
-            [
-                .. grades
-                    .Select(grade =>
-                        (
-                            Now: row.Grades.GetValueOrDefault(grade.Id),
-                            Then: row.Before.GetValueOrDefault(grade.Id),
-                            grade.IsGrade
-                        )
-                    )
-                    .Select(entry => new GradeCountView(
-                        entry.Now,
-                        entry.IsGrade && rated > 0 ? new Share(entry.Now, rated).PercentIn(context.Language) : null,
-                        entry.Then,
-                        entry.IsGrade && before > 0 && !isPartial
-                            ? new Share(entry.Then, before).PercentIn(context.Language)
-                            : null
-                    )),
-            ],
-            row.UnderReview
-        )
+        return new(row.Key, name, hasUnits, rated, before, [.. grades.Select(CountOf)], row.UnderReview)
         {
             IsPartial = isPartial,
         };
+
+        GradeCountView CountOf(GradeView grade)
+        {
+            var count = row.Grades.GetValueOrDefault(grade.Id);
+            var countBefore = row.Before.GetValueOrDefault(grade.Id);
+            return new(count, ShareOf(count, rated), countBefore, isPartial ? null : ShareOf(countBefore, before));
+
+            string? ShareOf(int part, int whole) =>
+                grade.IsGrade && whole > 0 ? new Share(part, whole).PercentIn(context.Language) : null;
+        }
     }
 
     private static string? AttributeOf(string by, OrganisationId place, ViewContext context) =>

@@ -34,7 +34,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
     )
     {
         var context = views.Context(viewer, language);
-        if (await PlacesAsync(viewer, query, grade, underReview, context, cancel) is not { } places)
+        if (await PlacesAsync(query, grade, underReview, context, cancel) is not { } places)
             return null;
         var grades = RatingFigures
             .GradesOf(query.Year, places.All, context)
@@ -73,7 +73,7 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
     )
     {
         var context = views.Context(viewer, language);
-        if (await PlacesAsync(viewer, query, YearsRunning.Best, false, context, cancel) is not { } places)
+        if (await PlacesAsync(query, YearsRunning.Best, false, context, cancel) is not { } places)
             return null;
         var needed = context.Rules.At(ConsecutiveYearsRule, new DateOnly(query.Year, 12, 31)).Count;
         var scanned = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MostScanned + 1, cancel);
@@ -123,7 +123,6 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
 
     /// <summary>Returns the paths of the places that have such ratings, with their counts, in the order of today's tree.</summary>
     private async Task<((string Path, int Count)[] Places, (string, RatingCount)[] All)?> PlacesAsync(
-        Viewer viewer,
         RatingQuery query,
         string? grade,
         bool underReview,
@@ -131,9 +130,9 @@ public sealed class RatingLists(RatingStore store, RatingFigures figures, ViewCo
         CancellationToken cancel
     )
     {
-        if (RatingFigures.TopOf(viewer, query, context) is not { } top)
+        if (RatingFigures.TopOf(context.Viewer, query, context) is not { } top)
             return null;
-        var all = await figures.VisibleCountsAsync(viewer, query, query.Year, top, context, cancel);
+        var all = await figures.VisibleCountsAsync(query, query.Year, top, context, cancel);
         return (
             [
                 .. all.Where(entry =>

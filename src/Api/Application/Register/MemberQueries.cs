@@ -166,11 +166,7 @@ public sealed class MemberQueries(
             null,
             null,
             null,
-            [
-                .. context
-                    .Organisations.PostsOf(row.Person, context.Today)
-                    .Select(post => OrganisationQueries.Post(post, context)),
-            ],
+            PostsOf(row.Person, context),
             PrecisionOf(row.BirthKnown),
             PrecisionOf(row.JoinKnown)
         );
@@ -190,14 +186,17 @@ public sealed class MemberQueries(
             record.OfficialDate,
             record.VotingFrom,
             record.MemberNumber,
-            [
-                .. context
-                    .Organisations.PostsOf(record.Id, context.Today)
-                    .Select(post => OrganisationQueries.Post(post, context)),
-            ],
+            PostsOf(record.Id, context),
             PrecisionOf(record.BirthKnown),
             PrecisionOf(record.JoinKnown)
         );
+
+    private static PostView[] PostsOf(PersonId person, ViewContext context) =>
+        [
+            .. context
+                .Organisations.PostsOf(person, context.Today)
+                .Select(post => OrganisationQueries.Post(post, context)),
+        ];
 
     private static string PrecisionOf(KnownPart part) => part.ToString().ToLowerInvariant();
 }

@@ -41,24 +41,14 @@ public sealed class MemberSanctions(SanctionStore store, ViewContexts views)
             context.Organisations,
             context.Today
         );
-        return visibility == SanctionsTold.Nothing
-            ? page
-            : page with
-            {
-                Sanctions =
-                [
-                    .. sanctions
-                        .Select(sanction =>
-                            (
-                                sanction.Record,
-                                After: sanctions.FirstOrDefault(later => later.Replaces == sanction.Record.Id)?.Record
-                            )
-                        )
-                        .Where(entry => IsShown(entry.Record, entry.After, visibility, context.Today))
-                        .Reverse()
-                        .Select(entry => View(entry.Record, entry.After, context)),
-                ],
-            };
+        if (visibility == SanctionsTold.Nothing)
+            return page;
+        var shown =
+            from sanction in sanctions
+            let replacement = sanctions.FirstOrDefault(later => later.Replaces == sanction.Record.Id)?.Record
+            where IsShown(sanction.Record, replacement, visibility, context.Today)
+            select View(sanction.Record, replacement, context);
+        return page with { Sanctions = [.. shown.Reverse()] };
     }
 
     /// <summary>A replaced row is shown only if the grade changed. A row that only adds the day of announcement is not a new sanction.</summary>

@@ -123,21 +123,13 @@ public sealed class Rerouting(
                     if (sentences.Count < MaxReasons && !sentences.Contains(change.Change.Reason.Vi))
                         sentences.Add(change.Change.Reason.Vi);
                 }
-                var blocks = reasons
-                    .Select(pair =>
-                        (
-                            pair.Key,
-                            (Command)
-                                new RerouteWork(string.Join(' ', pair.Value))
-                                {
-                                    By = Actor.Clock,
-                                    Moved = moved.Contains(pair.Key),
-                                }
-                        )
-                    )
-                    .Chunk(BatchSize);
+                var commands =
+                    from pair in reasons
+                    let reason = string.Join(' ', pair.Value)
+                    let command = new RerouteWork(reason) { By = Actor.Clock, Moved = moved.Contains(pair.Key) }
+                    select (pair.Key, (Command)command);
                 await Parallel.ForEachAsync(
-                    blocks,
+                    commands.Chunk(BatchSize),
                     new ParallelOptions { MaxDegreeOfParallelism = MaxParallelism, CancellationToken = cancel },
                     async (block, stop) => Interlocked.Add(ref rerouted, await RerouteBatchAsync(block, stop))
                 );

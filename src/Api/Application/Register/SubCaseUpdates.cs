@@ -33,14 +33,9 @@ public sealed class SubCaseUpdates(
         if (after.State == MemberStates.Deceased || ground is null && before.Cell == after.Cell)
             return;
         var cases = await openCases.SubCasesAboutAsync(after.Id, cancel);
+        var post = viewer.Posts.FirstOrDefault();
         // The user's permission was checked when the register was changed.
-        var by = new Actor(
-            viewer.Person,
-            viewer.Name,
-            viewer.Posts.FirstOrDefault()?.Role,
-            viewer.Posts.FirstOrDefault()?.Organisation,
-            Administrator: true
-        );
+        var by = new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, Administrator: true);
         foreach (var (id, state) in await openCases.StatesAsync(cases, cancel))
         foreach (var command in CommandsFor(state, ground, after, by))
             if (

@@ -283,16 +283,16 @@ public sealed class CalendarCommands(
 
     private (CalendarEntry? Entry, Refusal? Refusal) Read(CalendarRequest request, Viewer viewer, ReferenceData current)
     {
-        var errors = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<Text>>();
+        var errors = new FieldErrors();
         var unit = UnitOf(request.Organisation);
         if (unit is { } id && current.Directory.Find(id) is null)
-            AddError("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
+            errors.Add("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
         else if (!MayChange(viewer, unit, current))
             return (null, OutsideOwnOrganisation);
         if (RuleInput.ParseDate(request.Day) is not { } day)
-            AddError("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Enter a date, such as 02/01/2026.");
+            errors.Add("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Enter a date, such as 02/01/2026.");
         else if (!IsEditableYear(day.Year))
-            AddError(
+            errors.Add(
                 "day",
                 "Chỉ nhập được từ năm trước đến năm năm sau.",
                 "Enter a date between last year and five years from now."
@@ -304,38 +304,31 @@ public sealed class CalendarCommands(
             _ => null,
         };
         if (kind is null)
-            AddError(
+            errors.Add(
                 "kind",
                 "Đề nghị chọn ngày nghỉ hay ngày làm việc.",
                 "Choose whether this is a day off or a working day."
             );
         var state = RuleInput.ParseConfidence(request.State);
         if (state is null)
-            AddError("state", "Đề nghị chọn mức xác nhận.", "Choose a confidence level.");
+            errors.Add("state", "Đề nghị chọn mức xác nhận.", "Choose a confidence level.");
         if (IsBlank(request.Name))
-            AddError(
+            errors.Add(
                 "name",
                 "Đề nghị ghi tên ngày, ví dụ “Nghỉ hoán đổi, làm bù ngày 10-01”.",
                 "Enter a name for this day."
             );
-        var issued = ReadDocumentDate(request, state, AddError);
+        var issued = ReadDocumentDate(request, state, errors);
         if (IsBlank(request.Reason))
-            AddError("reason", "Đề nghị ghi rõ lý do.", "Enter a reason.");
-        foreach (
-            var (path, text) in new[]
-            {
-                ("name", request.Name),
-                ("nameEn", request.NameEn),
-                ("documentType", request.DocumentType),
-                ("issuer", request.Issuer),
-                ("number", request.Number),
-                ("reason", request.Reason),
-            }
-        )
-            if (text is { Length: > 300 })
-                AddError(path, "Tối đa 300 ký tự.", "Use 300 characters or fewer.");
-        if (errors.Count > 0)
-            return (null, Refusal.Invalid(errors.ToImmutable()));
+            errors.Add("reason", "Đề nghị ghi rõ lý do.", "Enter a reason.");
+        errors.CheckLength("name", request.Name);
+        errors.CheckLength("nameEn", request.NameEn);
+        errors.CheckLength("documentType", request.DocumentType);
+        errors.CheckLength("issuer", request.Issuer);
+        errors.CheckLength("number", request.Number);
+        errors.CheckLength("reason", request.Reason);
+        if (errors.ToRefusal() is { } invalid)
+            return (null, invalid);
         return (
             new CalendarEntry(
                 unit,
@@ -352,36 +345,29 @@ public sealed class CalendarCommands(
             ),
             null
         );
-
-        void AddError(string path, string vi, string en) =>
-            errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
     }
 
     /// <summary>Also checks the document's other fields. Only an assumed entry needs no document.</summary>
-    private DateOnly? ReadDocumentDate(
-        CalendarRequest request,
-        Confidence? state,
-        Action<string, string, string> addError
-    )
+    private DateOnly? ReadDocumentDate(CalendarRequest request, Confidence? state, FieldErrors errors)
     {
         var issued = RuleInput.ParseDate(request.DocumentDate);
         if (state is not (null or Confidence.Assumed))
         {
             if (IsBlank(request.DocumentType))
-                addError("documentType", "Đề nghị ghi loại văn bản.", "Enter the document type.");
+                errors.Add("documentType", "Đề nghị ghi loại văn bản.", "Enter the document type.");
             if (IsBlank(request.Issuer))
-                addError("issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
+                errors.Add("issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
             if (IsBlank(request.Number))
-                addError("number", "Đề nghị ghi số văn bản.", "Enter the document number.");
+                errors.Add("number", "Đề nghị ghi số văn bản.", "Enter the document number.");
             if (issued is null)
-                addError(
+                errors.Add(
                     "documentDate",
                     "Đề nghị ghi ngày văn bản, ví dụ 18/11/2025.",
                     "Enter the document date, such as 18/11/2025."
                 );
         }
         if (!IsBlank(request.DocumentDate) && (issued is null || issued > clock.Today))
-            addError(
+            errors.Add(
                 "documentDate",
                 "Ngày văn bản không đúng hoặc ở sau hôm nay.",
                 "The document date is invalid or in the future."
@@ -389,16 +375,16 @@ public sealed class CalendarCommands(
         return issued;
     }
 
-    private static Text Describe(CalendarEntry entry, ReferenceData current) =>
-        entry.Kind == DayKind.Off
-            ? new(
-                $"Lịch làm việc: {entry.Day.Print()} là ngày nghỉ ({entry.Vi}){OrganisationSuffix(entry.Organisation, current).Vi}",
-                $"Working calendar: {entry.Day.Print()} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){OrganisationSuffix(entry.Organisation, current).En}"
-            )
-            : new(
-                $"Lịch làm việc: {entry.Day.Print()} là ngày làm việc ({entry.Vi}){OrganisationSuffix(entry.Organisation, current).Vi}",
-                $"Working calendar: {entry.Day.Print()} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){OrganisationSuffix(entry.Organisation, current).En}"
-            );
+    private static Text Describe(CalendarEntry entry, ReferenceData current)
+    {
+        Text kind = entry.Kind == DayKind.Off ? new("ngày nghỉ", "day off") : new("ngày làm việc", "working day");
+        var englishName = entry.En.Length > 0 ? entry.En : entry.Vi;
+        var suffix = OrganisationSuffix(entry.Organisation, current);
+        return new(
+            $"Lịch làm việc: {entry.Day.Print()} là {kind.Vi} ({entry.Vi}){suffix.Vi}",
+            $"Working calendar: {entry.Day.Print()} is a {kind.En} ({englishName}){suffix.En}"
+        );
+    }
 
     private static Text OrganisationSuffix(OrganisationId? organisation, ReferenceData current)
     {

@@ -123,20 +123,15 @@ public sealed class OverrideCommands(
         var item = key is null ? null : context.Find(kind, key);
         if (key is null ? kind.New is null : item is null)
             return (null, Refusals.NotFound);
-        var errors = new Dictionary<string, ImmutableArray<Text>>();
+        var errors = new FieldErrors();
         if (RuleInput.ParseDate(request.From) is not { } from)
             return (null, NoFirstDate);
-        var to = ReadLastDate(request, from, item, AddError);
+        var to = ReadLastDate(request, from, item, errors);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            AddError("reason", "Đề nghị ghi rõ lý do.", "Enter a reason.");
-        if (request.Reason is { Length: > MaxTextLength })
-            AddError(
-                "reason",
-                $"Tối đa {MaxTextLength} ký tự.",
-                $"Use {Plural.Of(MaxTextLength, "character")} or fewer."
-            );
+            errors.Add("reason", "Đề nghị ghi rõ lý do.", "Enter a reason.");
+        errors.CheckLength("reason", request.Reason);
         var (basis, state) =
-            kind.HasBasis && !request.Shipped ? ReadBasis(request, AddError) : (null, Confidence.Confirmed);
+            kind.HasBasis && !request.Shipped ? ReadBasis(request, errors) : (null, Confidence.Confirmed);
 
         JsonElement? content = null;
         if (request.Shipped)
@@ -154,7 +149,7 @@ public sealed class OverrideCommands(
                 clock.Today
             );
             foreach (var error in form.Errors)
-                AddError($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
+                errors.Add($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
             if (form.IsValid)
             {
                 var parsed = kind.Read(
@@ -164,13 +159,13 @@ public sealed class OverrideCommands(
                     TemplateEngine.WithCompileCheck(context)
                 );
                 foreach (var error in parsed.Errors)
-                    AddError($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
+                    errors.Add($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
                 content = parsed.Content;
                 key ??= parsed.Content is null ? null : kind.KeyOf(form.Data);
             }
         }
-        if (errors.Count > 0)
-            return (null, Refusal.Invalid(errors.ToImmutableSortedDictionary()));
+        if (errors.ToRefusal() is { } invalid)
+            return (null, invalid);
         if (item is null && context.Find(kind, key!) is not null)
             return (null, DuplicateName);
         if (item?.On(from) is { } inForce && IsSameAs(inForce))
@@ -191,33 +186,25 @@ public sealed class OverrideCommands(
                 ? (period.To, period.Basis, period.State) == (to, basis, state)
                     && JsonElement.DeepEquals(period.Content, value)
                 : period.Entry is null;
-
-        void AddError(string path, string vi, string en) =>
-            errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
     }
 
-    private DateOnly? ReadLastDate(
-        OverrideRequest request,
-        DateOnly from,
-        OwnThing? item,
-        Action<string, string, string> addError
-    )
+    private DateOnly? ReadLastDate(OverrideRequest request, DateOnly from, OwnThing? item, FieldErrors errors)
     {
         if (from > clock.Today.AddYears(YearsAhead))
-            addError(
+            errors.Add(
                 "from",
                 $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.",
                 $"The date cannot be more than {YearsAhead} years ahead."
             );
         DateOnly? to = RuleInput.ParseDate(request.To);
         if (to is null && !string.IsNullOrWhiteSpace(request.To))
-            addError(
+            errors.Add(
                 "to",
                 "Không đọc được ngày cuối, ví dụ 31/12/2026.",
                 "Enter a valid end date, such as 31/12/2026."
             );
         if (to < from)
-            addError("to", "Ngày cuối ở trước ngày đầu.", "The end date cannot be before the start date.");
+            errors.Add("to", "Ngày cuối ở trước ngày đầu.", "The end date cannot be before the start date.");
         if (to is null && !request.Open && item?.NextAfter(from) is { } next)
             to = next.AddDays(-1);
         return to;
@@ -371,14 +358,11 @@ public sealed class OverrideCommands(
     private static string Truncate(string words) =>
         words.Length <= MaxTextLength ? words : string.Concat(words.AsSpan(0, MaxTextLength - 1), "…");
 
-    private (LegalBasis? Basis, Confidence State) ReadBasis(
-        OverrideRequest request,
-        Action<string, string, string> addError
-    )
+    private (LegalBasis? Basis, Confidence State) ReadBasis(OverrideRequest request, FieldErrors errors)
     {
         var state = RuleInput.ParseConfidence(request.State);
         if (state is null)
-            addError("state", "Đề nghị chọn mức xác nhận.", "Choose a confidence level.");
+            errors.Add("state", "Đề nghị chọn mức xác nhận.", "Choose a confidence level.");
         var typed = request.Basis;
         if (
             typed is null
@@ -388,7 +372,7 @@ public sealed class OverrideCommands(
         )
         {
             if (state is Confidence.Confirmed or Confidence.Reported)
-                addError(
+                errors.Add(
                     "basis.number",
                     "Đề nghị ghi văn bản; chưa có văn bản thì chọn “Giả định”.",
                     "Enter the source document, or choose “Assumed” if there is none."
@@ -396,38 +380,27 @@ public sealed class OverrideCommands(
             return (null, state ?? Confidence.Assumed);
         }
         if (string.IsNullOrWhiteSpace(typed.Type))
-            addError(
+            errors.Add(
                 "basis.type",
                 "Đề nghị ghi loại văn bản, ví dụ Quy định.",
                 "Enter the document type, such as Regulation."
             );
         if (string.IsNullOrWhiteSpace(typed.Issuer))
-            addError("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
+            errors.Add("basis.issuer", "Đề nghị ghi cơ quan ban hành.", "Enter the issuer.");
         if (string.IsNullOrWhiteSpace(typed.Number))
-            addError("basis.number", "Đề nghị ghi số văn bản.", "Enter the document number.");
+            errors.Add("basis.number", "Đề nghị ghi số văn bản.", "Enter the document number.");
         if (RuleInput.ParseDate(typed.Date) is not { } issued)
-            addError(
+            errors.Add(
                 "basis.date",
                 "Đề nghị ghi ngày văn bản, ví dụ 26/07/2026.",
                 "Enter the document date, such as 26/07/2026."
             );
         else if (issued > clock.Today)
-            addError("basis.date", "Ngày văn bản ở sau hôm nay.", "The document date cannot be in the future.");
-        foreach (
-            var (path, text) in new[]
-            {
-                ("basis.type", typed.Type),
-                ("basis.issuer", typed.Issuer),
-                ("basis.number", typed.Number),
-                ("basis.article", typed.Article),
-            }
-        )
-            if (text is { Length: > MaxTextLength })
-                addError(
-                    path,
-                    $"Tối đa {MaxTextLength} ký tự.",
-                    $"Use {Plural.Of(MaxTextLength, "character")} or fewer."
-                );
+            errors.Add("basis.date", "Ngày văn bản ở sau hôm nay.", "The document date cannot be in the future.");
+        errors.CheckLength("basis.type", typed.Type);
+        errors.CheckLength("basis.issuer", typed.Issuer);
+        errors.CheckLength("basis.number", typed.Number);
+        errors.CheckLength("basis.article", typed.Article);
         return (
             new(
                 typed.Type?.Trim() ?? "",

@@ -99,17 +99,11 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         await database.RunAsync(
             async transaction =>
             {
+                var entry = new AuditLogEntry(First: day, Other: definition.Name.Vi, Detail: DetailOf(firstDay));
                 await transaction.CommitAsync([
                     .. FirstDayStore.Setting(procedure, firstDay),
                     ReferenceDataCache.Invalidating(),
-                    await AuditLog.AddingAsync(
-                        transaction,
-                        clock.Now,
-                        by.Person,
-                        by.Name,
-                        FirstDaySet,
-                        new(First: day, Other: definition.Name.Vi, Detail: DetailOf(firstDay))
-                    ),
+                    await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, FirstDaySet, entry),
                 ]);
                 return true;
             },

@@ -62,24 +62,8 @@ public sealed class SetupQueries(
 
         SetupStepView[] steps =
         [
-            new(
-                "server",
-                context.Say("Máy chủ, người quản trị", "Server and administrator"),
-                viewer.UserName,
-                true,
-                null,
-                null,
-                null
-            ),
-            new(
-                "password",
-                context.Say("Mật khẩu của đồng chí", "Your password"),
-                context.Say("Đã đặt", "Set"),
-                true,
-                null,
-                null,
-                null
-            ),
+            Completed("server", context.Say("Máy chủ, người quản trị", "Server and administrator"), viewer.UserName),
+            Completed("password", context.Say("Mật khẩu của đồng chí", "Your password"), context.Say("Đã đặt", "Set")),
             new(
                 "province",
                 context.Say("Tỉnh của đồng chí", "Your province"),
@@ -105,7 +89,7 @@ public sealed class SetupQueries(
                             + Plural.Of(grassroots, "grassroots organisation")
                     ),
                 below.Length > 0,
-                Pages.Organisations,
+                "/organisations/import",
                 context.Say("Nhập tổ chức đảng", "Import organisations"),
                 "5–15"
             ),
@@ -116,7 +100,7 @@ public sealed class SetupQueries(
                     ? context.Say("Nhập từ tệp của cơ sở dữ liệu đảng viên", "From a member database export")
                     : context.Say($"{Numbers.Of(memberCount).Vi} đảng viên", Plural.Of(memberCount, "member")),
                 memberCount > 0,
-                Pages.Members,
+                "/members/import",
                 context.Say("Nhập đảng viên", "Import members"),
                 "5–20"
             ),
@@ -140,6 +124,9 @@ public sealed class SetupQueries(
         return steps;
     }
 
+    private static SetupStepView Completed(string id, string name, string state) =>
+        new(id, name, state, Done: true, Address: null, Button: null, Minutes: null);
+
     private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)
     {
         var isNew = referenceData.Current.InUse.IsNewInstallation;
@@ -158,17 +145,9 @@ public sealed class SetupQueries(
             context.Say("Quy trình, hồ sơ đầu tiên", "Procedures and first case"),
             state,
             !isNew && hasCases,
-            isNew ? Pages.FirstSet : Pages.Rollout,
+            isNew ? "/administration/rollout/first-set" : "/administration/rollout",
             context.Say("Chọn quy trình, đơn vị", "Choose procedures and units"),
             "5–10"
         );
-    }
-
-    private static class Pages
-    {
-        public const string Organisations = "/organisations/import",
-            Members = "/members/import",
-            Rollout = "/administration/rollout",
-            FirstSet = "/administration/rollout/first-set";
     }
 }

@@ -143,16 +143,8 @@ public sealed class SwitchCommands(
                     )
                 );
             calls.Add(SwitchStore.Setting(procedure, order));
-            calls.Add(
-                await AuditLog.AddingAsync(
-                    transaction,
-                    clock.Now,
-                    by.Person,
-                    by.Name,
-                    SwitchedOn,
-                    new(First: order.Date, Other: definition.Name.Vi, Detail: order.Number)
-                )
-            );
+            var entry = new AuditLogEntry(First: order.Date, Other: definition.Name.Vi, Detail: order.Number);
+            calls.Add(await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, SwitchedOn, entry));
         }
         await transaction.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
         return null;

@@ -55,13 +55,6 @@ public sealed class TestEmail(
         if (await contacts.SetAsync(viewer, new ContactChange(viewer.Person, to)) is { } refusal)
             return (null, Refusal.At("address", refusal.Code, refusal.Sentence));
         var answer = await mails.SendTestAsync(to!, viewer.Name, language);
-        return (
-            new MailTrialView(
-                to!,
-                answer.Verdict == MailVerdict.Accepted,
-                answer.Code > 0 ? $"{answer.Code} {answer.Text}" : answer.Text
-            ),
-            null
-        );
+        return (new MailTrialView(to!, answer.Verdict == MailVerdict.Accepted, answer.Answer), null);
     }
 }

@@ -41,10 +41,7 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
         var name = string.Concat(
             Folded.Of(tree.NameOf(unit)).Select(letter => char.IsAsciiLetterOrDigit(letter) ? letter : '-')
         );
-        return (
-            string.Create(CultureInfo.InvariantCulture, $"bieu-thong-ke_{name}_{FormPeriods.IdOf(period)}.xlsx"),
-            null
-        );
+        return ($"bieu-thong-ke_{name}_{FormPeriods.IdOf(period)}.xlsx", null);
     }
 
     internal static FormHeading HeadingOf(OrganisationId unit, OrganisationDirectory tree, Instant now) =>

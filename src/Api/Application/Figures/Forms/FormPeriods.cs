@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Rules;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures.Forms;
@@ -17,7 +18,7 @@ public static class FormPeriods
     /// <summary>Returns null if the id is not a period.</summary>
     public static FigurePeriod? Parse(string id)
     {
-        if (id.Split("..") is [var first, var last] && DayOf(first) is { } from && DayOf(last) is { } to)
+        if (Array.ConvertAll(id.Split(".."), RuleInput.ParseDate) is [{ } from, { } to])
             return FigurePeriod.Of(from, to);
         if (
             id.Length < 4
@@ -52,9 +53,4 @@ public static class FormPeriods
                 new[] { FigurePeriod.Year(year), FigurePeriod.HalfYear(year, 2), FigurePeriod.HalfYear(year, 1) }
             )
             .Where(period => period.First <= today);
-
-    private static DateOnly? DayOf(string text) =>
-        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? day
-            : null;
 }

@@ -65,16 +65,13 @@ public sealed class LockCommands(
             // Counting is slow, so it runs outside the transaction. If somebody has locked figures meanwhile, count again.
             var report = await reports.ReadAsync(period, cancel);
             var decision = FigureLocking.Decide(report, unit, forThoseBelow, clock.Today);
-            if (
-                decision.Refusal is null
-                && await WriteAsync(viewer, unit, period, report, decision, idempotency) is { } written
-            )
-                return (written, null);
             if (decision.Refusal is not null)
             {
                 var isRepeat = await WasAnsweredAsync(idempotency, queries => database.ReadAsync(default, queries));
                 return (0, isRepeat ? null : decision.Refusal);
             }
+            if (await WriteAsync(viewer, unit, period, report, decision, idempotency) is { } written)
+                return (written, null);
         }
     }
 
@@ -106,19 +103,10 @@ public sealed class LockCommands(
                     return NotLocked;
                 if (tree.AncestorsAt(unit, period.Last).Any(locked.Contains))
                     return LockedByParent;
+                var entry = AuditEntryOf(unit, period) with { Reason = reason.Trim() };
                 await session.CommitAsync([
                     FigureLockStore.Undoing(unit, period, now, viewer.Person),
-                    await AuditEntryAsync(
-                        session,
-                        now,
-                        viewer,
-                        Reopened,
-                        unit,
-                        period,
-                        null,
-                        reason.Trim(),
-                        idempotency
-                    ),
+                    await AuditLog.AddingAsync(session, now, viewer.Person, viewer.Name, Reopened, entry, idempotency),
                 ]);
                 return (Refusal?)null;
             },
@@ -150,11 +138,8 @@ public sealed class LockCommands(
                 var now = clock.Now;
                 if (await WasAnsweredAsync(idempotency, session.ReadAsync))
                     return 0;
-                if (
-                    !(await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync)).SetEquals(
-                        report.Locked
-                    )
-                )
+                var locked = await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync);
+                if (!locked.SetEquals(report.Locked))
                     return null;
                 var tree = report.Register.Tree;
                 var others = decision.Units.Length - 1;
@@ -163,6 +148,7 @@ public sealed class LockCommands(
                     others == 0
                         ? null
                         : $"chốt thay {Numbers.Of(others).Vi} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
+                var logged = AuditEntryOf(unit, period) with { Detail = detail };
                 await session.CommitAsync([
                     .. decision
                         .Units.SelectMany(entry => report.MergedInto(entry.Unit))
@@ -170,7 +156,7 @@ public sealed class LockCommands(
                     .. decision.Units.Select(entry =>
                         FigureLockStore.Locking(entry.Unit, period, now, viewer.Person, entry.Figures)
                     ),
-                    await AuditEntryAsync(session, now, viewer, Locked, unit, period, detail, null, idempotency),
+                    await AuditLog.AddingAsync(session, now, viewer.Person, viewer.Name, Locked, logged, idempotency),
                 ]);
                 return decision.Units.Length;
             },
@@ -185,32 +171,12 @@ public sealed class LockCommands(
         return answered;
     }
 
-    private Task<Call> AuditEntryAsync(
-        ITransaction session,
-        Instant now,
-        Viewer viewer,
-        AuditAct act,
-        OrganisationId unit,
-        FigurePeriod period,
-        string? detail,
-        string? reason,
-        Idempotency? idempotency
-    ) =>
-        AuditLog.AddingAsync(
-            session,
-            now,
-            viewer.Person,
-            viewer.Name,
-            act,
-            new(
-                PersonName: referenceData.Current.Directory.NameOf(unit),
-                Organisation: unit,
-                First: period.First,
-                Last: period.Last,
-                Other: period.Name.Vi,
-                Reason: reason,
-                Detail: detail
-            ),
-            idempotency
+    private AuditLogEntry AuditEntryOf(OrganisationId unit, FigurePeriod period) =>
+        new(
+            PersonName: referenceData.Current.Directory.NameOf(unit),
+            Organisation: unit,
+            First: period.First,
+            Last: period.Last,
+            Other: period.Name.Vi
         );
 }

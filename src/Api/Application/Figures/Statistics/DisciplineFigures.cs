@@ -64,25 +64,12 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
                 continue;
             // Each half-year is masked separately, so that its published figures do not change when the next one is added.
             var figures = SmallGroups.Tell([.. counted.Select(count => (int[])[count])], minGroupSize);
-            var maskedStruckOff = SmallGroups.Tell(
-                [
-                    [struckOff.GetValueOrDefault(half)],
-                ],
-                minGroupSize
-            );
             var first = end.AddMonths(-6 * half);
             halfYears.Add(
                 new(
-                    context.Say(
-                        string.Create(
-                            CultureInfo.InvariantCulture,
-                            $"6 tháng {(first.Month == 1 ? "đầu" : "cuối")} năm {first.Year}"
-                        ),
-                        string.Create(
-                            CultureInfo.InvariantCulture,
-                            $"{(first.Month == 1 ? "First" : "Second")} half of {first.Year}"
-                        )
-                    ),
+                    first.Month == 1
+                        ? context.Say($"6 tháng đầu năm {first.Year}", $"First half of {first.Year}")
+                        : context.Say($"6 tháng cuối năm {first.Year}", $"Second half of {first.Year}"),
                     [
                         .. Grades.Select(
                             (grade, at) =>
@@ -90,12 +77,19 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
                         ),
                     ],
                     Words(figures.Total),
-                    Words(maskedStruckOff.Total)
+                    Words(Masked(struckOff.GetValueOrDefault(half), minGroupSize))
                 )
             );
         }
         return halfYears;
 
         string Words(ToldFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(minGroupSize));
+    }
+
+    /// <summary>Hides a single count if it is small enough to identify a person.</summary>
+    internal static ToldFigure Masked(int count, int minGroupSize)
+    {
+        int[] row = [count];
+        return SmallGroups.Tell([row], minGroupSize).Total;
     }
 }

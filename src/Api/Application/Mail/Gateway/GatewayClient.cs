@@ -33,33 +33,38 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
 
     internal async Task<GatewayAnswer> PostAsync(OutboxMail message, string phone)
     {
-        using var request = RequestOf(message, phone);
-        return await SendAsync(request);
+        var model = (ShortMessage)MailJson.Read(message.Kind, message.Model!)!;
+        var data = new
+        {
+            to = phone,
+            count = model.Count,
+            due = model.Due,
+            link = addresses.OfWork,
+        };
+        return await SendAsync(IdOf(message), "work.waiting", message.QueuedAt, data);
     }
 
     /// <param name="minutes">for how long the code is valid</param>
     internal async Task<GatewayAnswer> PostCodeAsync(string phone, string code, int minutes)
     {
-        var now = time.GetUtcNow();
-        var body = JsonSerializer.Serialize(
-            new
-            {
-                type = "account.code",
-                timestamp = Instant.From(now).InVietnam,
-                data = new
-                {
-                    to = phone,
-                    code,
-                    minutes,
-                },
-            }
-        );
-        using var request = gateway.SignedRequest($"msg_{Guid.NewGuid():N}", now, body);
-        return await SendAsync(request);
+        var data = new
+        {
+            to = phone,
+            code,
+            minutes,
+        };
+        return await SendAsync($"msg_{Guid.NewGuid():N}", "account.code", Instant.From(time.GetUtcNow()), data);
     }
 
-    private async Task<GatewayAnswer> SendAsync(HttpRequestMessage request)
+    private async Task<GatewayAnswer> SendAsync(string id, string type, Instant at, object data)
     {
+        var payload = new
+        {
+            type,
+            timestamp = at.InVietnam,
+            data,
+        };
+        using var request = gateway.SignedRequest(id, time.GetUtcNow(), JsonSerializer.Serialize(payload));
         using var timeout = new CancellationTokenSource(gateway.Timeout);
         try
         {
@@ -74,26 +79,6 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
         {
             return new(MailVerdict.Temporary, "Cổng tin nhắn không trả lời kịp");
         }
-    }
-
-    private HttpRequestMessage RequestOf(OutboxMail message, string phone)
-    {
-        var model = (ShortMessage)MailJson.Read(message.Kind, message.Model!)!;
-        var body = JsonSerializer.Serialize(
-            new
-            {
-                type = "work.waiting",
-                timestamp = message.QueuedAt.InVietnam,
-                data = new
-                {
-                    to = phone,
-                    count = model.Count,
-                    due = model.Due,
-                    link = addresses.OfWork,
-                },
-            }
-        );
-        return gateway.SignedRequest(IdOf(message), time.GetUtcNow(), body);
     }
 
     private GatewayAnswer AnswerOf(HttpResponseMessage response)

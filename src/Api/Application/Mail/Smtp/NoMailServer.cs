@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Procedures.Api.Application.Mail.Smtp;
 
 /// <summary>
@@ -10,24 +8,14 @@ internal sealed class NoMailServer : IMailTransport
 {
     public bool IsConfigured => false;
 
-    public async IAsyncEnumerable<MailResult> SendAsync(
-        IReadOnlyList<MailMessage> batch,
-        [EnumeratorCancellation] CancellationToken cancellation
-    )
+    public IAsyncEnumerable<MailResult> SendAsync(IReadOnlyList<MailMessage> batch, CancellationToken cancellation)
     {
-        await Task.CompletedTask;
-        foreach (var message in batch)
-            yield return new(
-                message.MessageId,
-                [
-                    .. message.To.Select(to => new RecipientResult(
-                        to.Address,
-                        MailVerdict.NotConfigured,
-                        MailStage.Connect,
-                        0,
-                        "Chưa cấu hình máy chủ thư (Smtp:Host)."
-                    )),
-                ]
-            );
+        var fault = new SmtpFault(
+            MailVerdict.NotConfigured,
+            MailStage.Connect,
+            Code: 0,
+            "Chưa cấu hình máy chủ thư (Smtp:Host)."
+        );
+        return batch.Select(mail => new MailResult(mail.MessageId, [.. mail.To.Select(fault.For)])).ToAsyncEnumerable();
     }
 }

@@ -30,40 +30,32 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
                 refused.StatusCode,
                 refused.Message
             ),
-            AuthenticationException => new(MailVerdict.Permanent, MailStage.SignIn, 0, fault.Message),
-            SslHandshakeException { InnerException: IOException or SocketException } => new(
-                MailVerdict.Temporary,
+            AuthenticationException => Permanent(MailStage.SignIn, fault.Message),
+            SslHandshakeException { InnerException: IOException or SocketException } => Temporary(
                 MailStage.Secure,
-                0,
                 fault.InnerException.Message
             ),
-            SslHandshakeException => new(
-                MailVerdict.Permanent,
+            SslHandshakeException => Permanent(MailStage.Secure, fault.InnerException?.Message ?? fault.Message),
+            NotSupportedException when stage == MailStage.Connect => Permanent(
                 MailStage.Secure,
-                0,
-                fault.InnerException?.Message ?? fault.Message
-            ),
-            NotSupportedException when stage == MailStage.Connect => new(
-                MailVerdict.Permanent,
-                MailStage.Secure,
-                0,
                 "The server does not support STARTTLS."
             ),
-            NotSupportedException => new(MailVerdict.Permanent, stage, 0, fault.Message),
-            OperationCanceledException or TimeoutException => new(
-                MailVerdict.Temporary,
+            NotSupportedException => Permanent(stage, fault.Message),
+            OperationCanceledException or TimeoutException => Temporary(
                 stage,
-                0,
                 $"The server did not respond within {timeout.TotalSeconds:0.#} seconds."
             ),
-            ProtocolException or IOException or SocketException or HttpRequestException => new(
-                MailVerdict.Temporary,
+            ProtocolException or IOException or SocketException or HttpRequestException => Temporary(
                 stage,
-                0,
                 fault.Message
             ),
             _ => null,
         };
+
+    public static SmtpFault Permanent(MailStage stage, string text) => new(MailVerdict.Permanent, stage, Code: 0, text);
+
+    private static SmtpFault Temporary(MailStage stage, string text) =>
+        new(MailVerdict.Temporary, stage, Code: 0, text);
 
     private static SmtpFault Of(MailStage stage, SmtpStatusCode code, string text) =>
         new((int)code is >= 500 and < 600 ? MailVerdict.Permanent : MailVerdict.Temporary, stage, (int)code, text);

@@ -101,17 +101,10 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
             (mail.From.NeedsSmtpUtf8 || mail.To.Any(mailbox => mailbox.NeedsSmtpUtf8))
             && !Capabilities.HasFlag(SmtpCapabilities.UTF8)
         )
-            return
-            [
-                .. mail.To.Select(
-                    new SmtpFault(
-                        MailVerdict.Permanent,
-                        MailStage.Recipient,
-                        0,
-                        "The server does not accept international addresses (SMTPUTF8)."
-                    ).For
-                ),
-            ];
+        {
+            const string reason = "The server does not accept international addresses (SMTPUTF8).";
+            return [.. mail.To.Select(SmtpFault.Permanent(MailStage.Recipient, reason).For)];
+        }
         recipients = mail.To;
         results = new RecipientResult?[mail.To.Length];
         stage = MailStage.Sender;
