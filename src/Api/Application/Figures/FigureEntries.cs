@@ -121,7 +121,10 @@ public sealed class FigureEntries(
             return Refusal.At(
                 "number",
                 "invalid",
-                new("Đề nghị nhập một số từ 0 trở lên, ví dụ 1.800.", "Enter a number that is 0 or more, such as 1800.")
+                new(
+                    $"Đề nghị nhập một số từ 0 đến {Numbers.Of(MaxNumber).Vi}, ví dụ 1.800.",
+                    $"Enter a number between 0 and {Numbers.Of(MaxNumber).En}, such as 1800."
+                )
             );
         if (entry is { Number: not null, Source.Length: 0 })
             return Refusal.At(
@@ -133,7 +136,7 @@ public sealed class FigureEntries(
             return Refusal.At(
                 "source",
                 "too-long",
-                new($"Đề nghị ghi ngắn hơn {LongestSource} chữ.", $"Use fewer than {LongestSource} characters.")
+                new($"Đề nghị ghi tối đa {LongestSource} ký tự.", $"Use {LongestSource} characters or fewer.")
             );
         return null;
     }
