@@ -22,10 +22,7 @@ public sealed record DeadlineExplanation(
     {
         var due = DeadlineArithmetic.Due(start, duration, calendar);
         var countsBack = duration.Amount < 0;
-        var vi = string.Create(
-            CultureInfo.InvariantCulture,
-            $"{duration.Vi} {(countsBack ? "trước" : "kể từ")} {start.Print()}"
-        );
+        var vi = $"{duration.Vi} {(countsBack ? "trước" : "kể từ")} {start.Print()}";
         var en = string.Create(
             CultureInfo.InvariantCulture,
             $"{duration.En} {(countsBack ? "before" : "from")} {start:d MMMM yyyy}"
@@ -52,11 +49,12 @@ public sealed record DeadlineExplanation(
         var rows = calendar.RowsBetween(first, last).ToList();
         ImmutableArray<DateOnly> off =
         [
-            .. rows.Where(row => row.Kind == DayKind.Off && !IsWeekend(row.Day)).Select(row => row.Day),
+            .. rows.Where(row => row.Kind == DayKind.Off && WorkingCalendar.IsWeekday(row.Day)).Select(row => row.Day),
         ];
         ImmutableArray<DateOnly> makeUp =
         [
-            .. rows.Where(row => row.Kind == DayKind.Working && IsWeekend(row.Day)).Select(row => row.Day),
+            .. rows.Where(row => row.Kind == DayKind.Working && !WorkingCalendar.IsWeekday(row.Day))
+                .Select(row => row.Day),
         ];
         var provisional = calendar.IsProvisional(start, due);
 
@@ -77,8 +75,6 @@ public sealed record DeadlineExplanation(
         }
         return new(due, vi, en, off, makeUp, provisional);
     }
-
-    private static bool IsWeekend(DateOnly day) => day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
 
     /// <summary>Lists days. Three or more in a row are written as a range. The year is shown if it differs from the start's.</summary>
     private static string Days(ImmutableArray<DateOnly> days, int startYear, Language language)

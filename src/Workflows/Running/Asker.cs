@@ -15,7 +15,7 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
             @case.Subject.Person,
             @case.Organisation,
             @case.Parent?.Case,
-            directory.Find(@case.Organisation) is null ? "" : directory.PathAt(@case.Organisation, today)
+            PathOf(@case.Organisation, directory, today)
         );
 
     /// <summary>A case that is about to be opened.</summary>
@@ -25,7 +25,7 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
             open.Subject.Person,
             open.Organisation,
             open.Parent?.Case,
-            directory.Find(open.Organisation) is null ? "" : directory.PathAt(open.Organisation, today)
+            PathOf(open.Organisation, directory, today)
         );
 
     /// <summary>Returns the fact that this case would ask for where the other case asked for the given one; null: no prediction.</summary>
@@ -55,6 +55,9 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
             RelatedFact fact => fact with { Case = Case, Person = Person, Organisation = Organisation },
             _ => null,
         };
+
+    private static string PathOf(OrganisationId organisation, OrganisationDirectory directory, DateOnly today) =>
+        directory.Find(organisation) is null ? "" : directory.PathAt(organisation, today);
 
     private PersonId? Of(PersonId person, Asker by) => person == by.Person ? Person : person;
 

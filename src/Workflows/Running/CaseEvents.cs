@@ -427,7 +427,17 @@ public sealed record Reminded(
 }
 
 /// <param name="As">handler, head, or the role and place from the reminder schedule.</param>
-public sealed record Recipient(PersonId Person, string Name, string As);
+public sealed record Recipient(PersonId Person, string Name, string As)
+{
+    internal static Recipient Of(Assignee assignee) => new(assignee.Person, assignee.Name, assignee.Role);
+
+    /// <summary>Lists each person once, under their first post.</summary>
+    internal static ImmutableArray<Recipient> ByPost(IEnumerable<Assignee> assignees) =>
+        [.. assignees.DistinctBy(assignee => assignee.Person).Select(Of)];
+
+    internal static ImmutableArray<Recipient> Handlers(IEnumerable<Assignee> assignees) =>
+        [.. ByPost(assignees).Select(recipient => recipient with { As = "handler" })];
+}
 
 public sealed record NoticeSent(string Step, ImmutableArray<Recipient> To, Text Subject, Text Body) : CaseEvent
 {

@@ -167,6 +167,8 @@ public sealed record CaseState
 
     internal CaseState WithWorkItem(WorkItem item) => this with { WorkItems = WorkItems.SetItem(item.Id, item) };
 
+    internal WorkItem? WorkItemOf(Deadline timer) => timer.WorkItem is { } id ? WorkItems.GetValueOrDefault(id) : null;
+
     internal Deadline? DeadlineOfSpan(string span) =>
         Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span);
 }

@@ -231,15 +231,7 @@ internal static class AnswerWorkflow
                     ? settings.Answers.DeepClone()
                     : Parse($$"""[{ "id": "{{Informed}}", "vi": "Đã phổ biến", "en": "Briefed" }]""")
             ),
-            (
-                "deadline",
-                new JsonObject
-                {
-                    ["due"] = $"campaign.{Answered}",
-                    ["statutory"] = false,
-                    ["ladder"] = settings.Ladder,
-                }
-            )
+            ("deadline", Deadline(settings))
         );
         if (settings.Receipts is not null)
             step["eventDate"] = "toldOn";
@@ -316,16 +308,16 @@ internal static class AnswerWorkflow
                     $$"""[{ "id": "done", "vi": "Đã đến từng đồng chí", "en": "Everyone briefed" }, { "id": "left", "vi": "Còn người chưa đến", "en": "Some not yet briefed", "returnsTo": ["{{Absentees}}"], "consequence": { "vi": "Ghi lại những đồng chí đã đến; việc ở lại đây.", "en": "Your progress is saved and the task stays open." } }]"""
                 )
             ),
-            (
-                "deadline",
-                new JsonObject
-                {
-                    ["due"] = $"campaign.{Answered}",
-                    ["statutory"] = false,
-                    ["ladder"] = settings.Ladder,
-                }
-            )
+            ("deadline", Deadline(settings))
         );
+
+    private static JsonObject Deadline(AskedAnswer settings) =>
+        new()
+        {
+            ["due"] = $"campaign.{Answered}",
+            ["statutory"] = false,
+            ["ladder"] = settings.Ladder,
+        };
 
     private static JsonArray Lines(AskedAnswer settings) =>
         settings.Receipts is not null

@@ -24,12 +24,7 @@ public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, T
         ];
 
     private static Use OfRow(Use use, string rows) =>
-        use switch
-        {
-            LookUse look => look with { References = [.. look.References.Select(reference => reference.Inside(rows))] },
-            PostsUse posts => posts with { Each = rows },
-            _ => use,
-        };
+        use is PostsUse posts ? posts with { Each = rows } : Use.InRows(use, rows);
 
     public override IEnumerable<(string Path, Text? Words)> Texts => [("mail.subject", Subject), ("mail.text", Body)];
 

@@ -13,6 +13,12 @@ public sealed record Outcome(string Id, Text Label)
     /// <summary>Too few came, so the body decided nothing. Every kind in which a body meets has this outcome.</summary>
     public const string NoMeeting = "no-meeting";
 
+    internal static readonly Outcome NoQuorum = new(NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
+    {
+        Computed = true,
+        ReturnsToItself = true,
+    };
+
     /// <summary>The step computes this outcome, for example by counting a vote. Nobody may choose it.</summary>
     public bool Computed { get; init; }
 

@@ -350,6 +350,9 @@ public sealed record StepInput(
     internal static StepInput Text(string name, InputEditor editor, string vi, string en, string help, string helpEn) =>
         new(name, "String", new(vi, en), new(help, helpEn), "singleline", false) { Editor = editor };
 
+    internal static StepInput Rule(string name, string vi, string en) =>
+        Text(name, InputEditor.Rule, vi, en, "Mã quy định", "A rule id");
+
     internal static StepInput YesNo(string name, string vi, string en, string help, string helpEn) =>
         new(name, "Boolean", new(vi, en), new(help, helpEn), "checkbox", false) { Editor = InputEditor.YesNo };
 

@@ -67,19 +67,19 @@ public abstract record Use(string Path)
                     effect
                         .Item.Values.SelectMany(value =>
                             Term($"{path}[#{effect.Index}].{value.Key}", value.Value, beside)
-                                .Select(use => Of(use, effect.Item))
+                                .Select(use => InRows(use, effect.Item.Each))
                         )
                         .Concat(
                             Condition($"{path}[#{effect.Index}].when", effect.Item.When, beside)
-                                .Select(use => Of(use, effect.Item))
+                                .Select(use => InRows(use, effect.Item.Each))
                         )
                         .Concat(Value($"{path}[#{effect.Index}].each", effect.Item.Each))
                 ),
         ];
 
     /// <summary>With <c>each</c>, the terms and the condition look up their paths in the row first.</summary>
-    private static Use Of(Use use, Effect effect) =>
-        effect.Each is { } rows && use is LookUse look
+    internal static Use InRows(Use use, string? rows) =>
+        rows is not null && use is LookUse look
             ? look with
             {
                 References = [.. look.References.Select(reference => reference.Inside(rows))],

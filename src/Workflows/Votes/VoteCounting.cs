@@ -37,7 +37,7 @@ public static class VoteCounting
             );
         if (sheet.Present > @base)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "present",
                     $"Có mặt {sheet.Present} nhưng chỉ {@base} đồng chí được tính. Đồng chí chỉ ghi số có mặt trong những người được tính.",
                     $"You entered {sheet.Present} present, but only {Plural.Of(@base, "member is", "members are")} eligible to vote. Count only eligible voters."
@@ -135,13 +135,7 @@ public static class VoteCounting
         )
         {
             if (count < 0)
-                problems.Add(
-                    new(
-                        path,
-                        "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.",
-                        "A count cannot be negative. Enter it again."
-                    )
-                );
+                problems.Add(VoteProblem.Negative(path));
         }
     }
 
@@ -157,7 +151,7 @@ public static class VoteCounting
         var sum = (long)sheet.For + sheet.Against + noOpinion;
         if (sum != sheet.Present)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "noOpinion",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {noOpinion} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
                     $"{sheet.For} for, {sheet.Against} against and {Plural.Of(noOpinion, "abstention")} add up to {sum}, but must match the {sheet.Present} present. Count the votes again."
@@ -184,7 +178,7 @@ public static class VoteCounting
 
         if (sheet.Issued > sheet.Present)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "issued",
                     $"Phát ra {sheet.Issued} phiếu nhưng chỉ {sheet.Present} đồng chí có mặt. Đồng chí kiểm tra lại số phiếu phát ra hoặc số có mặt.",
                     $"{Plural.Of(sheet.Issued.Value, "ballot")} issued, but only {Plural.Of(sheet.Present, "voter")} present. Check both numbers."
@@ -192,7 +186,7 @@ public static class VoteCounting
             );
         if (sheet.Collected > sheet.Issued)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "collected",
                     $"Thu về {sheet.Collected} phiếu, nhiều hơn {sheet.Issued} phiếu phát ra. Đồng chí đếm lại phiếu thu về.",
                     $"{Plural.Of(sheet.Collected.Value, "ballot")} collected, but only {sheet.Issued} issued. Count the collected ballots again."
@@ -200,7 +194,7 @@ public static class VoteCounting
             );
         if (sheet.Valid > sheet.Collected)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "valid",
                     $"Hợp lệ {sheet.Valid} phiếu, nhiều hơn {sheet.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
                     $"{Plural.Of(sheet.Valid.Value, "valid ballot")}, but only {sheet.Collected} collected. Count the valid ballots again."
@@ -208,7 +202,7 @@ public static class VoteCounting
             );
         else if (sheet.Valid is { } valid && (long)sheet.For + sheet.Against != valid)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "valid",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} = {(long)sheet.For + sheet.Against}, phải bằng số phiếu hợp lệ {valid}. Đồng chí kiểm lại phiếu.",
                     $"{sheet.For} for and {sheet.Against} against add up to {(long)sheet.For + sheet.Against}, but must match the {Plural.Of(valid, "valid ballot")}. Count the ballots again."
@@ -218,9 +212,6 @@ public static class VoteCounting
 
     private static VoteProblem Missing(string path, string vi, string en) =>
         new(path, $"Đồng chí nhập {vi}.", $"Enter {en}.");
-
-    private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
-        new(path, Text(vi), Text(en));
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

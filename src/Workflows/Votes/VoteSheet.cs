@@ -35,7 +35,14 @@ public sealed record VoteSheet(
 
 /// <summary>Why a sheet is not accepted, and what to do about it.</summary>
 /// <param name="Path">the field, "valid"; "base" when nobody is entitled to vote</param>
-public sealed record VoteProblem(string Path, string Vi, string En);
+public sealed record VoteProblem(string Path, string Vi, string En)
+{
+    internal static VoteProblem Of(string path, FormattableString vi, FormattableString en) =>
+        new(path, FormattableString.Invariant(vi), FormattableString.Invariant(en));
+
+    internal static VoteProblem Negative(string path) =>
+        new(path, "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.", "A count cannot be negative. Enter it again.");
+}
 
 /// <summary>The verdict of a vote.</summary>
 [JsonConverter(typeof(NamesOnly<VoteVerdict>))]

@@ -108,13 +108,9 @@ internal sealed class Corrections(Run run) : RunPart(run)
             RequireReason(answer.Reason);
             var reason = answer.Reason!.Trim();
             Emit(new CorrectionDeclined(answer.Step, reason));
-            Emit(
-                new NoticeSent(
-                    answer.Step,
-                    proposer,
-                    new($"Đính chính “{label.Vi}” không được đồng ý", $"The correction to “{label.En}” was declined"),
-                    new(reason)
-                )
+            NotifyProposer(
+                new($"Đính chính “{label.Vi}” không được đồng ý", $"The correction to “{label.En}” was declined"),
+                new(reason)
             );
             return Accept(Nothing);
         }
@@ -125,13 +121,9 @@ internal sealed class Corrections(Run run) : RunPart(run)
         RefuseUnless(sent?.Entry.Number == requested.Entry, Outdated);
         if (proposal.Reopens)
         {
-            Emit(
-                new NoticeSent(
-                    answer.Step,
-                    proposer,
-                    new($"Bước “{label.Vi}” đã được mở lại", $"“{label.En}” has been reopened"),
-                    new("Đề nghị kiểm tra và gửi lại bước này.", "Check the step and submit it again.")
-                )
+            NotifyProposer(
+                new($"Bước “{label.Vi}” đã được mở lại", $"“{label.En}” has been reopened"),
+                new("Đề nghị kiểm tra và gửi lại bước này.", "Check the step and submit it again.")
             );
             return ReopenWith(requested);
         }
@@ -139,18 +131,16 @@ internal sealed class Corrections(Run run) : RunPart(run)
         RefuseUnless(JsonElement.DeepEquals(sent!.Data, requested.Before), Outdated);
         var (correction, effects) = Run.CorrectionCheck.Examine(sent, requested.Data, requested.Reason);
         RefuseUnless(!PeopleOf(effects).Contains(By.Person!.Value), Refusal.PersonConcerned);
-        Emit(
-            new NoticeSent(
-                answer.Step,
-                proposer,
-                new($"Đính chính “{label.Vi}” đã được đồng ý", $"The correction to “{label.En}” was approved"),
-                new(
-                    "Nội dung đã được sửa. Lịch sử giữ bản cũ.",
-                    "The correction has been made. The previous version is kept in the history."
-                )
+        NotifyProposer(
+            new($"Đính chính “{label.Vi}” đã được đồng ý", $"The correction to “{label.En}” was approved"),
+            new(
+                "Nội dung đã được sửa. Lịch sử giữ bản cũ.",
+                "The correction has been made. The previous version is kept in the history."
             )
         );
         return Write(correction with { ProposedBy = proposalEntry.PersonName }, effects);
+
+        void NotifyProposer(Text subject, Text body) => Emit(new NoticeSent(answer.Step, proposer, subject, body));
     }
 
     internal Decision CorrectPaper(CorrectPaper correct)

@@ -45,11 +45,11 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     internal Decision GiveUp(TimePassed passed, EndlessValueException fault)
     {
         var deadline = State.Deadlines[passed.Deadline];
-        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        var item = State.WorkItemOf(deadline);
         var tokenId = deadline.Token ?? item?.Token;
         // a span belongs to the whole case, so any token can be parked for it
         var token = State.Tokens.Values.FirstOrDefault(token => tokenId is null || token.Id == tokenId);
-        Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        Run.Deadlines.Cancel(deadline);
         if (token is not null && !State.IsClosed)
             Run.Park(token, fault.Sentence);
         return Accept(Nothing);
@@ -71,10 +71,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     {
         if (deadline.Passed || Now < Instant.StartOf(deadline.Due.AddDays(1)))
             return;
-        if (
-            deadline.IsSpan
-            && Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { ComesByItself: true } automaticSpan
-        )
+        if (Run.Spans.SpanOf(deadline) is { ComesByItself: true } automaticSpan)
         {
             if (automaticSpan.Until.IsEmpty)
                 Emit(new DeadlineEnded(deadline.Id, deadline.Of, deadline.Due, 0, null));
@@ -124,7 +121,6 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                 {
                     Id = Run.NextId(),
                     Of = wait.Id,
-                    IsSpan = false,
                     IsWait = true,
                     Token = token.Id,
                     Start = Today,
@@ -142,17 +138,14 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     // Internal and statutory deadlines are both paused. Waits for a day and reminders keep running.
     void IWaiting.OnSuspension(string reason)
     {
-        var running = State.Deadlines.Values.Where(timer =>
-            timer is { IsWait: false, RestingWith: null, Reminder: null }
-        );
-        foreach (var deadline in running)
+        foreach (var deadline in State.Deadlines.Values.Where(DeadlineMigration.IsRunning))
             Emit(new DeadlineChanged(Run.Counting.Pause(deadline, Today), "rested", reason));
     }
 
     void IWaiting.OnResumption(DateOnly suspendedOn, string reason)
     {
         foreach (var review in State.Deadlines.Values.Where(timer => timer.Reminder == Deadline.Review))
-            Run.Deadlines.End(review, null, null);
+            Run.Deadlines.Cancel(review);
         var paused = State.Deadlines.Values.Where(timer => timer is { RestingWith: not null, AwaitsSupplement: false });
         foreach (var deadline in paused)
             Emit(new DeadlineChanged(Run.Counting.Resume(deadline, suspendedOn), "resumed", reason));

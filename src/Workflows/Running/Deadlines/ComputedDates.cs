@@ -136,7 +136,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         var node = Definition.Nodes.GetValueOrDefault(deadline.Of);
         if (node is not HumanStep step)
             return node?.WaitsUntil;
-        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        var item = State.WorkItemOf(deadline);
         return step.Part(item?.Part)?.Due ?? step.Deadline?.Due;
     }
 }

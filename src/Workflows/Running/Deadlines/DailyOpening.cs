@@ -33,17 +33,6 @@ public static class DailyOpening
     private static IValues ValuesOf(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
         var subject = new Subject(Subject.Member, member.Id, null, member.Name) { Facts = SubjectFacts.Of(member) };
-        var state = new CaseOpened(
-            default,
-            definition.Id,
-            definition.VersionId,
-            "",
-            member.Cell,
-            subject,
-            definition.Class,
-            now,
-            []
-        ).Open();
-        return new Run(state, definition, facts, Actor.Clock, now).Values();
+        return new OpeningCheck(definition, facts, subject, member.Cell, now).TrialRun(occasion: null).Values();
     }
 }

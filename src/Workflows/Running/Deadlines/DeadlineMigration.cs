@@ -20,7 +20,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
             && step.Reminders.All(rowReminder => rowReminder.Id != purpose.Split(':')[0])
         );
         foreach (var reminder in obsolete)
-            Run.Deadlines.End(reminder, null, null);
+            Run.Deadlines.Cancel(reminder);
         if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var own))
             MigrateDeadline(own, step, change.Reason);
         else
@@ -35,21 +35,16 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     {
         if (step.Deadline is not { } settings)
         {
-            Run.Deadlines.End(deadline, null, null);
+            Run.Deadlines.Cancel(deadline);
             return;
         }
         var values = Values();
-        if (
-            step.Part(deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id)?.Part : null)?.Due is
-            { } ofPart
-        )
+        if (step.Part(State.WorkItemOf(deadline)?.Part)?.Due is { } ofPart)
             settings = settings with { Rule = null, From = null, Due = ofPart };
-        var start = (settings.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? settings.From)
-            ?.Of(values)
-            .Day ?? deadline.Start;
+        var start = settings.StartFor(values) ?? deadline.Start;
         var length = settings is { Rule: null, Due: null } ? settings.LengthFor(values) : null;
         if (settings is { Rule: null, Due: null } && length is null)
-            Run.Deadlines.End(deadline, null, null);
+            Run.Deadlines.Cancel(deadline);
         else
             Change(
                 deadline with
@@ -88,7 +83,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     reason
                 );
             else
-                Run.Deadlines.End(running, null, null);
+                Run.Deadlines.Cancel(running);
         }
         // a span that is new in this version starts if it would have begun by now
         foreach (var span in Definition.Spans)
@@ -208,23 +203,11 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     /// <param name="readers">set if the new version was undone; only these people have read about its due date</param>
     internal void NotifyHandlers(Deadline deadline, DateOnly previousDue, ImmutableHashSet<PersonId>? readers = null)
     {
-        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
-        var handlers = item is not null
-            ? item.Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
-            : Definition
-                .Spans.FirstOrDefault(span => span.Id == deadline.Of)
-                ?.Who.SelectMany(who => Run.Routing.Assignees(who, null))
-                ?? [];
-        var name = Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of)?.Name
-            ?? Definition.Nodes.GetValueOrDefault(deadline.Of)?.Label
-            ?? new Text(deadline.Of);
-        ImmutableArray<Recipient> to =
-        [
-            .. handlers
-                .Where(assignee => readers?.Contains(assignee.Person) != false)
-                .DistinctBy(assignee => assignee.Person)
-                .Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler")),
-        ];
+        var item = State.WorkItemOf(deadline);
+        var span = Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of);
+        var handlers = item is null ? Run.Routing.Assignees(span?.Who ?? []) : DeadlineReminders.AssigneesOf(item);
+        var name = span?.Name ?? Definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
+        var to = Recipient.Handlers(handlers.Where(assignee => readers?.Contains(assignee.Person) != false));
         if (to.IsEmpty)
             return;
         if (readers is null)

@@ -113,7 +113,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         return open.Where(item => span.Covers(item.Step, Definition) && IsSecret(item.Step) == IsSecret(span.StartsAt));
     }
 
-    private static IEnumerable<Assignee> AssigneesOf(WorkItem item) =>
+    internal static IEnumerable<Assignee> AssigneesOf(WorkItem item) =>
         item.Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
 
     private ImmutableArray<Assignee> PostHolders(string role, string place, OrganisationId? unit) =>

@@ -41,7 +41,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
 
     internal void ClosePeriod(Deadline closing)
     {
-        Run.Deadlines.End(closing, null, null);
+        Run.Deadlines.Cancel(closing);
         if (HasEntry())
             return;
         var lackedQuorum = State.Visits.Values.Any(visit => !visit.Lapsed && visit.Outcome == Outcome.NoMeeting);
@@ -152,12 +152,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             .AlertTo.SelectMany(who => Run.Routing.Addressees(who, null))
             .ToLookup(assignee => assignee.How == Holder.OnBehalf);
         // people who act on behalf of a vacant post are notified only if there is no other recipient
-        ImmutableArray<Recipient> to =
-        [
-            .. (holders.Contains(false) ? holders[false] : holders[true])
-                .DistinctBy(assignee => assignee.Person)
-                .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
-        ];
+        var to = Recipient.ByPost(holders.Contains(false) ? holders[false] : holders[true]);
         if (!to.IsEmpty)
             Emit(new NoticeSent(noticeKind, to, subject, body));
     }

@@ -70,7 +70,6 @@ internal sealed class Reminders(Run run) : RunPart(run)
                 {
                     Id = Run.NextId(),
                     Of = item?.Step ?? purpose,
-                    IsSpan = false,
                     WorkItem = item?.Id,
                     Token = item?.Token,
                     Reminder = purpose,
@@ -91,7 +90,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
             return;
         if (timer.Reminder == Deadline.ByItself)
         {
-            Run.Deadlines.End(timer, null, null);
+            Run.Deadlines.Cancel(timer);
             if (timer.WorkItem is { } itemId && State.WorkItems.TryGetValue(itemId, out var untouchedItem))
                 Run.AutomaticCompletion.Complete(untouchedItem);
             return;
@@ -112,19 +111,18 @@ internal sealed class Reminders(Run run) : RunPart(run)
             RemindOfReview(timer);
         else if (timer.WorkItem is { } id && State.WorkItems.TryGetValue(id, out var item))
             RemindOfRow(timer, item);
-        Run.Deadlines.End(timer, null, null);
+        Run.Deadlines.Cancel(timer);
     }
 
     private void RemindOfReview(Deadline timer)
     {
         var handlers = State
             .WorkItems.Values.Where(item => item.Id == timer.WorkItem)
-            .SelectMany(item => item.Assignees)
-            .DistinctBy(assignee => assignee.Person);
+            .SelectMany(item => item.Assignees);
         Emit(
             new NoticeSent(
                 timer.Of,
-                [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
+                Recipient.Handlers(handlers),
                 new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Review suspended case {State.Number}"),
                 new(
                     $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {timer.Due.Print()}.",
@@ -148,13 +146,8 @@ internal sealed class Reminders(Run run) : RunPart(run)
         var row = int.Parse(parts[1], CultureInfo.InvariantCulture) - 1;
         if (row < rows.Length && rows[row] is ObjectValue found)
             values = values.InRow(found);
-        ImmutableArray<Recipient> to =
-        [
-            .. rowReminder
-                .To.SelectMany(who => Run.Routing.Addressees(who, null, step.Class.IsNeedToKnow()))
-                .DistinctBy(assignee => assignee.Person)
-                .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
-        ];
+        var addressees = rowReminder.To.SelectMany(who => Run.Routing.Addressees(who, null, step.Class.IsNeedToKnow()));
+        var to = Recipient.ByPost(addressees);
         Emit(
             new NoticeSent(
                 item.Step,
@@ -182,6 +175,6 @@ internal sealed class Reminders(Run run) : RunPart(run)
                 deadline.Reminder is not null && deadline.WorkItem == item.Id
             )
         )
-            Run.Deadlines.End(timer, null, null);
+            Run.Deadlines.Cancel(timer);
     }
 }

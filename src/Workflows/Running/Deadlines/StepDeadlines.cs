@@ -14,13 +14,11 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
             settings = settings with { Rule = null, From = null, Due = ofPart };
         var values = Values();
-        var from = settings.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? settings.From;
-        var start = from?.Of(values).Day ?? State.WorkItems[item].OpenedOn;
+        var start = settings.StartFor(values) ?? State.WorkItems[item].OpenedOn;
         var deadline = new Deadline
         {
             Id = Run.NextId(),
             Of = step.Id,
-            IsSpan = false,
             WorkItem = item,
             Token = State.WorkItems[item].Token,
             Statutory = settings.Statutory,
@@ -84,6 +82,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             End(deadline, on, reason);
     }
 
+    /// <summary>Ends a deadline or timer that no longer applies. It counts as neither met nor missed.</summary>
+    internal void Cancel(Deadline deadline) => End(deadline, on: null, reason: null);
+
     internal void End(Deadline deadline, DateOnly? on, string? reason) =>
         Emit(
             new DeadlineEnded(
@@ -117,7 +118,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         if (item.Deadline is not { } id || !State.Deadlines.TryGetValue(id, out var deadline))
             return;
         if (deadline is { Statutory: true, Length: not null } && !IsLate(deadline, on))
-            End(deadline, null, null);
+            Cancel(deadline);
         else
             Emit(
                 new DeadlineChanged(
@@ -143,13 +144,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             span?.Extension is not null,
             new Refusal("not-extendable", "Thời hạn này không được gia hạn.", "This deadline cannot be extended.")
         );
-        RefuseUnless(
-            By.Person is { } person
-                && span!
-                    .ExtendedBy.SelectMany(who => Run.Routing.Assignees(who, null))
-                    .Any(assignee => assignee.Person == person),
-            Refusal.NotAllowed
-        );
+        RefuseUnless(Run.Rights.IsActorAmong(span!.ExtendedBy), Refusal.NotAllowed);
         RequireReason(extend.Reason);
         var rule = Rule(span!.Extension!, deadline!.Start).Extension;
         RefuseUnless(
@@ -255,8 +250,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     {
         // a restored deadline keeps the later timer of its sent reminders, so its day may have gone by without a timer
         var missed = State.Deadlines.Values.Where(deadline =>
-            deadline is { Reminder: null, IsWait: false, RestingWith: null }
-            && (deadline.Next < Now || !deadline.Passed && deadline.Due < Today)
+            DeadlineMigration.IsRunning(deadline) && (deadline.Next < Now || !deadline.Passed && deadline.Due < Today)
         );
         foreach (var deadline in missed)
         {

@@ -41,10 +41,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
             PaperIsOut
         );
         var nextToken = State.Tokens.Values.Single(token => token.From == step.Id && token.Host is null);
-        foreach (var item in State.WorkItems.Values.Where(item => item.Token == nextToken.Id))
-            Run.WorkItems.Close(item, cancel.Reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == nextToken.Id))
-            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        Run.WorkItems.CloseAllOf(nextToken, cancel.Reason);
         var from = State.Visits[step.Id].From;
         Run.Lapse([paper.Code], [step.Id], $"Hủy số {paper.Number}: {cancel.Reason.Trim()}");
         Run.GoBack(

@@ -33,25 +33,16 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
         if (ending.Length == 0)
             return;
         SetState(ending, RegisterRecord.UnderReview);
-        var names = string.Join(
-            ", ",
-            ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record)).Vi.ToLowerInvariant())
-        );
-        var english = string.Join(
-            ", ",
-            ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record)).En.ToLowerInvariant())
-        );
+        var sanctions = ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record))).ToArray();
+        var names = string.Join(", ", sanctions.Select(name => name.Vi.ToLowerInvariant()));
+        var english = string.Join(", ", sanctions.Select(name => name.En.ToLowerInvariant()));
         ImmutableArray<Assignee> handlers = [.. State.WorkItems.Values.SelectMany(item => item.Assignees)];
         if (handlers.IsEmpty)
-            handlers = [.. Definition.Start.Who.SelectMany(who => Run.Routing.Assignees(who, null))];
+            handlers = [.. Run.Routing.Assignees(Definition.Start.Who)];
         Emit(
             new NoticeSent(
                 Deadline.Lapse,
-                [
-                    .. handlers
-                        .DistinctBy(assignee => assignee.Person)
-                        .Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler")),
-                ],
+                Recipient.Handlers(handlers),
                 new(
                     $"Kỷ luật trước của {State.Subject.Name} hết thời hạn",
                     $"An earlier sanction against {State.Subject.Name} is due to expire"

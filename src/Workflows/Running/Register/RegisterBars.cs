@@ -67,22 +67,16 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         if (State.IsClosed || State.Deadlines.Values.Any(deadline => deadline.Reminder == AttemptBarred.Name))
             return Accept(Nothing);
         Run.Reminders.Schedule(Today.AddDays(1), AttemptBarred.Name, null);
-        var handlers = State
-            .WorkItems.Values.SelectMany(item => item.Assignees)
-            .DistinctBy(assignee => assignee.Person);
-        Emit(
-            new NoticeSent(
-                AttemptBarred.Name,
-                [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
-                new(
-                    $"Có thủ tục khác về {State.Subject.Name}",
-                    $"Another procedure was attempted for {State.Subject.Name}"
-                ),
-                new(
-                    "Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
-                    "A unit tried to transfer, appoint or give an award to this member. The action was "
-                        + "blocked, and the unit was asked to contact the grassroots committee."
-                )
+        Run.Notices.NotifyHandlers(
+            AttemptBarred.Name,
+            new(
+                $"Có thủ tục khác về {State.Subject.Name}",
+                $"Another procedure was attempted for {State.Subject.Name}"
+            ),
+            new(
+                "Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
+                "A unit tried to transfer, appoint or give an award to this member. The action was "
+                    + "blocked, and the unit was asked to contact the grassroots committee."
             )
         );
         return Accept(Nothing);

@@ -135,10 +135,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     /// </summary>
     private ImmutableArray<FieldOption> MeetingMembers(Func<RollMember, bool> qualifies) =>
         [
-            .. run
-                .State.WorkItems.Values.Select(item => run.Routing.SeatOf(run.Definition.Step(item.Step)))
-                .OfType<Seat>()
-                .Distinct()
+            .. ActingBodies()
                 .SelectMany(seat =>
                     seat.Body == Bodies.CellMeeting
                         ? RollOf(seat.Organisation).Where(qualifies).Select(member => (member.Person, member.Name))
@@ -176,15 +173,14 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> Organisations(IEnumerable<OrganisationId> ids) =>
         [.. ids.Select(id => new FieldOption(id.ToString(), run.Facts.Organisations.LabelOf(id)))];
 
-    private ImmutableArray<FieldOption> CommitteeMembers()
-    {
-        var seats = run
+    private ImmutableArray<FieldOption> CommitteeMembers() =>
+        SeatOptions(ActingBodies().Where(seat => seat.Body != Bodies.CellMeeting).SelectMany(seat => MembersOf(seat)));
+
+    private IEnumerable<Seat> ActingBodies() =>
+        run
             .State.WorkItems.Values.Select(item => run.Routing.SeatOf(run.Definition.Step(item.Step)))
             .OfType<Seat>()
-            .Where(seat => seat.Body != Bodies.CellMeeting)
             .Distinct();
-        return SeatOptions(seats.SelectMany(seat => MembersOf(seat)));
-    }
 
     private ImmutableArray<FieldOption> SeatOptions(IEnumerable<BodyMember> members) =>
         [

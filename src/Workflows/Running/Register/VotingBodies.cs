@@ -12,17 +12,14 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
     /// <summary>The base of the cell's votes on a day, without the case's subject.</summary>
     internal VoteBase CellBase(DateOnly on) => CellBase(on, Concerned);
 
-    /// <param name="except">The case's subject, if there is one.</param>
-    internal VoteBase CellBase(DateOnly on, PersonId? except)
-    {
-        return VoteBase.OfCell(
+    internal VoteBase CellBase(DateOnly on, PersonId? except) =>
+        VoteBase.OfCell(
             WhoCounts.By(Rule("vote.base.cell", on)),
             Facts.Roll(State.Organisation, on),
             on,
             Attendance.Unknown,
             except
         );
-    }
 
     internal VoteBase BaseOf(VotingBody body, DateOnly on) =>
         body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);

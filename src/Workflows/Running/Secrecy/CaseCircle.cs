@@ -126,14 +126,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         foreach (var item in State.WorkItems.Values)
         {
             foreach (var assignee in item.Assignees)
-                yield return KnowerOf(
-                    assignee.Person,
-                    assignee.Name,
-                    assignee.Role,
-                    assignee.How == Routing.AsPerson ? commission : assignee.Organisation,
-                    Knower.Handles,
-                    item.Step
-                );
+                yield return Handling(assignee, assignee.How == Routing.AsPerson ? commission : assignee.Organisation);
             // delegated work and a disputed count both go back, so the people who had them stay in the circle
             if (item.DelegatedBy is { } delegator && item.Assignees is [.., var colleague])
                 yield return KnowerOf(
@@ -147,35 +140,20 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             if (item.Pending is { } sheet)
             {
                 foreach (var assignee in sheet.First.Where(first => first.Person == sheet.EnteredBy))
-                    yield return KnowerOf(
-                        assignee.Person,
-                        assignee.Name,
-                        assignee.Role,
-                        assignee.Organisation,
-                        Knower.Handles,
-                        item.Step
-                    );
+                    yield return Handling(assignee, assignee.Organisation);
                 foreach (var duty in IsPersonnel ? [] : MeetingDuties)
                     if (Value.At(JsonElement.Parse(sheet.Data), duty).Whole is { } personId)
-                        yield return KnowerOf(
-                            new(personId),
-                            Run.Names.NameOf(new(personId)),
-                            duty,
-                            commission,
-                            Knower.Named,
-                            item.Step
-                        );
+                        yield return Named(new(personId), duty);
             }
             foreach (var path in Definition.Circle?.Knows.GetValueOrDefault(item.Step, []) ?? [])
             foreach (var person in PeopleAt(path))
-                yield return KnowerOf(
-                    person,
-                    Run.Names.NameOf(person),
-                    path.Split('.')[^1],
-                    commission,
-                    Knower.Named,
-                    item.Step
-                );
+                yield return Named(person, path.Split('.')[^1]);
+
+            Knower Handling(Assignee assignee, OrganisationId organisation) =>
+                KnowerOf(assignee.Person, assignee.Name, assignee.Role, organisation, Knower.Handles, item.Step);
+
+            Knower Named(PersonId person, string role) =>
+                KnowerOf(person, Run.Names.NameOf(person), role, commission, Knower.Named, item.Step);
         }
     }
 

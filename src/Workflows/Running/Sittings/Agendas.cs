@@ -66,10 +66,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         State.WorkItems.Values.Any(item =>
             item.Assignees.Any(assignee => assignee.Person == By.Person)
             || Run.Rights.IsOnBehalf(Definition.Step(item.Step))
-        )
-        || sitting
-            .Step.Who.SelectMany(who => Run.Routing.Assignees(who, null))
-            .Any(assignee => assignee.Person == By.Person);
+        ) || Run.Routing.Assignees(sitting.Step.Who).Any(assignee => assignee.Person == By.Person);
 
     /// <summary>Requires and returns the reason for adding an item; null if nobody is invited yet, so that no reason is needed.</summary>
     private static string? ReasonToAdd(Sitting sitting, string? reason)

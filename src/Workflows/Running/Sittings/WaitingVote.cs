@@ -39,19 +39,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     /// <summary>Returns the task as a waiting vote, or the facts that must be loaded first.</summary>
     public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
     {
-        try
-        {
-            return new Run(@case, definition, facts, Actor.Clock, now).SittingVotes.AsWaitingVote(
-                @case.WorkItems[workItem]
-            );
-        }
-        catch (FactMissing missing)
-        {
-            return new OfferNeeds(missing.Keys);
-        }
-        catch (Rules.RuleFaultException)
-        {
-            return new WaitingVote(null, false);
-        }
+        var votes = new Run(@case, definition, facts, Actor.Clock, now).SittingVotes;
+        return Of(() => votes.AsWaitingVote(@case.WorkItems[workItem]), onRuleFault: _ => new WaitingVote(null, false));
     }
 }

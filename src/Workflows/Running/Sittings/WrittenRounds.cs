@@ -245,12 +245,12 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     private void EndClosingOf(WorkItem item)
     {
         foreach (var closing in ClosingsOf(item))
-            Run.Deadlines.End(closing, null, null);
+            Run.Deadlines.Cancel(closing);
     }
 
     internal void CloseRound(Deadline closing)
     {
-        Run.Deadlines.End(closing, null, null);
+        Run.Deadlines.Cancel(closing);
         if (State.WorkItems.GetValueOrDefault(closing.WorkItem ?? 0) is { InWriting: { } round } item)
             CountAnswers(item, round.Until);
     }

@@ -76,7 +76,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             if (Definition.Nodes.GetValueOrDefault(stepId) is HumanStep step)
                 Run.DeadlineMigration.MigrateDeadline(paused, step, migrate.Reason);
             else
-                Run.Deadlines.End(paused, null, null);
+                Run.Deadlines.Cancel(paused);
         }
         Run.DeadlineMigration.MigrateSpans(migrate.Reason);
         if (State.Suspension is { } suspension)
@@ -199,7 +199,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             if (item is not null)
                 Run.WorkItems.Close(item, reason);
             foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id))
-                Run.Deadlines.End(deadline, null, null);
+                Run.Deadlines.Cancel(deadline);
             Run.Move(token, place, token.From);
         }
         else if (

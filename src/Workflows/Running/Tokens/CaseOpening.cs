@@ -7,6 +7,12 @@ namespace Procedures.Running;
 /// <summary>Opens a case: finds its subject and its occasion, checks who may open it, and places the first token.</summary>
 internal sealed class CaseOpening(Run run) : RunPart(run)
 {
+    private static readonly Refusal PersonNotEligible = new(
+        "not-eligible",
+        "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
+        "According to the register, this procedure does not apply to this person."
+    );
+
     internal Decision Open(OpenCase open)
     {
         // a suggestion from the morning job may name a cell that has merged since
@@ -87,14 +93,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             { } elsewhere
         )
             throw new RefusedException(Refusal.At("subject", "kept-elsewhere", elsewhere));
-        RefuseUnless(
-            Definition.Start.Daily is not { } daily || daily.Members.Holds(Values()),
-            new Refusal(
-                "not-eligible",
-                "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
-                "According to the register, this procedure does not apply to this person."
-            )
-        );
+        RefuseUnless(Definition.Start.Daily is not { } daily || daily.Members.Holds(Values()), PersonNotEligible);
     }
 
     /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>
@@ -104,11 +103,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             : $"{Definition.Prefix} {Today.Year}/{Facts.NextCaseNumber(Definition.Prefix, Today.Year):0000}";
 
     private bool MayStart() =>
-        By.Person is not { } person
-        || Definition.Start.Who.IsEmpty
-        || Definition
-            .Start.Who.SelectMany(who => Run.Routing.Assignees(who, null))
-            .Any(assignee => assignee.Person == person);
+        By.Person is null || Definition.Start.Who.IsEmpty || Run.Rights.IsActorAmong(Definition.Start.Who);
 
     private Occasion? OccasionOf(OpenCase open, Subject subject)
     {
@@ -149,11 +144,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
                     $"Quy trình này không áp dụng cho {subject.Name} trong kỳ này.",
                     $"This procedure does not apply to {subject.Name} in this period."
                 )
-                : new Refusal(
-                    "not-eligible",
-                    "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
-                    "According to the register, this procedure does not apply to this person."
-                )
+                : PersonNotEligible
         );
         return occasion;
     }

@@ -109,9 +109,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         RequirePast(command.On);
         RefuseUnless(
             Run.Rights.IsHandler()
-                || interrupt
-                    .Who.SelectMany(who => Run.Routing.Assignees(who, null))
-                    .Any(assignee => assignee.Person == By.Person),
+                || Run.Routing.Assignees(interrupt.Who).Any(assignee => assignee.Person == By.Person),
             Refusal.NotAllowed
         );
         var form = new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields };
@@ -124,10 +122,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             Today,
             new RunDirectory(Run, command.On)
         );
-        var errors = new Errors([]);
-        foreach (var error in read.Errors)
-            errors.Add(error.Path, error.Sentence);
-        RefuseOn(errors);
+        RefuseOn(Errors.Of(read));
         return DataOf(read.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
     }
 

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Sends the email of a notice step.</summary>
+/// <summary>Sends the email of a notice step, and the engine's notices to assignees.</summary>
 internal sealed class Notices(Run run) : RunPart(run)
 {
     /// <param name="row">the row's values, if there is one email for each row; null: one email for all</param>
@@ -13,9 +13,7 @@ internal sealed class Notices(Run run) : RunPart(run)
         if (who is { Every: true, Role: { } role })
             return who.When?.Holds(Values()) == false
                 ? []
-                : OrganisationsOf(who)
-                    .SelectMany(place => Run.Routing.Holders(role, place))
-                    .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role));
+                : OrganisationsOf(who).SelectMany(place => Run.Routing.Holders(role, place)).Select(Recipient.Of);
         // notifies everybody whom the rows name, not only the first
         if (
             (who.Person ?? (who.Of is { } where && Places.IsPath(where) ? where : null)) is { } path
@@ -34,9 +32,7 @@ internal sealed class Notices(Run run) : RunPart(run)
                             : PersonOrElse(new PersonId(id), who, acting, row)
                     );
         if (who.Members is not { } of)
-            return Run
-                .Routing.Addressees(who, acting)
-                .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role));
+            return Run.Routing.Addressees(who, acting).Select(Recipient.Of);
         return who.When?.Holds(Values()) == false || Run.Routing.PlaceOf(of, acting) is not { } place
             ? []
             : Run
@@ -46,11 +42,7 @@ internal sealed class Notices(Run run) : RunPart(run)
     }
 
     private IEnumerable<Recipient> HoldersAt(OrganisationId place, Who who) =>
-        Facts.Organisations.Find(place) is null
-            ? []
-            : Run
-                .Routing.Holders(who.Role!, place)
-                .Select(holder => new Recipient(holder.Person, holder.Name, holder.Role));
+        Facts.Organisations.Find(place) is null ? [] : Run.Routing.Holders(who.Role!, place).Select(Recipient.Of);
 
     private IEnumerable<Recipient> PersonOrElse(PersonId person, Who who, OrganisationId? acting, IValues? row)
     {
@@ -70,6 +62,13 @@ internal sealed class Notices(Run run) : RunPart(run)
                 Facts.Organisations.TypeAt(organisation, Today) is var type
                 && (who.Of == Places.Grassroots ? OrganisationTypes.IsGrassroots(type) : OrganisationTypes.IsCell(type))
             );
+
+    /// <summary>Emails the assignees of all open tasks.</summary>
+    internal void NotifyHandlers(string notice, Text subject, Text body)
+    {
+        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees);
+        Emit(new NoticeSent(notice, Recipient.Handlers(handlers), subject, body));
+    }
 
     internal void Notify(Token token, NoticeStep notice)
     {

@@ -394,7 +394,7 @@ internal sealed class OpeningCheck(
 
     private static CaseValues ValuesOf(Run run, DateOnly on) => new(run, null, null, on, []);
 
-    private Run TrialRun(Occasion? occasion) =>
+    public Run TrialRun(Occasion? occasion) =>
         new(
             new CaseOpened(default, definition.Id, definition.VersionId, "", Place, subject, definition.Class, now, [])
             {

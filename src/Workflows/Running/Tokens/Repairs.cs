@@ -32,10 +32,7 @@ internal sealed class Repairs(Run run) : RunPart(run)
                 new("Đề nghị chọn một kết quả của bước này.", "Choose an outcome for this step.")
             )
         );
-        foreach (var item in State.WorkItems.Values.Where(item => item.Token == token!.Id))
-            Run.WorkItems.Close(item, repair.Reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token!.Id))
-            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        Run.WorkItems.CloseAllOf(token!, repair.Reason);
         Emit(new TokenRepaired(token!.Id, repair.Act, port ?? repair.To, repair.Reason));
         var repaired = State.Tokens[token.Id];
         switch (repair.Act)

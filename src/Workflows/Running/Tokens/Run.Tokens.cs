@@ -151,10 +151,7 @@ internal sealed partial class Run
     /// </summary>
     internal void Close(Token token, string reason)
     {
-        foreach (var item in State.WorkItems.Values.Where(item => item.Token == token.Id))
-            WorkItems.Close(item, reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id))
-            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        WorkItems.CloseAllOf(token, reason);
         if (State.Tokens.ContainsKey(token.Id))
             Emit(new TokenConsumed(token.Id));
     }
@@ -172,7 +169,7 @@ internal sealed partial class Run
             if (State.WorkItems.ContainsKey(item.Id))
                 WorkItems.Close(item, reason);
         foreach (var deadline in State.Deadlines.Values.Where(deadline => !Spans.OutlivesCase(deadline)))
-            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+            Deadlines.Cancel(deadline);
         HeldSanctions.ReleaseSanctions();
         Emit(new CaseFinished(outcome, withdrawn, now));
         Periods.AlertIfMissed(outcome);
@@ -204,6 +201,6 @@ internal sealed partial class Run
                 deadline.AwaitsSupplement && steps.Contains(deadline.Of)
             )
         )
-            Deadlines.End(paused, null, null);
+            Deadlines.Cancel(paused);
     }
 }

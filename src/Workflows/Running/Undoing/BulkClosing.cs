@@ -39,7 +39,7 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
             Emit(new WorkItemClosed(item.Id, item.Step, Closed));
         // This includes the spans that would outlive the case, so that nobody is reminded of it again.
         foreach (var deadline in State.Deadlines.Values)
-            Run.Deadlines.End(deadline, null, null);
+            Run.Deadlines.Cancel(deadline);
         Run.Finish(close.Reason, withdrawn: true);
         return Accept(Nothing);
     }

@@ -66,7 +66,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         }
         if (isRunning)
             Run.Suspensions.Halt(DiedReason, Today, null, byWorkflow: false);
-        NotifyHandlers(
+        Run.Notices.NotifyHandlers(
             DeathNoted.Name,
             new($"{State.Subject.Name} đã từ trần", $"{State.Subject.Name} has died"),
             new(
@@ -75,13 +75,6 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
             )
         );
         return Accept(Nothing);
-    }
-
-    private void NotifyHandlers(string notice, Text subject, Text body)
-    {
-        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(handler => handler.Person);
-        var recipients = handlers.Select(handler => new Recipient(handler.Person, handler.Name, "handler"));
-        Emit(new NoticeSent(notice, [.. recipients], subject, body));
     }
 
     /// <summary>
@@ -138,7 +131,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
             $"{name} is already listed as a member in the register"
         );
         Run.Suspensions.Halt($"{reason.Vi}.", Today, null, byWorkflow: false);
-        NotifyHandlers(
+        Run.Notices.NotifyHandlers(
             "subject-joined",
             reason,
             new(

@@ -8,9 +8,9 @@ internal sealed class Completion(Run run) : RunPart(run)
 {
     internal Decision Complete(CompleteWorkItem done)
     {
-        RefuseUnless(State.WorkItems.TryGetValue(done.WorkItem, out var item), Refusal.AlreadyDone);
-        RefuseUnless(done.Version is null || done.Version == item!.Version, Refusal.StaleVersion);
-        var step = Definition.Step(item!.Step);
+        var item = Run.WorkItems.Require(done.WorkItem);
+        RefuseUnless(done.Version is null || done.Version == item.Version, Refusal.StaleVersion);
+        var step = Definition.Step(item.Step);
         if (done.Sitting is { } call)
             return Run.SittingVotes.VoteAtSitting(item, step, done, call);
         var how = Run.Rights.RightTo(item, step);
@@ -291,8 +291,8 @@ internal sealed class Completion(Run run) : RunPart(run)
 
     internal Decision VoidPart(VoidPart @void)
     {
-        RefuseUnless(State.WorkItems.TryGetValue(@void.WorkItem, out var item), Refusal.AlreadyDone);
-        var step = Definition.Step(item!.Step);
+        var item = Run.WorkItems.Require(@void.WorkItem);
+        var step = Definition.Step(item.Step);
         Run.Rights.RightTo(item, step);
         RequireReason(@void.Reason);
         var part = State.PartsOf(step.Id).FirstOrDefault(part => part.Number == @void.Entry && part.Voided is null);

@@ -8,6 +8,12 @@ internal sealed class Errors(IEnumerable<KeyValuePair<string, ImmutableArray<Tex
         pair => pair.Value
     );
 
+    public static Errors Of(Steps.FormResult form) =>
+        new(
+            form.Errors.GroupBy(error => error.Path, error => error.Sentence)
+                .Select(sentences => KeyValuePair.Create(sentences.Key, sentences.ToImmutableArray()))
+        );
+
     public bool IsEmpty => byPath.IsEmpty;
 
     /// <summary>The ids of the fields that have an error, also in one of their rows.</summary>

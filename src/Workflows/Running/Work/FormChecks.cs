@@ -78,12 +78,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             Today,
             new RunDirectory(Run, on)
         );
-        errors = new Errors(
-            read.Errors.GroupBy(error => error.Path)
-                .Select(group =>
-                    KeyValuePair.Create(group.Key, group.Select(error => error.Sentence).ToImmutableArray())
-                )
-        );
+        errors = Errors.Of(read);
         Run.BirthDates.CheckBirths(step, read.Data, errors);
         return Run.Scores.Score(step, read.Data, FormReader.RequiresCompleteForm(outcome), errors);
     }

@@ -124,6 +124,24 @@ public sealed record OfferedVote(
 public abstract record OfferResult
 {
     private protected OfferResult() { }
+
+    /// <summary>Returns the result, or the facts that it still needs.</summary>
+    /// <param name="onRuleFault">gives the result when the rules cannot answer; null: the exception is not caught</param>
+    internal static OfferResult Of(Func<OfferResult> compute, Func<Text, OfferResult>? onRuleFault = null)
+    {
+        try
+        {
+            return compute();
+        }
+        catch (FactMissing missing)
+        {
+            return new OfferNeeds(missing.Keys);
+        }
+        catch (RuleFaultException fault) when (onRuleFault is not null)
+        {
+            return onRuleFault(fault.Sentence);
+        }
+    }
 }
 
 public sealed record Offered(Offer Offer) : OfferResult;
@@ -163,20 +181,11 @@ public static class OfferWork
         bool isLike = false
     )
     {
-        try
-        {
-            return new Offered(
-                new Run(@case, definition, facts, by, now).Offers.Offer(@case.WorkItems[workItem], typed, isLike)
-            );
-        }
-        catch (FactMissing missing)
-        {
-            return new OfferNeeds(missing.Keys);
-        }
-        catch (RuleFaultException fault)
-        {
-            return new Offered(Nothing with { Trouble = fault.Sentence });
-        }
+        var run = new Run(@case, definition, facts, by, now);
+        return OfferResult.Of(
+            () => new Offered(run.Offers.Offer(@case.WorkItems[workItem], typed, isLike)),
+            onRuleFault: error => new Offered(Nothing with { Trouble = error })
+        );
     }
 
     /// <summary>Completes a begun form with examples that fit its answers and its outcome. Rows are replaced.</summary>
@@ -188,21 +197,12 @@ public static class OfferWork
         Instant now
     )
     {
-        try
-        {
-            var run = new Run(@case, definition, facts, begun.By, now);
-            return new OfferedExample(
-                run.Examples.FillByExample(@case.WorkItems[begun.WorkItem], begun.Data, begun.Outcome)
-            );
-        }
-        catch (FactMissing missing)
-        {
-            return new OfferNeeds(missing.Keys);
-        }
-        catch (RuleFaultException)
-        {
-            return new OfferedExample(begun.Data);
-        }
+        var run = new Run(@case, definition, facts, begun.By, now);
+        var item = @case.WorkItems[begun.WorkItem];
+        return OfferResult.Of(
+            () => new OfferedExample(run.Examples.FillByExample(item, begun.Data, begun.Outcome)),
+            onRuleFault: _ => new OfferedExample(begun.Data)
+        );
     }
 
     private static Offer Nothing { get; } =
@@ -234,17 +234,7 @@ public static class OfferWork
         Facts facts,
         InterruptCommand command,
         Instant now
-    )
-    {
-        try
-        {
-            return new Run(@case, definition, facts, command.By, now).Interrupts.Offer(command);
-        }
-        catch (FactMissing missing)
-        {
-            return new OfferNeeds(missing.Keys);
-        }
-    }
+    ) => OfferResult.Of(() => new Run(@case, definition, facts, command.By, now).Interrupts.Offer(command));
 
     /// <summary>Returns the row of the competence table that applies to a paper of that day.</summary>
     public static OfferResult LookAtCompetence(
@@ -253,17 +243,10 @@ public static class OfferWork
         Facts facts,
         DateOnly on,
         Instant now
-    )
-    {
-        try
-        {
-            return new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).Competence.OfPaper(on));
-        }
-        catch (FactMissing missing)
-        {
-            return new OfferNeeds(missing.Keys);
-        }
-    }
+    ) =>
+        OfferResult.Of(() =>
+            new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).Competence.OfPaper(on))
+        );
 
     /// <summary>An example of the first form of a procedure, before there is a case.</summary>
     public static OfferResult LookAtStart(

@@ -42,19 +42,6 @@ public static class RowWork
         Instant now
     ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferDecided(definition.Step(step)));
 
-    private static OfferResult Try(Func<OfferedLine> offer)
-    {
-        try
-        {
-            return offer();
-        }
-        catch (FactMissing missing)
-        {
-            return new OfferNeeds(missing.Keys);
-        }
-        catch (Rules.RuleFaultException)
-        {
-            return new OfferedLine(CaseJson.Empty, []);
-        }
-    }
+    private static OfferResult Try(Func<OfferedLine> offer) =>
+        OfferResult.Of(offer, onRuleFault: _ => new OfferedLine(CaseJson.Empty, []));
 }

@@ -28,6 +28,9 @@ internal sealed class Routing(Run run) : RunPart(run)
         return found.IsEmpty ? FallbackAssignees(step) : found;
     }
 
+    internal IEnumerable<Assignee> Assignees(IEnumerable<Who> named) =>
+        named.SelectMany(who => Assignees(who, acting: null));
+
     /// <summary>Returns the fallback assignees for a step whose rules find nobody.</summary>
     private ImmutableArray<Assignee> FallbackAssignees(HumanStep step) =>
         Holders(

@@ -53,9 +53,9 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     /// <summary>Puts one row off to another day. Its work stays open, and no deadline is paused.</summary>
     internal Decision PutOff(PutOff put)
     {
-        RefuseUnless(State.WorkItems.TryGetValue(put.WorkItem, out var item), Refusal.AlreadyDone);
-        RefuseUnless(put.Version is null || put.Version == item!.Version, Refusal.StaleVersion);
-        Run.Rights.RightTo(item!, Definition.Step(item!.Step));
+        var item = Run.WorkItems.Require(put.WorkItem);
+        RefuseUnless(put.Version is null || put.Version == item.Version, Refusal.StaleVersion);
+        Run.Rights.RightTo(item, Definition.Step(item.Step));
         RefuseUnless(item.Together is not null, NotOnASheet);
         CheckPutOff(item, put.Reason, put.NewDate);
         Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));

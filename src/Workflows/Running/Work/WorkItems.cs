@@ -67,11 +67,17 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         Run.CloseSidePaths(item.Id, reason);
     }
 
-    internal WorkItem Require(int id)
+    /// <summary>Closes the token's task and cancels its deadlines. The token stays.</summary>
+    internal void CloseAllOf(Token token, string reason)
     {
-        RefuseUnless(State.WorkItems.TryGetValue(id, out var item), Refusal.AlreadyDone);
-        return item!;
+        foreach (var item in State.WorkItems.Values.Where(item => item.Token == token.Id))
+            Close(item, reason);
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id))
+            Run.Deadlines.Cancel(deadline);
     }
+
+    internal WorkItem Require(int id) =>
+        State.WorkItems.GetValueOrDefault(id) ?? throw new RefusedException(Refusal.AlreadyDone);
 
     // Work stays with its assignees, and the engine refuses to complete it.
     void IWaiting.OnSuspension(string reason) { }

@@ -13,12 +13,11 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     internal bool IsHandler() =>
         By.Administrator
         || State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == By.Person))
-        || (
-            By.Person is { } person
-            && Definition
-                .Start.Who.SelectMany(who => Run.Routing.Assignees(who, null))
-                .Any(assignee => assignee.Person == person)
-        );
+        || IsActorAmong(Definition.Start.Who);
+
+    /// <summary>Whether one of these posts or people is the actor. False for the clock.</summary>
+    internal bool IsActorAmong(IEnumerable<Who> allowed) =>
+        By.Person is { } person && Run.Routing.Assignees(allowed).Any(assignee => assignee.Person == person);
 
     /// <summary>Whether a command is about a step that the subject may handle in their own case.</summary>
     internal bool IsOwnStep(Command command) =>

@@ -233,22 +233,11 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         new(AnswerWorkflow.Silent, RecordPath.Number, new("Im lặng", "No response")),
     ];
 
-    // if the scenario gives no counts, everybody has given the same answer
-    internal override Command? AutomaticCommand(WorkItem item, JsonObject? shortForm)
-    {
-        if (!AtOnce && item.Part != Adjusting)
-            return null;
-        var counts = shortForm is null
-            ? new CampaignCounts
-            {
-                Scope = 1,
-                ScopeAtLaunch = 1,
-                Done = 1,
-                Count = ImmutableSortedDictionary<string, int>.Empty.Add(Answers.IsEmpty ? Agree : Answers[0].Id, 1),
-            }
-            : shortForm.Deserialize<CampaignCounts>(CaseJson.Options)!;
-        return new EndCampaign(Id, counts) { By = Actor.Clock };
-    }
+    private protected override CampaignCounts ExampleCounts =>
+        base.ExampleCounts with
+        {
+            Count = ImmutableSortedDictionary<string, int>.Empty.Add(Answers.IsEmpty ? Agree : Answers[0].Id, 1),
+        };
 }
 
 internal static class ConsultationKind
@@ -322,16 +311,7 @@ internal static class ConsultationKind
         }.ToImmutableDictionary(),
         Inputs =
         [
-            StepInput.Object(
-                "For",
-                "Hỏi ai",
-                "Who to consult",
-                "Chọn đúng một cách",
-                "Choose exactly one",
-                ScopeInputs.Organisations,
-                ScopeInputs.Members,
-                ScopeInputs.Rows
-            ),
+            ScopeInputs.For("Hỏi ai", "Who to consult"),
             ScopeInputs.Under,
             StepInput.Json(
                 "AnswerBy",
@@ -372,14 +352,7 @@ internal static class ConsultationKind
                 "Mã quy định về tỷ lệ; để trống: mọi người trả lời",
                 "A threshold rule. Leave empty to require all answers"
             ),
-            StepInput.Text(
-                "Ladder",
-                InputEditor.Rule,
-                "Mốc nhắc người chưa trả lời",
-                "Reminder schedule",
-                "Mã quy định",
-                "A rule id"
-            ),
+            StepInput.Rule("Ladder", "Mốc nhắc người chưa trả lời", "Reminder schedule"),
             StepInput.List(
                 "Receipts",
                 "Đến từng đảng viên",

@@ -27,6 +27,10 @@ internal static class ScopeInputs
         "Mục lặp có đảng viên hoặc tổ chức",
         "A repeating group of members or organisations"
     );
+
+    public static StepInput For(string vi, string en) =>
+        StepInput.Object("For", vi, en, "Chọn đúng một cách", "Choose exactly one", Organisations, Members, Rows);
+
     public static readonly StepInput Under = StepInput.Text(
         "Under",
         InputEditor.Place,

@@ -236,24 +236,22 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             _ => null,
         };
 
-    // if the scenario gives no counts, all sub-cases are done
-    internal override Command? AutomaticCommand(WorkItem item, JsonObject? shortForm) =>
-        !AtOnce && item.Part != Adjusting
-            ? null
-            : new EndCampaign(
-                Id,
-                shortForm is null
-                    ? new CampaignCounts
-                    {
-                        Scope = 1,
-                        ScopeAtLaunch = 1,
-                        Done = 1,
-                    }
-                    : shortForm.Deserialize<CampaignCounts>(CaseJson.Options)!
-            )
-            {
-                By = Actor.Clock,
-            };
+    internal override Command? AutomaticCommand(WorkItem item, JsonObject? shortForm)
+    {
+        if (!AtOnce && item.Part != Adjusting)
+            return null;
+        var counts = shortForm?.Deserialize<CampaignCounts>(CaseJson.Options) ?? ExampleCounts;
+        return new EndCampaign(Id, counts) { By = Actor.Clock };
+    }
+
+    /// <summary>The counts for a scenario that gives none: one sub-case, which is done.</summary>
+    private protected virtual CampaignCounts ExampleCounts =>
+        new()
+        {
+            Scope = 1,
+            ScopeAtLaunch = 1,
+            Done = 1,
+        };
 
     public override IEnumerable<Use> Uses =>
         [
@@ -401,16 +399,7 @@ internal static class SubCasesKind
                     "Chỉ quy trình đã công bố",
                     "Published procedures only"
                 ),
-                StepInput.Object(
-                    "For",
-                    "Cho ai",
-                    "Scope",
-                    "Chọn đúng một cách",
-                    "Choose exactly one",
-                    ScopeInputs.Organisations,
-                    ScopeInputs.Members,
-                    ScopeInputs.Rows
-                ),
+                ScopeInputs.For("Cho ai", "Scope"),
                 ScopeInputs.Under,
                 StepInput.Json(
                     "Data",
@@ -530,7 +519,7 @@ internal static class SubCasesKind
                     "Để trống: người phụ trách đơn vị",
                     "Default: the person responsible for the unit"
                 ),
-                StepInput.Text("Ladder", InputEditor.Rule, "Mốc nhắc", "Reminder schedule", "Mã quy định", "A rule id")
+                StepInput.Rule("Ladder", "Mốc nhắc", "Reminder schedule")
             ),
             StepInput.Json(
                 "Done",
@@ -587,7 +576,7 @@ internal static class SubCasesKind
                 "Theo hồ sơ con",
                 "Evaluated for each sub-case"
             ),
-            StepInput.Text("Groups", InputEditor.Rule, "Thứ tự các nhóm", "Group order", "Mã quy định", "A rule id"),
+            StepInput.Rule("Groups", "Thứ tự các nhóm", "Group order"),
             StepInput.Json(
                 "Counted",
                 InputEditor.Words,

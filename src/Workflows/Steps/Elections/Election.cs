@@ -217,8 +217,8 @@ internal static class ElectionKind
                 "Để trống: một người",
                 "Default: one"
             ),
-            StepInput.Text("SeatsMin", InputEditor.Rule, "Ít nhất", "Minimum", "Mã quy định", "A rule id"),
-            StepInput.Text("SeatsMax", InputEditor.Rule, "Nhiều nhất", "Maximum", "Mã quy định", "A rule id"),
+            StepInput.Rule("SeatsMin", "Ít nhất", "Minimum"),
+            StepInput.Rule("SeatsMax", "Nhiều nhất", "Maximum"),
             StepInput.Text(
                 "Proposed",
                 InputEditor.Path,
@@ -249,8 +249,8 @@ internal static class ElectionKind
                     "Mã quy định có hoặc không",
                     "A rule id, yes or no"
                 ),
-                StepInput.Text("Prepared", InputEditor.Rule, "Số dư chuẩn bị", "Planned", "Mã quy định", "A rule id"),
-                StepInput.Text("Max", InputEditor.Rule, "Số dư nhiều nhất", "Maximum", "Mã quy định", "A rule id")
+                StepInput.Rule("Prepared", "Số dư chuẩn bị", "Planned"),
+                StepInput.Rule("Max", "Số dư nhiều nhất", "Maximum")
             ),
             StepInput.Text(
                 "Support",
@@ -268,14 +268,7 @@ internal static class ElectionKind
                 "Mã quy định có hoặc không",
                 "A rule id, yes or no"
             ),
-            StepInput.Text(
-                "Threshold",
-                InputEditor.Rule,
-                "Số phiếu trúng cử",
-                "Votes needed",
-                "Mã quy định",
-                "A rule id"
-            ),
+            StepInput.Rule("Threshold", "Số phiếu trúng cử", "Votes needed"),
             StepInput.Text(
                 "Tie",
                 InputEditor.Rule,

@@ -155,17 +155,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                         )),
                     ]
                 ),
-                new(
-                    "notCounted",
-                    new("Không được tính", "Not counted"),
-                    [
-                        .. @base.Excluded.Select(excluded => new OfferedRow(
-                            excluded.Name,
-                            new(ExclusionReasons.Vi(excluded.Reason), ExclusionReasons.En(excluded.Reason)),
-                            excluded.Member
-                        )),
-                    ]
-                ),
+                new("notCounted", new("Không được tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.Of)]),
             ],
             Result = after is null ? null : ElectionWords.Of(after, threshold),
             Trouble = day.QuorumError(),

@@ -57,7 +57,7 @@ public static class ElectionFields
 
     private static readonly ImmutableArray<Field> OfList =
     [
-        Number(Seats, "Số người cần bầu", "Seats") with
+        Field.RequiredCount(Seats, "Số người cần bầu", "Seats") with
         {
             Min = 1,
         },
@@ -65,10 +65,7 @@ public static class ElectionFields
         {
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-members") with
-                {
-                    Required = true,
-                },
+                Field.RequiredMember("member", "Họ và tên", "Name", "cell-members"),
                 new("how", FieldType.Choice, new("Cách giới thiệu", "Nomination type"))
                 {
                     Required = true,
@@ -78,25 +75,19 @@ public static class ElectionFields
                         new(Self, new("Tự ứng cử", "Self-nominated")),
                     ],
                 },
-                Member("by", "Ai giới thiệu", "Nominated by", "cell-members") with
+                Field.Member("by", "Ai giới thiệu", "Nominated by", "cell-members") with
                 {
                     ShownWhen = Is("how", Nominated),
                 },
                 new("agreed", FieldType.YesNo, new("Nhận đề cử", "Accepts nomination")) { Required = true },
-                Number("supporters", "Số người đồng ý", "Supporters") with
-                {
-                    Required = false,
-                },
+                Field.Count("supporters", "Số người đồng ý", "Supporters"),
             ],
         },
         new(Withdrawn, FieldType.Repeat, new("Xin rút khỏi danh sách", "Withdrawal requests"))
         {
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-members") with
-                {
-                    Required = true,
-                },
+                Field.RequiredMember("member", "Họ và tên", "Name", "cell-members"),
                 new("allowed", FieldType.YesNo, new("Đại hội đồng ý", "Approved by the meeting")) { Required = true },
             ],
         },
@@ -108,18 +99,15 @@ public static class ElectionFields
         {
             OptionsFrom = "cell-officials",
         },
-        Number(ListFor, "Đồng ý danh sách", "In favour of the list"),
-        Number(ListAgainst, "Không đồng ý danh sách", "Against the list"),
+        Field.RequiredCount(ListFor, "Đồng ý danh sách", "In favour of the list"),
+        Field.RequiredCount(ListAgainst, "Không đồng ý danh sách", "Against the list"),
         new(Board, FieldType.Repeat, new("Ban kiểm phiếu", "Counting board"))
         {
             Required = true,
             MinItems = 1,
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-officials") with
-                {
-                    Required = true,
-                },
+                Field.RequiredMember("member", "Họ và tên", "Name", "cell-officials"),
                 new("head", FieldType.YesNo, new("Trưởng ban", "Head")),
             ],
         },
@@ -131,10 +119,7 @@ public static class ElectionFields
         {
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-members") with
-                {
-                    Required = true,
-                },
+                Field.RequiredMember("member", "Họ và tên", "Name", "cell-members"),
                 new("now", FieldType.Choice, new("Lúc này", "Arrived or left"))
                 {
                     Required = true,
@@ -144,23 +129,17 @@ public static class ElectionFields
         },
         new(Void, FieldType.YesNo, new("Hủy lần bầu này", "Void this round")),
         new(VoidReason, FieldType.LongText, new("Lý do hủy", "Reason for voiding")) { ShownWhen = Is(Void, true) },
-        Number(Issued, "Số phiếu phát ra", "Ballots issued"),
-        Number(Collected, "Số phiếu thu về", "Ballots collected"),
-        Number(Valid, "Số phiếu hợp lệ", "Valid ballots"),
+        Field.RequiredCount(Issued, "Số phiếu phát ra", "Ballots issued"),
+        Field.RequiredCount(Collected, "Số phiếu thu về", "Ballots collected"),
+        Field.RequiredCount(Valid, "Số phiếu hợp lệ", "Valid ballots"),
         new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes per candidate"))
         {
             Required = true,
             Fields =
             [
-                Member("member", "Họ và tên", "Name", "cell-members") with
-                {
-                    Required = true,
-                },
-                Number("for", "Phiếu bầu", "Votes"),
-                Number("against", "Không đồng ý", "Against") with
-                {
-                    Required = false,
-                },
+                Field.RequiredMember("member", "Họ và tên", "Name", "cell-members"),
+                Field.RequiredCount("for", "Phiếu bầu", "Votes"),
+                Field.Count("against", "Không đồng ý", "Against"),
             ],
         },
         new(Next, FieldType.Choice, new("Còn thiếu người, đại hội quyết định", "Decision on unfilled seats"))
@@ -172,23 +151,9 @@ public static class ElectionFields
             ShownWhen = Is(Next, Again),
         },
         new(Complaints, FieldType.LongText, new("Khiếu nại, ý kiến", "Complaints")),
-        Member(SecondPerson, "Người kiểm phiếu thứ hai", "Second teller", "cell-officials") with
-        {
-            Required = true,
-        },
+        Field.RequiredMember(SecondPerson, "Người kiểm phiếu thứ hai", "Second teller", "cell-officials"),
     ];
 
     private static Compare Is<T>(string field, T value) =>
         new(new PathTerm(field), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
-
-    private static Field Number(string id, string vi, string en) =>
-        new(id, FieldType.Number, new(vi, en))
-        {
-            Required = true,
-            Min = 0,
-            Whole = true,
-        };
-
-    private static Field Member(string id, string vi, string en, string from) =>
-        new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
 }

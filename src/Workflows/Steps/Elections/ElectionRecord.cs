@@ -135,18 +135,7 @@ internal sealed record ElectionRecord
                 new("words", RecordPath.Text, new("Kết quả", "Result")),
             ],
         },
-        new(
-            "shares",
-            RecordPath.Rows,
-            new("Số phiếu cần theo số người được tính", "Votes needed by number of eligible voters")
-        )
-        {
-            Columns =
-            [
-                new("counted", RecordPath.Text, new("Số người được tính", "Eligible voters")),
-                new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
-            ],
-        },
+        MinutesPaths.VotesNeeded,
         new("voided", RecordPath.Text, new("Lý do hủy lần bầu này", "Reason for voiding")),
         new("complaint", RecordPath.Text, new("Khiếu nại về lần bầu này", "Complaints about this round")),
         new(

@@ -76,4 +76,15 @@ public sealed record Field(string Id, FieldType Type, Text Label)
 
     /// <summary>Whether the field or one of its columns is <see cref="Private"/> or an <see cref="Identity"/>.</summary>
     public bool HoldsPrivate() => Private || Identity || Fields.Any(column => column.HoldsPrivate());
+
+    internal static Field Count(string id, string vi, string en) =>
+        new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
+
+    internal static Field RequiredCount(string id, string vi, string en) => Count(id, vi, en) with { Required = true };
+
+    internal static Field Member(string id, string vi, string en, string? optionsFrom) =>
+        new(id, FieldType.Member, new(vi, en)) { OptionsFrom = optionsFrom };
+
+    internal static Field RequiredMember(string id, string vi, string en, string? optionsFrom) =>
+        new(id, FieldType.Member, new(vi, en)) { OptionsFrom = optionsFrom, Required = true };
 }

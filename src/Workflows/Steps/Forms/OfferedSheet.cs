@@ -83,19 +83,13 @@ public sealed record OfferedRows(string Id, Text Label, ImmutableArray<OfferedRo
                 new("Được tính", "Counted"),
                 [.. @base.Counted.Select(member => new OfferedRow(member.Name, null, member.Member))]
             ),
-            new(
-                "excluded",
-                new("Không tính", "Not counted"),
-                [
-                    .. @base.Excluded.Select(excluded => new OfferedRow(
-                        excluded.Name,
-                        new(ExclusionReasons.Vi(excluded.Reason), ExclusionReasons.En(excluded.Reason)),
-                        excluded.Member
-                    )),
-                ]
-            ),
+            new("excluded", new("Không tính", "Not counted"), [.. @base.Excluded.Select(OfferedRow.Of)]),
         ];
 }
 
 /// <param name="Note">for example, why the person does not count, or how many votes the person has</param>
-public sealed record OfferedRow(string Name, Text? Note = null, PersonId? Person = null);
+public sealed record OfferedRow(string Name, Text? Note = null, PersonId? Person = null)
+{
+    internal static OfferedRow Of(ExcludedMember member) =>
+        new(member.Name, new(ExclusionReasons.Vi(member.Reason), ExclusionReasons.En(member.Reason)), member.Member);
+}

@@ -162,14 +162,7 @@ internal sealed class GradedBallot
     public Settled? Settle(Errors errors)
     {
         if (@base.Size == 0)
-            return Refuse(
-                errors,
-                VoteSheetFields.Present,
-                new(
-                    "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
-                    "Nobody is eligible to vote on that date. Check the register and the meeting date."
-                )
-            );
+            return Refuse(errors, VoteSheetFields.Present, VoteSheetFields.NobodyEligible);
         var problems = VoteCounting.Check(
             new(
                 context.On,

@@ -22,54 +22,23 @@ public static class GradedFields
         [
             new(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
             new(Place, FieldType.Text, new("Nơi họp", "Venue")),
-            Person(Chair, "Chủ trì", "Chair", "meeting-officials") with
-            {
-                Required = true,
-            },
-            Person(MinutesTaker, "Thư ký ghi biên bản", "Minute-taker") with
-            {
-                Required = true,
-            },
-            Person(
+            ChairField("meeting-officials"),
+            MinutesTakerField(WholeRoll),
+            Field.Member(
                 StandIn,
                 "Người thay khi xét chính người chủ trì, thư ký",
-                "Stand-in while the chair or minute-taker is being considered"
+                "Stand-in while the chair or minute-taker is being considered",
+                WholeRoll
             ),
-            new(
-                Excluded,
-                FieldType.Repeat,
-                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted as eligible voters")
-            )
-            {
-                Fields =
-                [
-                    Person(Member, "Đảng viên", "Member", "meeting-officials") with
-                    {
-                        Required = true,
-                    },
-                    new("reason", FieldType.Choice, new("Lý do", "Reason")) { Required = true, Options = Reasons },
-                ],
-            },
-            Number(Present, "Số có mặt", "Present") with
-            {
-                Required = true,
-            },
+            ExcludedField("meeting-officials"),
+            Field.RequiredCount(Present, "Số có mặt", "Present"),
             .. step.Asked is null
                 ? []
                 : (Field[])
                     [
-                        Number(For, "Tán thành", "For") with
-                        {
-                            Required = true,
-                        },
-                        Number(Against, "Không tán thành", "Against") with
-                        {
-                            Required = true,
-                        },
-                        Number(NoOpinion, "Không có ý kiến", "Abstentions") with
-                        {
-                            Required = true,
-                        },
+                        Field.RequiredCount(For, "Tán thành", "For"),
+                        Field.RequiredCount(Against, "Không tán thành", "Against"),
+                        Field.RequiredCount(NoOpinion, "Không có ý kiến", "Abstentions"),
                     ],
             .. !step.IsList
                 ? []
@@ -80,19 +49,19 @@ public static class GradedFields
                             OptionsFrom = RuleChoices.From(step.Grades),
                             Help = new("Để trống: bỏ phiếu riêng", "Leave empty for a separate ballot"),
                         },
-                        Number(ListFor, "Tán thành cả danh sách", "For the whole list") with
+                        Field.Count(ListFor, "Tán thành cả danh sách", "For the whole list") with
                         {
                             ShownWhen = IsListed,
                             RequiredWhen = IsListed,
                         },
-                        Number(ListAgainst, "Không tán thành", "Against the list") with
+                        Field.Count(ListAgainst, "Không tán thành", "Against the list") with
                         {
                             ShownWhen = IsListed,
                         },
                     ],
-            Ballot(step, Number(Issued, "Số phiếu phát ra", "Ballots issued")),
-            Ballot(step, Number(Collected, "Số phiếu thu về", "Ballots collected")),
-            Ballot(step, Number(Valid, "Số phiếu hợp lệ", "Valid ballots")),
+            Ballot(step, Field.Count(Issued, "Số phiếu phát ra", "Ballots issued")),
+            Ballot(step, Field.Count(Collected, "Số phiếu thu về", "Ballots collected")),
+            Ballot(step, Field.Count(Valid, "Số phiếu hợp lệ", "Valid ballots")),
             Ballot(
                 step,
                 new(Votes, FieldType.Repeat, new("Số phiếu của từng mức", "Votes per grade"))
@@ -104,17 +73,14 @@ public static class GradedFields
                             Required = true,
                             OptionsFrom = RuleChoices.From(step.Grades),
                         },
-                        Number(Count, "Số phiếu", "Votes") with
-                        {
-                            Required = true,
-                        },
+                        Field.RequiredCount(Count, "Số phiếu", "Votes"),
                     ],
                 }
             ),
             new(Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
             {
                 Required = true,
-                Fields = [Person(Member, "Đảng viên", "Member") with { Required = true }],
+                Fields = [Field.RequiredMember(Member, "Đảng viên", "Member", WholeRoll)],
             },
             .. step.Quota is null
                 ? []
@@ -125,22 +91,15 @@ public static class GradedFields
                             FieldType.YesNo,
                             new("Đưa xuống mức dưới vì vượt chỉ tiêu", "Moved down a grade (over quota)")
                         ),
-                        Number(TieFor, "Số phiếu khi chọn giữa những người bằng nhau", "Tie-break votes"),
+                        Field.Count(TieFor, "Số phiếu khi chọn giữa những người bằng nhau", "Tie-break votes"),
                     ],
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
-            Person(SecondPerson, "Người xác nhận thứ hai", "To be confirmed by") with
-            {
-                Required = true,
-            },
+            SecondPersonField(WholeRoll),
         ];
 
     // everybody on the roll is offered, because a person who is graded may chair and count for the others
-    private static Field Person(string id, string vi, string en, string from = "meeting-members") =>
-        new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
-
-    private static Field Number(string id, string vi, string en) =>
-        new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
+    private const string WholeRoll = "meeting-members";
 
     /// <summary>Makes a ballot field required, but hides it while the row is voted on as part of a list.</summary>
     private static Field Ballot(GradedVote step, Field field) =>

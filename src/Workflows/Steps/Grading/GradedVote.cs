@@ -173,9 +173,12 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths =>
         [.. ResultPaths, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes for one grade"))];
 
+    private GradedBallot? TryBallot(StepContext context) =>
+        StepContext.Try(() => new GradedBallot(this, context), out _);
+
     /// <summary>The tellers are not required when no ballot was held.</summary>
     internal override ImmutableArray<Field> CurrentFields(StepContext context) =>
-        StepContext.Try(() => new GradedBallot(this, context), out _) is { IsHeld: false }
+        TryBallot(context) is { IsHeld: false }
             ?
             [
                 .. context.Step.Fields.Select(field =>
@@ -191,7 +194,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     private JsonArray RowsOf(JsonObject byGrade, StepContext context)
     {
         var counted = byGrade.Select(vote => vote.Key).Where(grade => !VotesFor(grade).IsEmpty).ToArray();
-        var ballot = IsList || counted is [] ? null : StepContext.Try(() => new GradedBallot(this, context), out _);
+        var ballot = IsList || counted is [] ? null : TryBallot(context);
         var onPaper = ballot?.OpenGrades.Select(open => open.Grade.Id).ToArray() ?? [];
         var fitsPaper = counted.All(grade => onPaper.Contains(grade) && VotesFor(grade).Whole >= 0);
         return new JsonArray([.. (fitsPaper ? onPaper : counted).Select(RowOf)]);
@@ -208,7 +211,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override JsonObject Prefill(StepContext context)
     {
-        if (StepContext.Try(() => new GradedBallot(this, context), out _) is not { } ballot)
+        if (TryBallot(context) is not { } ballot)
             return [];
         var prefill = new JsonObject { [GradedFields.Votes] = ballot.NoVotes };
         if (
@@ -250,7 +253,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         if (typed[GradedFields.Votes] is JsonObject byGrade)
             typed[GradedFields.Votes] = RowsOf(byGrade, context);
         if (Value.At(context.Typed, GradedFields.Votes).IsEmpty)
-            typed[GradedFields.Votes] = StepContext.Try(() => new GradedBallot(this, context), out _)?.NoVotes;
+            typed[GradedFields.Votes] = TryBallot(context)?.NoVotes;
         if (context.Concerned is not { } concerned)
             return JsonSerializer.SerializeToElement(typed);
         if (GradedFields.PersonIn(context.Typed, GradedFields.StandIn) is { } standIn && standIn != concerned)
@@ -352,11 +355,7 @@ internal static class GradedVoteKind
         IsHuman = true,
         Icon = "list-checks",
         ToldAs = "grades",
-        Paths =
-        [
-            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")),
-            .. GradedVote.ResultPaths,
-        ],
+        Paths = [VoteSheetFields.DatePath, .. GradedVote.ResultPaths],
         Outcomes =
         [
             new(GradedVote.Decided, new("Đã quyết định", "Decided")) { Computed = true, Optional = true },
@@ -367,11 +366,7 @@ internal static class GradedVoteKind
                 ReturnsToItself = true,
             },
             new(GradedVote.None, new("Không áp dụng", "None applies")) { Computed = true, Optional = true },
-            new(GradedVote.NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
-            {
-                Computed = true,
-                ReturnsToItself = true,
-            },
+            Outcome.NoQuorum,
         ],
         Ports = StepKind.Overdue,
         Inputs =
@@ -384,7 +379,7 @@ internal static class GradedVoteKind
                 "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền",
                 "A body at a given level, or from the competence table"
             ),
-            StepInput.Text("Grades", InputEditor.Rule, "Các mức", "Grades", "Mã quy định", "A rule id"),
+            StepInput.Rule("Grades", "Các mức", "Grades"),
             StepInput.Text(
                 "Gates",
                 InputEditor.Text,

@@ -89,7 +89,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
         "Quota",
         "Mỗi nhóm chỉ được một số người ở mức này",
         "Limits how many people in a group can receive a grade",
-        StepInput.Text("Rule", InputEditor.Rule, "Tối đa", "Maximum", "Mã quy định", "A rule id"),
+        StepInput.Rule("Rule", "Tối đa", "Maximum"),
         StepInput.Text("Grade", InputEditor.Text, "Mức", "Grade", "Mức xếp loại bị giới hạn", "The grade to limit"),
         StepInput.Json(
             "Group",

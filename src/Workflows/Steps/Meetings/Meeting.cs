@@ -405,20 +405,11 @@ internal static class MeetingKind
         IsHuman = true,
         Parts = [Meeting.ConvenePart, Meeting.HoldPart],
         Icon = "users",
-        Paths =
-        [
-            new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")),
-            .. MeetingFields.ResultPaths,
-            .. MeetingFields.OfMotions,
-        ],
+        Paths = [VoteSheetFields.DatePath, .. MeetingFields.ResultPaths, .. MeetingFields.OfMotions],
         Outcomes =
         [
             new(Meeting.Held, new("Đã họp", "Held")) { Computed = true },
-            new(Meeting.NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
-            {
-                Computed = true,
-                ReturnsToItself = true,
-            },
+            Outcome.NoQuorum,
             new(Meeting.Postpone, new("Hoãn", "Postponed"))
             {
                 CommentRequired = true,
@@ -441,15 +432,8 @@ internal static class MeetingKind
             {
                 Options = [new("rows", new("Những người nêu ở một bước", "The members named in a step"))],
             },
-            StepInput.Text("Quorum", InputEditor.Rule, "Số dự họp tối thiểu", "Quorum", "Mã quy định", "A rule id"),
-            StepInput.Text(
-                "Minimum",
-                InputEditor.Rule,
-                "Số đảng viên tối thiểu",
-                "Minimum eligible voters",
-                "Mã quy định; ít hơn thì không họp được",
-                "A rule id; the meeting cannot be held with fewer"
-            ),
+            VoteInputs.Quorum,
+            VoteInputs.Minimum,
             StepInput.Text(
                 "Represented",
                 InputEditor.Rule,
@@ -496,14 +480,7 @@ internal static class MeetingKind
                     "Để trống: theo thời hạn của bước",
                     "Default: the deadline of the step"
                 ),
-                StepInput.Text(
-                    "Notice",
-                    InputEditor.Rule,
-                    "Báo trước ít nhất",
-                    "Notice period",
-                    "Mã quy định",
-                    "A rule id"
-                ),
+                StepInput.Rule("Notice", "Báo trước ít nhất", "Notice period"),
                 StepInput.Text(
                     "ByItself",
                     InputEditor.Rule,
@@ -519,7 +496,7 @@ internal static class MeetingKind
                 "Motions (show of cards)",
                 "Mọi người có mặt đều tán thành, trừ khi ghi khác",
                 "Everyone present is counted in favour unless you enter otherwise",
-                StepInput.Text("Threshold", InputEditor.Rule, "Tỷ lệ cần đạt", "Threshold", "Mã quy định", "A rule id"),
+                StepInput.Rule("Threshold", "Tỷ lệ cần đạt", "Threshold"),
                 StepInput.YesNo("Required", "Luôn đưa ra biểu quyết", "Always put to a vote", "", ""),
                 StepInput.Json(
                     "When",

@@ -87,12 +87,8 @@ public static class MeetingFields
                 Help = new("Chỉ ghi khi họp nhiều ngày", "Only if the meeting lasted more than one day"),
             },
             new(Place, FieldType.Text, new("Nơi họp", "Venue")),
-            new(Chair, FieldType.Member, new("Chủ trì", "Chair")) { Required = true, OptionsFrom = entitled },
-            new(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minute-taker"))
-            {
-                Required = true,
-                OptionsFrom = members,
-            },
+            VoteSheetFields.ChairField(entitled),
+            VoteSheetFields.MinutesTakerField(members),
             new(Roll, FieldType.Repeat, new("Điểm danh", "Attendance"))
             {
                 Required = true,
@@ -140,9 +136,10 @@ public static class MeetingFields
                                         .. meeting.Motions.Select(motion => new FieldOption(motion.Id, motion.Label)),
                                     ],
                                 },
-                                Count(For, "Tán thành", "For"),
-                                Count(Against, "Không tán thành", "Against"),
-                                Count(NoOpinion, "Không có ý kiến", "Abstentions"),
+                                // not required, because an empty count is computed
+                                Field.Count(For, "Tán thành", "For"),
+                                Field.Count(Against, "Không tán thành", "Against"),
+                                Field.Count(NoOpinion, "Không có ý kiến", "Abstentions"),
                             ],
                         },
                     ],
@@ -163,16 +160,7 @@ public static class MeetingFields
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
             new(Photos, FieldType.File, new("Ảnh buổi họp, biên bản", "Photos of the meeting or its minutes")),
-            .. meeting.Confirmed
-                ? (Field[])
-                    [
-                        new(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "To be confirmed by"))
-                        {
-                            Required = true,
-                            OptionsFrom = members,
-                        },
-                    ]
-                : [],
+            .. meeting.Confirmed ? (Field[])[VoteSheetFields.SecondPersonField(members)] : [],
             new(NewDate, FieldType.Date, new("Ngày họp mới", "New date"))
             {
                 Future = true,
@@ -225,10 +213,6 @@ public static class MeetingFields
         new("family", new("Việc gia đình", "Family")),
         new("other", new("Khác", "Other")),
     ];
-
-    // not required, because an empty count is computed
-    private static Field Count(string id, string vi, string en) =>
-        new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
 
     private static Compare Is(string path, string value) =>
         new(new PathTerm(path), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));

@@ -59,20 +59,12 @@ internal static class MeetingOffer
                 .. RollStates.Known.Select(state => new OfferedRows(
                     state,
                     RollStates.Of(state),
-                    [
-                        .. members
-                            .Where(member => RollStates.KnownOf(member) == state)
-                            .Select(member => new OfferedRow(member.Name, null, member.Person)),
-                    ]
+                    RowsOf(member => RollStates.KnownOf(member) == state)
                 )),
                 new(
                     "onPaper",
                     new("Mời bằng giấy", "Invited on paper"),
-                    [
-                        .. members
-                            .Where(member => !member.HasMail && RollStates.KnownOf(member) is null)
-                            .Select(member => new OfferedRow(member.Name, null, member.Person)),
-                    ]
+                    RowsOf(member => !member.HasMail && RollStates.KnownOf(member) is null)
                 ),
                 new(
                     "counted",
@@ -95,6 +87,9 @@ internal static class MeetingOffer
                     ? meeting.WithLengthNote(context, context.Typed, count.Words)
                     : null,
         };
+
+        ImmutableArray<OfferedRow> RowsOf(Func<RollMember, bool> matches) =>
+            [.. members.Where(matches).Select(member => new OfferedRow(member.Name, null, member.Person))];
 
         // the page compares attendance with this number, so a base that is too small must never reach it
         int Needed(int size) => size < minimum ? minimum : quorum?.Threshold.VotesNeeded(size) ?? 1;

@@ -27,18 +27,7 @@ internal static class MeetingPack
                         new("note", RecordPath.Text, new("Ghi chú", "Note")),
                     ],
                 },
-                new(
-                    "shares",
-                    RecordPath.Rows,
-                    new("Số phiếu cần theo số người được tính", "Votes needed by number of eligible voters")
-                )
-                {
-                    Columns =
-                    [
-                        new("counted", RecordPath.Text, new("Số người được tính", "Eligible voters")),
-                        new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
-                    ],
-                },
+                MinutesPaths.VotesNeeded,
                 new("officials", RecordPath.Number, new("Đảng viên chính thức", "Full members")),
                 new("probationers", RecordPath.Number, new("Đảng viên dự bị", "Probationary members")),
             ];

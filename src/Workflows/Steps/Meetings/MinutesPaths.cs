@@ -27,6 +27,20 @@ internal static class MinutesPaths
         ],
     };
 
+    /// <summary>Unlike the other paths here, this one is stored in the record of a meeting or an election.</summary>
+    public static readonly RecordPath VotesNeeded = new(
+        "shares",
+        RecordPath.Rows,
+        new("Số phiếu cần theo số người được tính", "Votes needed by number of eligible voters")
+    )
+    {
+        Columns =
+        [
+            new("counted", RecordPath.Text, new("Số người được tính", "Eligible voters")),
+            new("needed", RecordPath.Number, new("Số phiếu cần", "Votes needed")),
+        ],
+    };
+
     public static readonly RecordPath Removal = new(
         "minutes.removal",
         RecordPath.YesNo,

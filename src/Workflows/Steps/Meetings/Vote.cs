@@ -180,13 +180,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         var minimum = Minimum is { } rule ? context.Rule(rule).Count : 0;
         if (@base.Size == 0)
         {
-            errors.Add(
-                VoteSheetFields.Present,
-                new(
-                    "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
-                    "Nobody is eligible to vote on that date. Check the register and the meeting date."
-                )
-            );
+            errors.Add(VoteSheetFields.Present, VoteSheetFields.NobodyEligible);
             return null;
         }
         var sheet = VoteSheetFields.Read(data, context.On);
@@ -269,17 +263,13 @@ internal static class VoteKind
     {
         Icon = "vote",
         ToldAs = "vote",
-        Paths =
-        [
-            new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")),
-            .. Vote.ResultPaths,
-        ],
+        Paths = [VoteSheetFields.DatePath, .. Vote.ResultPaths],
         IsHuman = true,
         Outcomes =
         [
             new(Vote.Reached, new("Đạt", "Passed")) { Computed = true },
             new(Vote.NotReached, new("Không đạt", "Not passed")) { Computed = true },
-            new(Vote.NoMeeting, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
+            Outcome.NoQuorum,
         ],
         Ports = StepKind.Overdue,
         Inputs =

@@ -1,6 +1,6 @@
 namespace Procedures.Steps;
 
-/// <summary>The inputs that a vote and a graded ballot share.</summary>
+/// <summary>The inputs that votes, graded ballots and meetings share.</summary>
 internal static class VoteInputs
 {
     public static readonly StepInput Threshold = StepInput.Text(
@@ -14,14 +14,7 @@ internal static class VoteInputs
     {
         Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "From the competence table"))],
     };
-    public static readonly StepInput Quorum = StepInput.Text(
-        "Quorum",
-        InputEditor.Rule,
-        "Số dự họp tối thiểu",
-        "Quorum",
-        "Mã quy định",
-        "A rule id"
-    );
+    public static readonly StepInput Quorum = StepInput.Rule("Quorum", "Số dự họp tối thiểu", "Quorum");
     public static readonly StepInput Minimum = StepInput.Text(
         "Minimum",
         InputEditor.Rule,

@@ -74,6 +74,13 @@ public static partial class VoteSheetFields
         return JsonSerializer.SerializeToElement(meeting, CaseJson.Options);
     }
 
+    internal static readonly RecordPath DatePath = new(MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date"));
+
+    internal static readonly Text NobodyEligible = new(
+        "Không có ai được tính vào cơ sở biểu quyết ngày này. Đề nghị kiểm tra lại danh sách và ngày họp.",
+        "Nobody is eligible to vote on that date. Check the register and the meeting date."
+    );
+
     public static ImmutableArray<Field> Of(VotingBody body)
     {
         var entitled = body.IsCell ? "cell-officials" : "committee-members";
@@ -88,7 +95,7 @@ public static partial class VoteSheetFields
         var ballots = JsonSerializer.Serialize(forms.Select(form => form.Id).Where(form => form != MemberCard));
 
         Field Ballots(string id, string vi, string en) =>
-            Count(id, vi, en) with
+            Field.RequiredCount(id, vi, en) with
             {
                 ShownWhen = new Compare(new PathTerm(Form), Operator.In, Literal(ballots)),
             };
@@ -97,54 +104,27 @@ public static partial class VoteSheetFields
         [
             new Field(MeetingDate, FieldType.Date, new("Ngày họp", "Meeting date")) { Required = true },
             new Field(Place, FieldType.Text, new("Nơi họp", "Venue")),
-            new Field(Chair, FieldType.Member, new("Chủ trì", "Chair")) { Required = true, OptionsFrom = entitled },
-            new Field(MinutesTaker, FieldType.Member, new("Thư ký ghi biên bản", "Minute-taker"))
-            {
-                Required = true,
-                OptionsFrom = members,
-            },
+            ChairField(entitled),
+            MinutesTakerField(members),
             new Field(Form, FieldType.Choice, new("Hình thức biểu quyết", "Voting method"))
             {
                 Required = true,
                 Options = forms,
             },
-            new Field(
-                Excluded,
-                FieldType.Repeat,
-                new("Đảng viên không tính vào số phải biểu quyết", "Members not counted as eligible voters")
-            )
-            {
-                Fields =
-                [
-                    new Field("member", FieldType.Member, new("Đảng viên", "Member"))
-                    {
-                        Required = true,
-                        OptionsFrom = entitled,
-                    },
-                    new Field("reason", FieldType.Choice, new("Lý do", "Reason"))
-                    {
-                        Required = true,
-                        Options = Reasons,
-                    },
-                ],
-            },
-            Count(Present, "Số có mặt", "Present"),
+            ExcludedField(entitled),
+            Field.RequiredCount(Present, "Số có mặt", "Present"),
             Ballots(Issued, "Số phiếu phát ra", "Ballots issued"),
             Ballots(Collected, "Số phiếu thu về", "Ballots collected"),
             Ballots(Valid, "Số phiếu hợp lệ", "Valid ballots"),
-            Count(For, "Tán thành", "For"),
-            Count(Against, "Không tán thành", "Against"),
-            Count(NoOpinion, "Không có ý kiến", "Abstentions") with
+            Field.RequiredCount(For, "Tán thành", "For"),
+            Field.RequiredCount(Against, "Không tán thành", "Against"),
+            Field.RequiredCount(NoOpinion, "Không có ý kiến", "Abstentions") with
             {
                 ShownWhen = new Compare(new PathTerm(Form), Operator.Is, Literal($"\"{MemberCard}\"")),
             },
             new Field(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Location of the minutes")),
-            new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "To be confirmed by"))
-            {
-                Required = true,
-                OptionsFrom = members,
-            },
+            SecondPersonField(members),
         ];
     }
 
@@ -160,17 +140,28 @@ public static partial class VoteSheetFields
         new("not-a-member", new("Không còn là đảng viên chính thức", "Not a full member")),
     ];
 
-    private static Field Count(string id, string vi, string en) =>
-        new(id, FieldType.Number, new(vi, en))
+    internal static Field ChairField(string? optionsFrom) =>
+        Field.RequiredMember(Chair, "Chủ trì", "Chair", optionsFrom);
+
+    internal static Field MinutesTakerField(string? optionsFrom) =>
+        Field.RequiredMember(MinutesTaker, "Thư ký ghi biên bản", "Minute-taker", optionsFrom);
+
+    internal static Field SecondPersonField(string? optionsFrom) =>
+        Field.RequiredMember(SecondPerson, "Người xác nhận thứ hai", "To be confirmed by", optionsFrom);
+
+    internal static Field ExcludedField(string optionsFrom) =>
+        new(
+            Excluded,
+            FieldType.Repeat,
+            new("Đảng viên không tính vào số phải biểu quyết", "Members not counted as eligible voters")
+        )
         {
-            Required = true,
-            Min = 0,
-            Whole = true,
+            Fields =
+            [
+                Field.RequiredMember("member", "Đảng viên", "Member", optionsFrom),
+                new("reason", FieldType.Choice, new("Lý do", "Reason")) { Required = true, Options = Reasons },
+            ],
         };
 
-    private static LiteralTerm Literal(string json)
-    {
-        using var document = JsonDocument.Parse(json);
-        return new LiteralTerm(document.RootElement.Clone());
-    }
+    private static LiteralTerm Literal(string json) => new(JsonElement.Parse(json));
 }

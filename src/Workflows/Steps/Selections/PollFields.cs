@@ -49,11 +49,8 @@ public static class PollFields
                     ReadOnly = true,
                     IsFedByKind = true,
                 },
-                new(Votes, FieldType.Number, new("Số phiếu giới thiệu", "Votes"))
+                Field.RequiredCount(Votes, "Số phiếu giới thiệu", "Votes") with
                 {
-                    Required = true,
-                    Whole = true,
-                    Min = 0,
                     NotAfter = [new PathTerm(Valid)],
                 },
             ],

@@ -37,16 +37,12 @@ internal static class PollKind
         Icon = "user-check",
         IsHuman = true,
         ToldAs = "poll",
-        Paths = [new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Meeting date")), .. ResultPaths],
+        Paths = [VoteSheetFields.DatePath, .. ResultPaths],
         Outcomes =
         [
             new(Poll.Passed, new("Có người đạt", "At least one passed")) { Computed = true },
             new(Poll.Nobody, new("Không ai đạt", "Nobody passed")) { Computed = true },
-            new(Outcome.NoMeeting, new("Không đủ điều kiện họp", "No quorum"))
-            {
-                Computed = true,
-                ReturnsToItself = true,
-            },
+            Outcome.NoQuorum,
         ],
         Ports = StepKind.Overdue,
         Inputs =

@@ -63,10 +63,7 @@ public static class SittingFields
         {
             Fields =
             [
-                Member(MeetingFields.Member, new("Đồng chí", "Member")) with
-                {
-                    Required = true,
-                },
+                Field.RequiredMember(MeetingFields.Member, "Đồng chí", "Member", Members),
                 new(Now, FieldType.Choice, new("Đến hay về", "Arrived or left"))
                 {
                     Required = true,
@@ -80,7 +77,7 @@ public static class SittingFields
                 },
             ],
         },
-        Member(GradedFields.StandIn, new("Người thay", "Stand-in")) with
+        Field.Member(GradedFields.StandIn, "Người thay", "Stand-in", Members) with
         {
             Help = new(
                 "Thay người chủ trì, thư ký hoặc người xác nhận ở mục mà đồng chí đó ra ngoài",
@@ -90,7 +87,7 @@ public static class SittingFields
         new(GradedFields.Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
         {
             Help = new("Cần khi bỏ phiếu nhiều mức, như xếp loại", "Required for a graded ballot"),
-            Fields = [Member(MeetingFields.Member, new("Đồng chí", "Member")) with { Required = true }],
+            Fields = [Field.RequiredMember(MeetingFields.Member, "Đồng chí", "Member", Members)],
         },
         new(
             NoObjection,
@@ -111,6 +108,4 @@ public static class SittingFields
                 )
                 .Select(field => field.Id == MeetingFields.SecondPerson ? field with { OptionsFrom = Members } : field),
         ];
-
-    private static Field Member(string id, Text label) => new(id, FieldType.Member, label) { OptionsFrom = Members };
 }

@@ -154,25 +154,25 @@ public sealed record CandidateList(
     private IEnumerable<VoteProblem> LengthProblems(ListRules rules)
     {
         if (Seats < Math.Max(1, rules.SeatsMin ?? 1) || Seats > rules.SeatsMax)
-            yield return Problem(
+            yield return VoteProblem.Of(
                 "seats",
                 $"Được bầu từ {rules.SeatsMin ?? 1} đến {rules.SeatsMax ?? Seats} người; đồng chí đang ghi {Seats}.",
                 $"The number of seats must be between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats}. You entered {Seats}."
             );
         else if (Names.Length > Most)
-            yield return Problem(
+            yield return VoteProblem.Of(
                 "keep",
                 $"Danh sách có {Names.Length} người, nhiều nhất được {Most}; đồng chí chọn người giữ lại.",
                 $"There are {Names.Length} candidates, but the maximum is {Most}. Choose who to keep."
             );
         else if (rules.SurplusRequired && Surplus < 1)
-            yield return Problem(
+            yield return VoteProblem.Of(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; phải có số dư, đồng chí giới thiệu thêm.",
                 $"The list has {Plural.Of(Names.Length, "candidate")} for {Plural.Of(Seats, "seat")}. Add more, as there must be more candidates than seats."
             );
         else if (Surplus < 0)
-            yield return Problem(
+            yield return VoteProblem.Of(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; đồng chí giới thiệu thêm.",
                 $"The list has {Plural.Of(Names.Length, "candidate")} for {Plural.Of(Seats, "seat")}. Add more candidates."
@@ -186,13 +186,13 @@ public sealed record CandidateList(
         var sum = (long)sheet.For + sheet.Against;
         var needed = rules.Motion.VotesNeeded(electorate.Base);
         if (sum > electorate.Present)
-            yield return Problem(
+            yield return VoteProblem.Of(
                 "listFor",
                 $"Đồng ý và không đồng ý danh sách cộng lại {sum}, nhưng chỉ có {electorate.Present} người có mặt được biểu quyết.",
                 $"The votes on the list add up to {sum}, but only {Plural.Of(electorate.Present, "eligible voter is", "eligible voters are")} present."
             );
         else if (sheet.For < needed)
-            yield return Problem(
+            yield return VoteProblem.Of(
                 "listFor",
                 $"Danh sách được {sheet.For}/{electorate.Base} người đồng ý, cần {needed}; đồng chí trình lại danh sách khác.",
                 $"The list received {sheet.For} of {electorate.Base} votes, but needs {needed}. Put another list to the meeting."
@@ -231,10 +231,6 @@ public sealed record CandidateList(
         Candidate who,
         Func<string, FormattableString> vi,
         Func<string, FormattableString> en
-    ) => new(who.Member, who.Name, Text(vi(who.Name)), Text(en(who.Name)));
-
-    private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
-        new(path, Text(vi), Text(en));
-
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    ) =>
+        new(who.Member, who.Name, FormattableString.Invariant(vi(who.Name)), FormattableString.Invariant(en(who.Name)));
 }

@@ -51,7 +51,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         var problems = ImmutableArray.CreateBuilder<VoteProblem>();
         if (count.Issued > count.Present)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "issued",
                     $"Phát ra {count.Issued} phiếu nhưng chỉ {count.Present} đồng chí có mặt được bầu. Đồng chí kiểm tra lại.",
                     $"{Plural.Of(count.Issued, "ballot")} issued, but only {Plural.Of(count.Present, "eligible voter")} present. Check the numbers."
@@ -59,7 +59,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             );
         if (count.Collected > count.Issued)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "collected",
                     $"Thu về {count.Collected} phiếu, phát ra {count.Issued}; đếm lại, vẫn thừa thì hủy lần bầu này.",
                     $"{Plural.Of(count.Collected, "ballot")} collected, but only {count.Issued} issued. Count again, and void the round if there are still too many."
@@ -67,7 +67,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             );
         if (count.Valid > count.Collected)
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "valid",
                     $"Hợp lệ {count.Valid} phiếu, nhiều hơn {count.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
                     $"{Plural.Of(count.Valid, "valid ballot")}, but only {count.Collected} collected. Count the valid ballots again."
@@ -81,7 +81,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         var most = (long)count.Valid * Seats;
         if (problems.Count == 0 && HasSurplus && (sum < count.Valid || sum > most))
             problems.Add(
-                Problem(
+                VoteProblem.Of(
                     "counts",
                     $"Cộng các tên được {sum}, phải từ {count.Valid} đến {most}.",
                     $"The votes add up to {sum}, but the total must be between {count.Valid} and {most}."
@@ -94,19 +94,15 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
     {
         var who = Names.FirstOrDefault(candidate => candidate.Member == name.Member)?.Name ?? $"({name.Member})";
         if (name.For < 0 || name.Against < 0)
-            return new(
-                path + ".for",
-                "Số đếm không được nhỏ hơn 0. Đồng chí nhập lại.",
-                "A count cannot be negative. Enter it again."
-            );
+            return VoteProblem.Negative(path + ".for");
         if (name.For > valid)
-            return Problem(
+            return VoteProblem.Of(
                 path + ".for",
                 $"{who} được {name.For} phiếu, nhiều nhất là {valid}.",
                 $"{who} has {Plural.Of(name.For, "vote")}, but the maximum is {valid}."
             );
         return !HasSurplus && name.For + (long)(name.Against ?? 0) > valid
-            ? Problem(
+            ? VoteProblem.Of(
                 path + ".against",
                 $"{who}: đồng ý {name.For} và không đồng ý {name.Against} là {name.For + name.Against}, nhiều nhất là {valid}.",
                 $"{who}: {name.For} for and {name.Against} against add up to {name.For + name.Against}, but the maximum is {valid}."
@@ -137,7 +133,4 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             [.. qualified.Where(name => name.For == last).Select(name => name.Member)]
         );
     }
-
-    private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
-        new(path, vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
 }
