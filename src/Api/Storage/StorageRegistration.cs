@@ -244,6 +244,5 @@ public static class StorageRegistration
 
     private static IStore Store(IServiceProvider provider) => provider.GetRequiredService<IStore>();
 
-    private static TimeProvider Time(IServiceProvider provider) =>
-        provider.GetService<TimeProvider>() ?? TimeProvider.System;
+    private static TimeProvider Time(IServiceProvider provider) => provider.GetRequiredService<TimeProvider>();
 }

@@ -108,13 +108,13 @@ public sealed class AccountStore(IDatabase database)
     private static readonly Statement PutEmail = new("update persons set email = $2:text where id = $1:int");
 
     public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) =>
-        await OneAsync(ByName.With(Key(userName)), cancel);
+        await FirstAsync(ByName.With(Key(userName)), cancel);
 
     /// <summary>
     /// Finds an account by identity provider and the provider's id for the person. It never uses an address, which may change owners.
     /// </summary>
     public async Task<Account?> FindAsync(string issuer, string sub, CancellationToken cancel = default) =>
-        await OneAsync(BySubject.With(issuer, sub), cancel);
+        await FirstAsync(BySubject.With(issuer, sub), cancel);
 
     /// <summary>The email address of everybody who has an account.</summary>
     public static async Task<List<AccountAddress>> AddressesAsync(ITransaction transaction) =>
@@ -126,7 +126,7 @@ public sealed class AccountStore(IDatabase database)
         ));
 
     public async Task<Account?> OfAsync(PersonId person, CancellationToken cancel = default) =>
-        await OneAsync(ByPerson.With(person), cancel);
+        await FirstAsync(ByPerson.With(person), cancel);
 
     /// <summary>Returns one account of each of these persons, an enabled one if there is any. A person without one is left out.</summary>
     public async Task<IReadOnlyDictionary<PersonId, Account>> OfAsync(IReadOnlyCollection<PersonId> persons)
@@ -143,12 +143,8 @@ public sealed class AccountStore(IDatabase database)
     /// <summary>Returns everybody with an enabled account, and whether they have an email address.</summary>
     public async Task<Dictionary<PersonId, bool>> WhoHasEmailAsync()
     {
-        var hasEmail = new Dictionary<PersonId, bool>();
-        await database.ReadAsync(
-            default,
-            new Query(ReadWhoHasEmail.With(), row => hasEmail[row.Person(0)] = row.Flag(1))
-        );
-        return hasEmail;
+        var accounts = await database.ListAsync(ReadWhoHasEmail.With(), row => (row.Person(0), row.Flag(1)));
+        return accounts.Distinct().ToDictionary();
     }
 
     /// <summary>Returns all accounts, the enabled ones first.</summary>
@@ -186,7 +182,7 @@ public sealed class AccountStore(IDatabase database)
 
     /// <summary>Stores the hash of a one-time password. Returns false if the account has changed since it had this stamp.</summary>
     public async Task<bool> TrySetOneTimeHashAsync(PersonId person, string stamp, string hash) =>
-        await database.WriteAsync([PutOneTimeHash.With(person, stamp, hash)], default) is [> 0];
+        await database.TryWriteAsync(PutOneTimeHash.With(person, stamp, hash));
 
     public static Call Putting(Account account) =>
         Put.With(
@@ -229,12 +225,8 @@ public sealed class AccountStore(IDatabase database)
             .Trim()
             .ToLowerInvariant();
 
-    private async Task<Account?> OneAsync(Call call, CancellationToken cancel)
-    {
-        Account? found = null;
-        await database.ReadAsync(cancel, new Query(call, row => found ??= Read(row)));
-        return found;
-    }
+    private async Task<Account?> FirstAsync(Call call, CancellationToken cancel) =>
+        (await database.ListAsync(call, Read, cancel)).FirstOrDefault();
 
     private static Account Read(Row row) =>
         new(

@@ -86,10 +86,32 @@ public static class AuditLog
         return
         [
             .. entries.Select(
-                (added, index) =>
-                    Adding(first + index, at, by, byName, added.Act, added.Entry, index == 0 ? idempotency : null)
+                (added, index) => RowOf(first + index, added.Act, added.Entry, index == 0 ? idempotency : null)
             ),
         ];
+
+        Call RowOf(int number, IAuditAct act, AuditLogEntry entry, Idempotency? request) =>
+            Chain.Adding(
+                number,
+                at,
+                by,
+                byName,
+                act.Code,
+                entry.Person,
+                entry.PersonName,
+                entry.UserName,
+                entry.Role,
+                entry.Organisation,
+                entry.First,
+                entry.Last,
+                entry.Other,
+                entry.Reason,
+                entry.Detail,
+                request?.Route,
+                request?.Key,
+                request?.BodyHash,
+                entry.People
+            );
     }
 
     public static async Task<Call> AddingAsync(
@@ -130,37 +152,6 @@ public static class AuditLog
             },
             alone: true,
             cancel
-        );
-
-    private static Call Adding(
-        int number,
-        Instant at,
-        PersonId? by,
-        string byName,
-        IAuditAct act,
-        AuditLogEntry entry,
-        Idempotency? idempotency
-    ) =>
-        Chain.Adding(
-            number,
-            at,
-            by,
-            byName,
-            act.Code,
-            entry.Person,
-            entry.PersonName,
-            entry.UserName,
-            entry.Role,
-            entry.Organisation,
-            entry.First,
-            entry.Last,
-            entry.Other,
-            entry.Reason,
-            entry.Detail,
-            idempotency?.Route,
-            idempotency?.Key,
-            idempotency?.BodyHash,
-            entry.People
         );
 
     /// <summary>Reads the entry that an earlier identical request wrote: the hash of its content, and whom it was about.</summary>

@@ -77,7 +77,7 @@ internal sealed class ChainedLog
     {
         var expected = await LastNumberAsync(database, cancel);
         var last = 0;
-        await foreach (var block in LinksAsync(queries => database.ReadAsync(cancel, queries)))
+        await foreach (var block in LinksAsync(database.Reader(cancel)))
         foreach (var link in block)
         {
             if (!link.Computed.AsSpan().SequenceEqual(link.Stored))

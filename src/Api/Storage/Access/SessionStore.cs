@@ -71,7 +71,7 @@ public sealed class SessionStore(IDatabase database)
 
     /// <returns>false when the account has no such session</returns>
     public async Task<bool> DropAsync(string userName, string id) =>
-        await database.WriteAsync([Drop.With(id, userName)]) is [1];
+        await database.TryWriteAsync(Drop.With(id, userName));
 
     public static Call Dropping(ProviderSession session) => Drop.With(session.Id, session.UserName);
 

@@ -20,14 +20,11 @@ public sealed class SignInLogStore(IDatabase database)
         $"{Count} and number > coalesce((select max(number) from {SignIns}), 0)"
     );
 
-    public async Task<PastSignIn?> LatestAsync(PersonId person, int exceptEntry)
-    {
-        var found = await database.ListAsync(Latest.With(person, exceptEntry), row => new PastSignIn(
+    public Task<PastSignIn?> LatestAsync(PersonId person, int exceptEntry) =>
+        database.OneAsync(Latest.With(person, exceptEntry), row => new PastSignIn(
             row.Instant(0),
             new(row.Text(1), row.DecryptedText(2))
         ));
-        return found.SingleOrDefault();
-    }
 
     /// <summary>Counts the entries of an act about a person since that person last signed in.</summary>
     /// <param name="person">null counts the entries about nobody, since anybody last signed in</param>

@@ -39,15 +39,12 @@ public sealed record AnchorReport(int Anchors, int Entries, ImmutableArray<Ancho
 /// <summary>Seals the entries of all cases day by day, and checks whether the seals still match.</summary>
 public sealed class AnchorStore(IDatabase database)
 {
+    private const string Select = "select until, entries, cases, hash, audit_log_end, access_log_end from anchors";
     private static readonly Instant Beginning = new(long.MinValue);
-    private static readonly Statement ReadLast = new(
-        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors order by until desc limit 1"
-    );
-    private static readonly Statement ReadAll = new(
-        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors order by until"
-    );
+    private static readonly Statement ReadLast = new($"{Select} order by until desc limit 1");
+    private static readonly Statement ReadAll = new($"{Select} order by until");
     private static readonly Statement ReadPage = new(
-        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors where until < $1:long order by until desc limit $2:int"
+        $"{Select} where until < $1:long order by until desc limit $2:int"
     );
     private static readonly Statement ReadPeriod = new(
         "select case_id, number, hash from case_events where at >= $1:long and at < $2:long order by case_id, number"
@@ -106,8 +103,7 @@ public sealed class AnchorStore(IDatabase database)
     public async Task<AnchorListing> ListAsync(string? cursor, int size = 31, CancellationToken cancel = default)
     {
         var before = Cursor.ReadPlace(cursor) is var (until, _) ? until : long.MaxValue;
-        var page = new List<Anchor>(size + 1);
-        await database.ReadAsync(cancel, new Query(ReadPage.With(before, size + 1), row => page.Add(ReadAnchor(row))));
+        var page = await database.ListAsync(ReadPage.With(before, size + 1), ReadAnchor, cancel);
         return new(
             [.. page.Take(size)],
             page.Count > size ? Cursor.Write(page[size - 1].Until.Milliseconds, "") : null

@@ -51,7 +51,7 @@ public sealed class Backups
                 $"Đã có tệp {file}; đề nghị ghi tên khác.",
                 $"The file {file} already exists. Choose a different name."
             );
-        if (!key.IsSet && !forTests && await HasRestrictedAsync(cancel))
+        if (!key.IsSet && !forTests && await store.AnyAsync(AnyRestricted.With(), cancel))
             throw new ConfigurationFaultException(
                 "Có hồ sơ hạn chế nên bản sao lưu phải được mã hóa. Đề nghị ghi Backup:Key vào cấu hình (một khóa tốt: openssl rand -base64 32) và cất khóa ở nơi khác.",
                 "There are restricted cases, so the backup must be encrypted. "
@@ -141,9 +141,6 @@ public sealed class Backups
         });
         return advice!;
     }
-
-    private async Task<bool> HasRestrictedAsync(CancellationToken cancel) =>
-        await store.AnyAsync(AnyRestricted.With(), cancel);
 
     /// <summary>
     /// Reminds the operator of the key after every backup, because a lost key is otherwise noticed only when a restore is needed. Also
@@ -314,14 +311,11 @@ public sealed class Backups
                 .GetProperties()
                 .Where(column => column.ValueGenerated == ValueGenerated.OnAdd && column.ClrType == typeof(long))
         )
-            await store.ReadAsync(
-                cancel,
-                new Query(
-                    new Statement(
-                        $"select setval(pg_get_serial_sequence('{table.GetTableName()}', '{column.GetColumnName()}'), (select coalesce(max({column.GetColumnName()}), 0) + 1 from {table.GetTableName()}), false)"
-                    ).With(),
-                    _ => { }
-                )
+            await store.AnyAsync(
+                new Statement(
+                    $"select setval(pg_get_serial_sequence('{table.GetTableName()}', '{column.GetColumnName()}'), (select coalesce(max({column.GetColumnName()}), 0) + 1 from {table.GetTableName()}), false)"
+                ).With(),
+                cancel
             );
     }
 

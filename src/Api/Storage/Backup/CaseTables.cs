@@ -88,22 +88,10 @@ internal sealed class CaseTables
         Compare(knowers, replayed.knowers, "access list row", id, tally);
         Compare(deadlines, replayed.deadlines, "deadline", id, tally);
         // Emails from earlier releases name no entry.
-        Compare(
-            Mails,
-            replayed.Mails.ToDictionary(
-                pair => pair.Key,
-                pair =>
-                    Mails.TryGetValue(pair.Key, out var storedRow) && storedRow.Entry is null
-                        ? pair.Value with
-                        {
-                            Entry = null,
-                        }
-                        : pair.Value
-            ),
-            "mail",
-            id,
-            tally
-        );
+        foreach (var (key, stored) in Mails)
+            if (stored.Entry is null && replayed.Mails.TryGetValue(key, out var expected))
+                replayed.Mails[key] = expected with { Entry = null };
+        Compare(Mails, replayed.Mails, "mail", id, tally);
         Compare(papers, replayed.papers, "paper", id, tally);
         Compare(meetings, replayed.meetings, "meeting", id, tally);
     }

@@ -206,7 +206,7 @@ public sealed class CampaignStore(IDatabase database)
             )
             {
                 Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null,
-                Member = row.IntOrNull(3) is { } person ? new PersonId(person) : null,
+                Member = row.PersonOrNull(3),
             },
             cancel
         );
@@ -361,7 +361,7 @@ public sealed class CampaignStore(IDatabase database)
 
     /// <summary>Marks all cases as opened. Returns false if somebody entered the scope in the meantime.</summary>
     public async Task<bool> TryMarkRunningAsync(StoredCampaign campaign, CancellationToken cancel) =>
-        (await database.WriteAsync([MarkRunning.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
+        await database.TryWriteAsync(MarkRunning.With(campaign.Id, campaign.Step), cancel);
 
     /// <returns>false when it is in another state by now</returns>
     public async Task<bool> TryChangeStateAsync(
@@ -369,7 +369,7 @@ public sealed class CampaignStore(IDatabase database)
         string from,
         string to,
         CancellationToken cancel = default
-    ) => (await database.WriteAsync([Move.With(campaign.Id, campaign.Step, from, to)], cancel))[0] == 1;
+    ) => await database.TryWriteAsync(Move.With(campaign.Id, campaign.Step, from, to), cancel);
 
     public async Task<string?> StateAsync(StoredCampaign campaign, CancellationToken cancel) =>
         await database.OneAsync(ReadState.With(campaign.Id, campaign.Step), row => row.Text(0), cancel);
@@ -385,7 +385,6 @@ public sealed class CampaignStore(IDatabase database)
         bool hold
     )
     {
-        var rows = new List<PlannedRow>(count);
         var query = (hold ? holdPlanned : ReadPlanned).With(
             campaign.Id,
             campaign.Step,
@@ -393,21 +392,9 @@ public sealed class CampaignStore(IDatabase database)
             new ScopeKey(opens + 1, 0).Row,
             count
         );
-        await read([
-            new Query(query, row =>
-                rows.Add(
-                    new(
-                        row.Long(0),
-                        row.Organisation(1),
-                        row.PersonOrNull(2),
-                        row.Text(3),
-                        row.Organisation(4),
-                        row.Flag(5)
-                    )
-                )
-            ),
-        ]);
-        return rows;
+        return await read.ListAsync<PlannedRow>(query, row =>
+            new(row.Long(0), row.Organisation(1), row.PersonOrNull(2), row.Text(3), row.Organisation(4), row.Flag(5))
+        );
     }
 
     /// <summary>Returns the cases whose subjects have left the scope and that have not been notified yet.</summary>
@@ -570,18 +557,10 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
-        await database.ReadAsync(
-            cancel,
-            new Query(
-                SubCaseStatements.OfMilestone[milestone].With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)),
-                row =>
-                {
-                    if (!tallies.TryGetValue(row.Organisation(0), out var tally))
-                        tallies.Add(row.Organisation(0), tally = new Tally(today, opens));
-                    tally.Add(row.Text(1), (int)row.Long(2));
-                }
-            )
-        );
+        var call = SubCaseStatements
+            .OfMilestone[milestone]
+            .With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path));
+        await database.ReadAsync(cancel, new Query(call, row => Add(row, tallies, today, opens)));
         return tallies;
     }
 
@@ -672,7 +651,7 @@ public sealed class CampaignStore(IDatabase database)
     {
         var entries = await database.ListAsync(
             StoredCases.ReadEntries.With(campaign.Id, int.MaxValue),
-            row => Entries.Read(row),
+            Entries.Read,
             cancel
         );
         return

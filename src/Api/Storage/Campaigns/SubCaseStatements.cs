@@ -405,13 +405,7 @@ internal static class SubCaseStatements
             row.UndoneBy,
             row.Structure,
             row.Shown,
-            .. Enumerable
-                .Range(0, Campaign.MostMilestones)
-                .SelectMany(n =>
-                    n < row.Milestones.Length
-                        ? new object?[] { row.Milestones[n].Due, row.Milestones[n].Reached }
-                        : [null, null]
-                ),
+            .. DatesOf(row, Campaign.MostMilestones),
         ]);
 
     /// <summary>The row of a case that has just been opened.</summary>
@@ -419,9 +413,6 @@ internal static class SubCaseStatements
     {
         if (row is not { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null })
             return PutOf(row);
-        var days = new object?[row.Milestones.Length * 2];
-        for (var n = 0; n < row.Milestones.Length; n++)
-            (days[n * 2], days[n * 2 + 1]) = (row.Milestones[n].Due, row.Milestones[n].Reached);
         return Begin[row.Milestones.Length]
             .With([
                 row.Parent,
@@ -436,7 +427,16 @@ internal static class SubCaseStatements
                 row.Late,
                 row.NextDue,
                 row.Added,
-                .. days,
+                .. DatesOf(row, row.Milestones.Length),
             ]);
+    }
+
+    /// <summary>The due date and the date reached of each milestone, padded with nulls.</summary>
+    private static object?[] DatesOf(SubCaseRow row, int milestones)
+    {
+        var dates = new object?[milestones * 2];
+        for (var n = 0; n < Math.Min(milestones, row.Milestones.Length); n++)
+            (dates[n * 2], dates[n * 2 + 1]) = (row.Milestones[n].Due, row.Milestones[n].Reached);
+        return dates;
     }
 }

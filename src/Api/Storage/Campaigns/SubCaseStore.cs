@@ -141,32 +141,26 @@ public sealed class SubCaseStore(IDatabase database)
             && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
                 ? (day, unit, last)
                 : (DateOnly.MinValue, "", -1L);
-        var rows = ImmutableArray.CreateBuilder<ListedSubCase>();
-        await database.ReadAsync(
-            cancel,
-            new Query(
-                Reading(condition, byDue)
-                    .With(
-                        campaign.Id,
-                        campaign.Step,
-                        path,
-                        UnitPaths.EndOf(path),
-                        Never,
-                        afterDue,
-                        afterPath,
-                        afterRow,
-                        today,
-                        hasAccess,
-                        filter.Units?.Kind,
-                        filter.Units?.Area,
-                        filter.Units?.Mark,
-                        filter.Opens is { } opens ? (long)opens : null
-                    ),
-                row => rows.Add(Read(campaign, row))
-            )
-        );
+        var call = Reading(condition, byDue)
+            .With(
+                campaign.Id,
+                campaign.Step,
+                path,
+                UnitPaths.EndOf(path),
+                Never,
+                afterDue,
+                afterPath,
+                afterRow,
+                today,
+                hasAccess,
+                filter.Units?.Kind,
+                filter.Units?.Area,
+                filter.Units?.Mark,
+                filter.Opens is { } opens ? (long)opens : null
+            );
+        var rows = await database.ListAsync(call, row => Read(campaign, row), cancel);
         if (rows.Count <= Size)
-            return (rows.ToImmutable(), null);
+            return ([.. rows], null);
         var end = rows[Size - 1].Row;
         return (
             [.. rows.Take(Size)],

@@ -95,8 +95,6 @@ public sealed class Tally(DateOnly today, int? opens = null)
     {
         switch (countKey)
         {
-            case "":
-                break;
             case "planned":
                 Planned += amount;
                 break;
@@ -143,18 +141,18 @@ public sealed class Tally(DateOnly today, int? opens = null)
             LateAt[i] += other.LateAt[i];
             Missed[i] += other.Missed[i];
         }
-        foreach (var (result, amount) in other.Results)
-            Results[result] = Results.GetValueOrDefault(result) + amount;
-        foreach (var (group, amount) in other.Groups)
-            Groups[group] = Groups.GetValueOrDefault(group) + amount;
-        foreach (var (result, amount) in other.Allowed)
-            Allowed[result] = Allowed.GetValueOrDefault(result) + amount;
-        foreach (var (mark, amount) in other.Marks)
-            Marks[mark] = Marks.GetValueOrDefault(mark) + amount;
-        foreach (var (step, amount) in other.Undone)
-            Undone[step] = Undone.GetValueOrDefault(step) + amount;
-        foreach (var (reason, amount) in other.Reasons)
-            Reasons[reason] = Reasons.GetValueOrDefault(reason) + amount;
+        AddCounts(Results, other.Results);
+        AddCounts(Groups, other.Groups);
+        AddCounts(Allowed, other.Allowed);
+        AddCounts(Marks, other.Marks);
+        AddCounts(Undone, other.Undone);
+        AddCounts(Reasons, other.Reasons);
+    }
+
+    private static void AddCounts<TKey>(IDictionary<TKey, int> sums, IDictionary<TKey, int> added)
+    {
+        foreach (var (key, amount) in added)
+            sums[key] = sums.TryGetValue(key, out var sum) ? sum + amount : amount;
     }
 
     private void AddNamed(string countKey, int amount)

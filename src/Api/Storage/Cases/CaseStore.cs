@@ -110,7 +110,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         var entries = stored.Entries.ToImmutableArray();
         var state = stored.State
             ?? StoredCases.Fold(entries)
-            ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
+            ?? await StoredCases.OutlineAsync(database.Reader(cancel), id);
         if (scope.HidesRestricted && state.Class.IsNeedToKnow())
             return null;
         if (!scope.IsSystem)
@@ -144,7 +144,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         var unitPath = "";
         var work = new List<(PersonId, Confidentiality)>();
         var states = await StoredCases.ReadAsync(
-            queries => database.ReadAsync(cancel, queries),
+            database.Reader(cancel),
             [id],
             new Query(ReadPath.With(id), row => unitPath = row.Text(0)),
             new Query(ReadWork.With(id), row =>
@@ -215,21 +215,12 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (ids.Count == 0)
             return ImmutableDictionary<CaseId, CaseState>.Empty;
         var (visible, known) = await VisibilityAsync(scope, ids, cancel);
-        var states = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), visible);
-        return states
-            .Select(pair =>
-                (
-                    pair.Key,
-                    State: Circles.VisibleState(
-                        pair.Value,
-                        scope,
-                        referenceData.Current.Definitions,
-                        known.Contains(pair.Key)
-                    )
-                )
-            )
-            .Where(entry => entry.State is not null)
-            .ToDictionary(entry => entry.Key, entry => entry.State!);
+        var states = await StoredCases.ReadAsync(database.Reader(cancel), visible);
+        var shown = new Dictionary<CaseId, CaseState>();
+        foreach (var (id, state) in states)
+            if (Circles.VisibleState(state, scope, referenceData.Current.Definitions, known.Contains(id)) is { } part)
+                shown.Add(id, part);
+        return shown;
     }
 
     /// <summary>Returns which of these cases the reader may see, and in which the reader knows the secret steps.</summary>

@@ -81,13 +81,7 @@ public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referen
             rows = rows.Where(row => ids.Contains(row.deadline.CaseId));
         }
         var today = filter.Today ?? clock.Today;
-        string[] automaticSpans =
-        [
-            .. referenceData
-                .Current.Definitions.Published.SelectMany(definition => definition.Spans)
-                .Where(span => span.ComesByItself)
-                .Select(span => span.Id),
-        ];
+        string[] automaticSpans = [.. referenceData.Current.Definitions.AutomaticSpans];
         rows = rows.Where(row =>
             !row.deadline.IsSpan || row.deadline.Due >= today || !automaticSpans.Contains(row.deadline.Of)
         );
@@ -150,28 +144,19 @@ public sealed record DueDeadline(CaseId Case, int Deadline, Instant At);
 /// <summary>
 /// Gives due deadlines to the job that acts on them. Several hosts share the work: what one has claimed, the others skip for a while.
 /// </summary>
-public sealed class DueDeadlineStore
+public sealed class DueDeadlineStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement ReadNext = new(
         "select min(next_at) from deadlines where next_at is not null and next_at <= $1:long and (claimed_until is null or claimed_until < $2:long)"
     );
 
-    private readonly IDatabase database;
-    private readonly TimeProvider time;
-    private readonly Statement claim;
-
-    public DueDeadlineStore(IDatabase database, TimeProvider time)
-    {
-        this.database = database;
-        this.time = time;
-        claim = new Statement(
-            $"""
-            update deadlines set claimed_until = $2:long where (case_id, deadline) in (select case_id, deadline from deadlines
-            where next_at is not null and next_at <= $1:long and (claimed_until is null or claimed_until < $3:long) order by next_at, case_id limit $4:int{database.SkipLocked})
-            returning case_id, deadline, next_at
-            """
-        );
-    }
+    private readonly Statement claim = new(
+        $"""
+        update deadlines set claimed_until = $2:long where (case_id, deadline) in (select case_id, deadline from deadlines
+        where next_at is not null and next_at <= $1:long and (claimed_until is null or claimed_until < $3:long) order by next_at, case_id limit $4:int{database.SkipLocked})
+        returning case_id, deadline, next_at
+        """
+    );
 
     /// <summary>
     /// Claims what fell due by <paramref name="now"/> (case time), the earliest first. What is not acted on within half a minute can be
@@ -184,22 +169,12 @@ public sealed class DueDeadlineStore
     )
     {
         var realNow = Instant.From(time.GetUtcNow());
-        return await database.RunAsync(
-            async transaction =>
-            {
-                var due = await transaction.ListAsync(
-                    claim.With(now, realNow + Lease.Length, realNow, limit),
-                    row => new DueDeadline(row.Case(0), row.Int(1), row.Instant(2))
-                );
-                await transaction.CommitAsync([]);
-                return due.OrderBy(row => row.At)
-                    .ThenBy(row => row.Case.Value)
-                    .ThenBy(row => row.Deadline)
-                    .ToImmutableArray();
-            },
-            alone: true,
+        var due = await database.WriteReturningAsync(
+            claim.With(now, realNow + Lease.Length, realNow, limit),
+            row => new DueDeadline(row.Case(0), row.Int(1), row.Instant(2)),
             cancel
         );
+        return [.. due.OrderBy(row => row.At).ThenBy(row => row.Case.Value).ThenBy(row => row.Deadline)];
     }
 
     /// <summary>

@@ -70,12 +70,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         var buffer = ArrayPool<byte>.Shared.Rent(PartSize);
         try
         {
-            var read = await content.ReadAtLeastAsync(
-                buffer.AsMemory(0, PartSize),
-                PartSize,
-                throwOnEndOfStream: false,
-                cancel
-            );
+            var read = await ReadPartAsync();
             if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
                 return new UploadResult.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
@@ -98,12 +93,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                 hash.AppendData(buffer, 0, read);
                 var part = database.Cipher.Encrypt(buffer[..read]);
                 await database.WriteAsync([AddPart.With(id, number, part)], cancel);
-                read = await content.ReadAtLeastAsync(
-                    buffer.AsMemory(0, PartSize),
-                    PartSize,
-                    throwOnEndOfStream: false,
-                    cancel
-                );
+                read = await ReadPartAsync();
             }
             var sha256 = Convert.ToHexStringLower(hash.GetHashAndReset());
             await database.WriteAsync([Finish.With(id, size, sha256)], cancel);
@@ -113,6 +103,9 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         {
             ArrayPool<byte>.Shared.Return(buffer);
         }
+
+        ValueTask<int> ReadPartAsync() =>
+            content.ReadAtLeastAsync(buffer.AsMemory(0, PartSize), PartSize, throwOnEndOfStream: false, cancel);
     }
 
     /// <summary>Returns a file of a case that the reader may see, or the reader's own upload that no step has linked yet.</summary>
@@ -160,12 +153,12 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     {
         for (long sent = 0, number = 0; sent < file.Size; number++)
         {
-            byte[] part = [];
-            await database.ReadAsync(
-                cancel,
-                new Query(ReadPart.With(file.Id, (int)number), row => part = row.DecryptedBytes(0))
+            var part = await database.OneAsync(
+                ReadPart.With(file.Id, (int)number),
+                row => row.DecryptedBytes(0),
+                cancel
             );
-            if (part.Length == 0)
+            if (part is null or [])
                 throw new InvalidDataException($"Part {number} of file {file.Id} is missing.");
             await to.WriteAsync(part, cancel);
             sent += part.Length;

@@ -101,5 +101,5 @@ public sealed class OpenCaseStore(IDatabase database)
     public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(
         IEnumerable<CaseId> cases,
         CancellationToken cancel = default
-    ) => await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases);
+    ) => await StoredCases.ReadAsync(database.Reader(cancel), cases);
 }

@@ -95,6 +95,10 @@ public interface IDatabase
 /// <summary>One transaction: it reads, and then commits all its rows at once.</summary>
 public interface ITransaction
 {
+    internal static readonly Statement TakeNumbers = new(
+        "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
+    );
+
     Task ReadAsync(params Query[] queries);
 
     /// <summary>Reserves case numbers and returns the first. They are released if the step does not commit. Only for an exclusive step.</summary>

@@ -15,9 +15,6 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class PostgresStore : IStore
 {
-    private static readonly Statement TakeNumbers = new(
-        "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
-    );
     private static readonly Call[] Begin = [new Statement("begin").With()];
 
     // the log reaches the disk a moment later, and always before a later synchronous commit returns
@@ -329,20 +326,13 @@ internal sealed class PostgresStore : IStore
             var command = new NpgsqlBatchCommand(call.Statement.Sql);
             for (var i = 0; i < call.Values.Length; i++)
             {
-                var column = call.Statement.Columns[i];
-                command.Parameters.Add(
-                    call.Statement.ListsOf is not null
-                        ? new NpgsqlParameter
-                        {
-                            NpgsqlDbType = NpgsqlDbType.Array | TypeOf(column),
-                            Value = call.Values[i],
-                        }
-                        : new NpgsqlParameter
-                        {
-                            NpgsqlDbType = TypeOf(column),
-                            Value = Value(Concealed.Stored(call.Values[i], Cipher)) ?? DBNull.Value,
-                        }
-                );
+                var type = TypeOf(call.Statement.Columns[i]);
+                var value = call.Values[i];
+                if (call.Statement.ListsOf is not null)
+                    type |= NpgsqlDbType.Array;
+                else
+                    value = Value(Concealed.Stored(value, Cipher)) ?? DBNull.Value;
+                command.Parameters.Add(new NpgsqlParameter { NpgsqlDbType = type, Value = value });
             }
             batch.BatchCommands.Add(command);
         }
@@ -381,16 +371,10 @@ internal sealed class PostgresStore : IStore
         public async Task<int> TakeNumbersAsync(string prefix, int year, int count)
         {
             var last = 0;
-            var take = new Query(TakeNumbers.With(prefix, year, count), row => last = row.Int(0));
-            if (hasBegun)
-            {
-                await ReadAsync(take);
-            }
-            else
-            {
-                hasBegun = true;
-                await store.ReadAsync(connection, [take], begin, cancel);
-            }
+            var take = new Query(ITransaction.TakeNumbers.With(prefix, year, count), row => last = row.Int(0));
+            var opening = hasBegun ? [] : begin;
+            hasBegun = true;
+            await store.ReadAsync(connection, [take], opening, cancel);
             return last - count + 1;
         }
 

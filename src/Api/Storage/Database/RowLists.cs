@@ -1,26 +1,28 @@
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>The common cases of reading: one statement, whose rows become a list or one value.</summary>
+/// <summary>Shortcuts for running one statement, and for collecting its rows into a list or one value.</summary>
 internal static class RowLists
 {
-    public static async Task<List<T>> ListAsync<T>(
+    /// <summary>For code that can read either inside a transaction or, as here, outside one.</summary>
+    public static Func<Query[], Task> Reader(this IDatabase database, CancellationToken cancel = default) =>
+        queries => database.ReadAsync(cancel, queries);
+
+    public static async Task<List<T>> ListAsync<T>(this Func<Query[], Task> reader, Call call, Func<Row, T> read)
+    {
+        var rows = new List<T>();
+        await reader([new Query(call, row => rows.Add(read(row)))]);
+        return rows;
+    }
+
+    public static Task<List<T>> ListAsync<T>(
         this IDatabase database,
         Call call,
         Func<Row, T> read,
         CancellationToken cancel = default
-    )
-    {
-        var rows = new List<T>();
-        await database.ReadAsync(cancel, new Query(call, row => rows.Add(read(row))));
-        return rows;
-    }
+    ) => database.Reader(cancel).ListAsync(call, read);
 
-    public static async Task<List<T>> ListAsync<T>(this ITransaction transaction, Call call, Func<Row, T> read)
-    {
-        var rows = new List<T>();
-        await transaction.ReadAsync(new Query(call, row => rows.Add(read(row))));
-        return rows;
-    }
+    public static Task<List<T>> ListAsync<T>(this ITransaction transaction, Call call, Func<Row, T> read) =>
+        ListAsync(transaction.ReadAsync, call, read);
 
     /// <summary>For a statement that always has one row, such as a count.</summary>
     public static async Task<T> SingleAsync<T>(
@@ -30,7 +32,7 @@ internal static class RowLists
         CancellationToken cancel = default
     ) => (await database.ListAsync(call, read, cancel)).Single();
 
-    /// <summary>For a statement that has one row or none. Without a row, the result is the type's default.</summary>
+    /// <summary>Returns the only row, or the last of several. Without a row, the result is the type's default.</summary>
     public static async Task<T?> OneAsync<T>(
         this IDatabase database,
         Call call,
@@ -41,6 +43,9 @@ internal static class RowLists
     public static async Task<T?> OneAsync<T>(this ITransaction transaction, Call call, Func<Row, T> read) =>
         (await transaction.ListAsync(call, read)).LastOrDefault();
 
+    public static async Task<T?> OneAsync<T>(this Func<Query[], Task> reader, Call call, Func<Row, T> read) =>
+        (await reader.ListAsync(call, read)).LastOrDefault();
+
     public static async Task<bool> AnyAsync(this IDatabase database, Call call, CancellationToken cancel = default) =>
         (await database.ListAsync(call, _ => true, cancel)).Count > 0;
 
@@ -50,4 +55,29 @@ internal static class RowLists
         IEnumerable<Query> queries,
         CancellationToken cancel = default
     ) => queries.ToArray() is { Length: > 0 } all ? database.ReadAsync(cancel, all) : Task.CompletedTask;
+
+    /// <summary>Commits one statement, and returns whether it changed a row.</summary>
+    public static async Task<bool> TryWriteAsync(
+        this IDatabase database,
+        Call call,
+        CancellationToken cancel = default
+    ) => await database.WriteAsync([call], cancel) is [> 0];
+
+    /// <summary>Commits one statement with a "returning" clause, and returns its rows.</summary>
+    public static Task<List<T>> WriteReturningAsync<T>(
+        this IDatabase database,
+        Call call,
+        Func<Row, T> read,
+        CancellationToken cancel
+    ) =>
+        database.RunAsync(
+            async transaction =>
+            {
+                var rows = await transaction.ListAsync(call, read);
+                await transaction.CommitAsync([]);
+                return rows;
+            },
+            alone: true,
+            cancel
+        );
 }

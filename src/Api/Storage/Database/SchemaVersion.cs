@@ -30,16 +30,14 @@ internal static class SchemaVersion
     /// <summary>Returns the latest applied migration, or null if this product has no database there.</summary>
     public static async Task<string?> ReadAsync(IStore store, CancellationToken cancel)
     {
-        string? applied = null;
         try
         {
-            await store.ReadAsync(cancel, new Query(Applied.With(), row => applied = row.TextOrNull(0)));
+            return await store.OneAsync(Applied.With(), row => row.TextOrNull(0), cancel);
         }
         catch (DbException absent) when (IsMissingTable(absent) || DatabaseFaults.IsMissingDatabase(absent))
         {
             return null;
         }
-        return applied;
     }
 
     private static bool IsMissingTable(DbException fault) =>

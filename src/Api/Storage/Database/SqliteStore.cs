@@ -164,17 +164,12 @@ internal sealed class SqliteStore : IStore
     public async Task UpdateStaleStatisticsAsync(CancellationToken cancel)
     {
         // the tables of the full-text index need no statistics, and some have no rowid
-        var analysedRows = new Dictionary<string, long>();
-        var grown = new List<string>();
-        await ReadAsync(
-            cancel,
-            new Query(
-                new Statement(
-                    "select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%' and name not like 'search_terms%'"
-                ).With(),
-                row => analysedRows.Add(row.Text(0), 0)
-            )
+        var readTables = new Statement(
+            "select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%' and name not like 'search_terms%'"
         );
+        var tables = await this.ListAsync(readTables.With(), row => row.Text(0), cancel);
+        var analysedRows = tables.ToDictionary(table => table, _ => 0L);
+        var grown = new List<string>();
         // sqlite_stat1 exists only after the first "analyze"
         if (
             await this.AnyAsync(new Statement("select 1 from sqlite_master where name = 'sqlite_stat1'").With(), cancel)

@@ -16,9 +16,6 @@ internal sealed class SqliteWriter : IAsyncDisposable
     private static readonly Call Savepoint = new Statement("savepoint piece").With();
     private static readonly Call Release = new Statement("release piece").With();
     private static readonly Call RollbackToSavepoint = new Statement("rollback to piece").With();
-    private static readonly Statement TakeNumbers = new(
-        "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
-    );
 
     private readonly SqliteSession session;
     private readonly SqliteLog log;
@@ -325,7 +322,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         public Task<int> TakeNumbersAsync(string prefix, int year, int count)
         {
             var last = 0;
-            session.Read([new Query(TakeNumbers.With(prefix, year, count), row => last = row.Int(0))]);
+            session.Read([new Query(ITransaction.TakeNumbers.With(prefix, year, count), row => last = row.Int(0))]);
             return Task.FromResult(last - count + 1);
         }
 

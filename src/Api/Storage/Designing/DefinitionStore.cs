@@ -51,7 +51,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         if (publish && DefinitionChecks.Errors(document, referenceData.CheckFacts()) is { IsEmpty: false } errors)
             throw new DefinitionRefusedException(errors);
         var touched = await database.WriteAsync(
-            [.. Adding(document.ToDefinition(), json, publish), ReferenceDataCache.IncrementVersion.With()],
+            [.. Adding(document.ToDefinition(), json, publish), ReferenceDataCache.Invalidating()],
             cancel
         );
         if (touched[0] == 0)
@@ -89,7 +89,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         await database.WriteAsync(
             [
                 .. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)),
-                ReferenceDataCache.IncrementVersion.With(),
+                ReferenceDataCache.Invalidating(),
             ],
             cancel
         );

@@ -226,7 +226,7 @@ public sealed class DefinitionVersionStore(
                 await writeAudit(transaction);
                 if (await transaction.WriteAsync([first]) is [0])
                     return false;
-                await transaction.CommitAsync([.. rest, ReferenceDataCache.IncrementVersion.With()]);
+                await transaction.CommitAsync([.. rest, ReferenceDataCache.Invalidating()]);
                 return true;
             },
             alone: true
@@ -241,10 +241,7 @@ public sealed class DefinitionVersionStore(
     /// <summary>Deletes a version that is not in force and has no cases.</summary>
     public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default)
     {
-        var touched = await database.WriteAsync(
-            [Delete.With(versionId), ReferenceDataCache.IncrementVersion.With()],
-            cancel
-        );
+        var touched = await database.WriteAsync([Delete.With(versionId), ReferenceDataCache.Invalidating()], cancel);
         await referenceData.RefreshAsync(cancel);
         return touched[0] > 0;
     }

@@ -101,38 +101,27 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                     .OrderByDescending(row => row.OpenedAt)
                     .ThenByDescending(row => row.Number)
                     .Take(take - listedIds.Length)
-                    .Select(row => new
-                    {
+                    .Select(row => new AffectedCase(
                         row.Id,
                         row.Number,
                         row.Procedure,
                         row.SubjectName,
                         row.Organisation,
-                    })
+                        null
+                    ))
                     .ToListAsync(cancel);
-        return (
-            [
-                .. first
-                    .DistinctBy(row => row.Id)
-                    .Select(row => new AffectedCase(
-                        row.Id,
-                        row.Number,
-                        row.Procedure,
-                        db.Cipher.Decrypt(row.SubjectName),
-                        row.Organisation,
-                        row.Step
-                    )),
-                .. others.Select(row => new AffectedCase(
-                    row.Id,
-                    row.Number,
-                    row.Procedure,
-                    db.Cipher.Decrypt(row.SubjectName),
-                    row.Organisation,
-                    null
-                )),
-            ],
-            count
-        );
+        var listed = first
+            .DistinctBy(row => row.Id)
+            .Select(row => new AffectedCase(
+                row.Id,
+                row.Number,
+                row.Procedure,
+                row.SubjectName,
+                row.Organisation,
+                row.Step
+            ))
+            .Concat(others);
+        return ([.. listed.Select(row => row with { SubjectName = db.Cipher.Decrypt(row.SubjectName) })], count);
     }
 
     /// <summary>

@@ -133,7 +133,7 @@ public sealed class PublicationStore(IDatabase database)
     public async Task<IReadOnlyCollection<CaseState>> StatesAsync(
         IEnumerable<CaseId> cases,
         CancellationToken cancel = default
-    ) => (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values;
+    ) => (await StoredCases.ReadAsync(database.Reader(cancel), cases)).Values;
 
     /// <summary>Counts the cases of each version that the reader may see, and how many of them still run.</summary>
     public async Task<IReadOnlyDictionary<string, (int All, int Open)>> CountAsync(

@@ -14,7 +14,7 @@ public sealed record StoredScenario(string Name, string Json, string? Author, In
 }
 
 /// <summary>The scenarios of each procedure: files beside its workflow, and those that administrators saved.</summary>
-public sealed class ScenarioStore
+public sealed class ScenarioStore(IDatabase database, TimeProvider time, string folder)
 {
     private static readonly Statement List = new(
         "select name, json, author, at from scenarios where procedure = $1:text order by name"
@@ -24,23 +24,14 @@ public sealed class ScenarioStore
     );
     private static readonly Statement Drop = new("delete from scenarios where procedure = $1:text and name = $2:text");
 
-    private readonly IDatabase database;
-    private readonly TimeProvider time;
-    private readonly ILookup<string, StoredScenario> shipped;
-
-    public ScenarioStore(IDatabase database, TimeProvider time, string folder)
-    {
-        this.database = database;
-        this.time = time;
-        shipped = Directory
-            .EnumerateFiles(folder, "*.json", SearchOption.AllDirectories)
-            .Where(file => Path.GetFileName(Path.GetDirectoryName(file)) == "scenarios")
-            .Order(StringComparer.Ordinal)
-            .ToLookup(
-                file => Path.GetFileName(Path.GetDirectoryName(Path.GetDirectoryName(file)))!,
-                file => new StoredScenario(Path.GetFileNameWithoutExtension(file), File.ReadAllText(file), null, null)
-            );
-    }
+    private readonly ILookup<string, StoredScenario> shipped = Directory
+        .EnumerateFiles(folder, "*.json", SearchOption.AllDirectories)
+        .Where(file => Path.GetFileName(Path.GetDirectoryName(file)) == "scenarios")
+        .Order(StringComparer.Ordinal)
+        .ToLookup(
+            file => Path.GetFileName(Path.GetDirectoryName(Path.GetDirectoryName(file)))!,
+            file => new StoredScenario(Path.GetFileNameWithoutExtension(file), File.ReadAllText(file), null, null)
+        );
 
     public bool IsShipped(string procedure, string name) => shipped[procedure].Any(scenario => scenario.Name == name);
 
@@ -72,5 +63,5 @@ public sealed class ScenarioStore
 
     /// <returns>false when there is none</returns>
     public async Task<bool> DeleteAsync(string procedure, string name, CancellationToken cancel = default) =>
-        (await database.WriteAsync([Drop.With(procedure, name)], cancel))[0] > 0;
+        await database.TryWriteAsync(Drop.With(procedure, name), cancel);
 }

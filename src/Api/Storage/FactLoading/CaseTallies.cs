@@ -26,35 +26,21 @@ internal static class CaseTallies
 
     public static async Task<CaseTally> ReadAsync(Func<Query[], Task> read, CaseTallyFact fact)
     {
-        var cases = new List<(string? Result, JsonElement? Meeting)>();
         var month = fact.Since.ToString("yyyy-MM", CultureInfo.InvariantCulture);
-        await read([
-            new Query(
-                ReadCases.With(
-                    fact.Procedure,
-                    fact.Within,
-                    UnitPaths.EndOf(fact.Within),
-                    month,
-                    Instant.StartOf(fact.Since),
-                    PeriodEnds.OutOfScope
-                ),
-                row =>
-                    cases.Add(
-                        (row.TextOrNull(0), row.DecryptedTextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null)
-                    )
-            ),
-        ]);
+        var call = ReadCases.With(
+            fact.Procedure,
+            fact.Within,
+            UnitPaths.EndOf(fact.Within),
+            month,
+            Instant.StartOf(fact.Since),
+            PeriodEnds.OutOfScope
+        );
+        var cases = await read.ListAsync<(string? Result, JsonElement? Meeting)>(call, row =>
+            (row.TextOrNull(0), row.DecryptedTextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null)
+        );
         return CaseTally.Of(cases);
     }
 
-    public static async Task<int> ReadAsync(Func<Query[], Task> read, OverdueFact fact)
-    {
-        var overdue = 0;
-        await read([
-            new Query(CountOverdue.With(fact.On, fact.Within, UnitPaths.EndOf(fact.Within)), row =>
-                overdue = (int)row.Long(0)
-            ),
-        ]);
-        return overdue;
-    }
+    public static Task<int> ReadAsync(Func<Query[], Task> read, OverdueFact fact) =>
+        read.OneAsync(CountOverdue.With(fact.On, fact.Within, UnitPaths.EndOf(fact.Within)), row => (int)row.Long(0));
 }

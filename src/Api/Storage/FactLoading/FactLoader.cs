@@ -137,65 +137,34 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     private async Task<NumberStanding> NumberStatusAsync(PaperNumberFact paper)
     {
-        var status = NumberStanding.Free;
-        await read([
-            new Query(
-                StepStatements.ReadPapers.With(
-                    paper.Book.Issuer,
-                    paper.Book.Series,
-                    paper.Book.Begins,
-                    PaperNumbers.SerialOf(paper.Number),
-                    paper.Number
-                ),
-                row =>
-                {
-                    if (PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series))
-                        status =
-                            row.TextOrNull(1) == PaperStates.Held && status == NumberStanding.Free
-                                ? NumberStanding.Held
-                                : NumberStanding.Taken;
-                }
-            ),
-        ]);
-        return status;
+        var book = paper.Book;
+        var serial = PaperNumbers.SerialOf(paper.Number);
+        var call = StepStatements.ReadPapers.With(book.Issuer, book.Series, book.Begins, serial, paper.Number);
+        var similar = await read.ListAsync(call, row => (Number: row.Text(0), State: row.TextOrNull(1)));
+        return similar.FindAll(stored => PaperNumbers.AreSame(stored.Number, paper.Number, book.Series)) switch
+        {
+            [] => NumberStanding.Free,
+            [{ State: PaperStates.Held }] => NumberStanding.Held,
+            _ => NumberStanding.Taken,
+        };
     }
 
     private async Task<bool> IsSamePaperAsync(SamePaperFact paper)
     {
-        var same = false;
-        await read([
-            new Query(
-                StepStatements.ReadSamePaper.With(
-                    paper.Book.Issuer,
-                    paper.Book.Series,
-                    paper.Book.Begins,
-                    paper.Code,
-                    paper.On
-                ),
-                row => same |= PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series)
-            ),
-        ]);
-        return same;
+        var book = paper.Book;
+        var call = StepStatements.ReadSamePaper.With(book.Issuer, book.Series, book.Begins, paper.Code, paper.On);
+        var numbers = await read.ListAsync(call, row => row.Text(0));
+        return numbers.Exists(number => PaperNumbers.AreSame(number, paper.Number, book.Series));
     }
 
-    public async Task<List<MemberRow>> HistoryAsync(PersonId person)
-    {
-        var rows = new List<MemberRow>();
-        await read([new Query(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row)))]);
-        return rows;
-    }
+    public Task<List<MemberRow>> HistoryAsync(PersonId person) =>
+        read.ListAsync(StepStatements.ReadHistory.With(person), MemberJson.Read);
 
     internal Task ReadAsync(params Query[] queries) => read(queries);
 
     /// <summary>Returns everybody who has been on an organisation's lists since a day.</summary>
-    public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since)
-    {
-        var people = new List<PersonId>();
-        await read([
-            new Query(StepStatements.ReadPeopleAt.With(organisation, since), row => people.Add(row.Person(0))),
-        ]);
-        return people;
-    }
+    public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since) =>
+        await read.ListAsync(StepStatements.ReadPeopleAt.With(organisation, since), row => row.Person(0));
 
     /// <summary>Returns the most recently entered meeting that the reader may know of.</summary>
     private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
@@ -223,7 +192,6 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     private async Task<ImmutableArray<EarlierCase>> EarlierAsync(EarlierCasesFact fact)
     {
-        var cases = ImmutableArray.CreateBuilder<EarlierCase>();
         var call = fact.Person is { } person
             ? StepStatements.ReadEarlierOfPerson.With(
                 person,
@@ -233,51 +201,36 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
                 Concealed.Alias(person)
             )
             : StepStatements.ReadEarlierOfPlace.With(fact.UnitPath, fact.Procedure, fact.Before, fact.Period ?? "");
-        await read([new Query(call, row => cases.Add(new(row.Case(0), row.TextOrNull(1), row.TextOrNull(2))))]);
-        return cases.ToImmutable();
+        return
+        [
+            .. await read.ListAsync<EarlierCase>(call, row => new(row.Case(0), row.TextOrNull(1), row.TextOrNull(2))),
+        ];
     }
 
     private async Task<ImmutableArray<WaitingCase>> WaitingAsync(WaitingFact fact)
     {
-        var cases = ImmutableArray.CreateBuilder<WaitingCase>();
-        await read([
-            new Query(StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except), row =>
-                cases.Add(new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Organisation(3)))
-            ),
-        ]);
-        return cases.ToImmutable();
+        var call = StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except);
+        var cases = await read.ListAsync<WaitingCase>(call, row =>
+            new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Organisation(3))
+        );
+        return [.. cases];
     }
 
-    private async Task<ScopeStanding?> ScopeAsync(ScopeFact scope)
-    {
-        ScopeStanding? status = null;
-        await read([
-            new Query(SubCaseStatements.ReadScopeState.With(scope.Campaign, scope.Step, scope.Row), row =>
-                status = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
-            ),
-        ]);
-        return status;
-    }
+    private Task<ScopeStanding?> ScopeAsync(ScopeFact scope) =>
+        read.OneAsync<ScopeStanding?>(
+            SubCaseStatements.ReadScopeState.With(scope.Campaign, scope.Step, scope.Row),
+            row => new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
+        );
 
-    private async Task<CampaignLaunched?> LaunchedAsync(LaunchedFact fact)
-    {
-        CampaignLaunched? launched = null;
-        await read([
-            new Query(SubCaseStatements.ReadLaunch.With(fact.Campaign, fact.Step), row =>
-                launched = (CampaignLaunched)CaseJson.ReadEvents(row.Text(0))[0]
-            ),
-        ]);
-        return launched;
-    }
+    private Task<CampaignLaunched?> LaunchedAsync(LaunchedFact fact) =>
+        read.OneAsync(SubCaseStatements.ReadLaunch.With(fact.Campaign, fact.Step), row =>
+            (CampaignLaunched)CaseJson.ReadEvents(row.Text(0))[0]
+        );
 
-    private async Task<JsonElement?> DraftAsync(int item)
-    {
-        JsonElement? data = null;
-        await read([
-            new Query(StepStatements.ReadDraft.With(Case, item), row => data = JsonElement.Parse(row.DecryptedText(0))),
-        ]);
-        return data;
-    }
+    private Task<JsonElement?> DraftAsync(int item) =>
+        read.OneAsync<JsonElement?>(StepStatements.ReadDraft.With(Case, item), row =>
+            JsonElement.Parse(row.DecryptedText(0))
+        );
 
     private async Task<bool> FileAsync(string file)
     {
@@ -287,24 +240,11 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         return exists;
     }
 
-    private async Task<ImmutableHashSet<PersonId>> ReadersAsync(int since)
-    {
-        var readers = ImmutableHashSet.CreateBuilder<PersonId>();
-        await read([new Query(StepStatements.ReadNoticeReaders.With(Case, since), row => readers.Add(row.Person(0)))]);
-        return readers.ToImmutable();
-    }
+    private async Task<ImmutableHashSet<PersonId>> ReadersAsync(int since) =>
+        [.. await read.ListAsync(StepStatements.ReadNoticeReaders.With(Case, since), row => row.Person(0))];
 
-    private async Task<List<CaseEntry>> EntriesAsync(int before)
-    {
-        var entries = new List<CaseEntry>();
-        await read([new Query(StoredCases.ReadEntries.With(Case, before - 1), row => entries.Add(Entries.Read(row)))]);
-        return entries;
-    }
+    private Task<List<CaseEntry>> EntriesAsync(int before) =>
+        read.ListAsync(StoredCases.ReadEntries.With(Case, before - 1), Entries.Read);
 
-    private async Task<bool> AnyAsync(Call call)
-    {
-        var any = false;
-        await read([new Query(call, _ => any = true)]);
-        return any;
-    }
+    private Task<bool> AnyAsync(Call call) => read.OneAsync(call, _ => true);
 }

@@ -142,7 +142,8 @@ internal static class FactQueries
         return (new(call, row => records.Add(RecordOf(row, fact.Kind))), () => records.ToImmutable());
     }
 
-    private static RegisterRecord RecordOf(Row row, string kind) =>
+    /// <summary>Columns: id, valid_from, valid_to, data, state.</summary>
+    public static RegisterRecord RecordOf(Row row, string kind) =>
         new(row.Long(0), kind, row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4));
 
     /// <summary>Reads the records of many people, with one query for each kind.</summary>

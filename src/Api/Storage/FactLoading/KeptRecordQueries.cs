@@ -47,8 +47,7 @@ internal static class KeptRecordQueries
         Instant now
     )
     {
-        var records = new List<SubjectRecord>();
-        await read([new Query(call, row => records.Add(StoredOf(row)))]);
+        var records = await read.ListAsync(call, StoredOf);
 
         var people = records.Select(stored => stored.Person).OfType<PersonId>().Distinct().ToArray();
         var places = records.Select(stored => stored.Organisation).OfType<OrganisationId>();
@@ -83,6 +82,6 @@ internal static class KeptRecordQueries
         new(
             new(row.Long(0), row.Text(1), row.Day(2), row.DayOrNull(3), row.DecryptedJson(4), row.TextOrNull(5)),
             row.RevealedPersonOrNull(6),
-            row.IsNull(7) ? null : row.Organisation(7)
+            row.OrganisationOrNull(7)
         );
 }

@@ -194,12 +194,7 @@ public sealed class FigureCaseStore(
             is not { } campaign
         )
             return;
-        var milestone = campaign
-            .Milestones.Index()
-            .Where(indexed => indexed.Item.Due is not null)
-            .Select(indexed => indexed.Index)
-            .DefaultIfEmpty(-1)
-            .First();
+        var milestone = campaign.Milestones.ToList().FindIndex(milestone => milestone.Due is not null);
         if (milestone < 0 || row.DayOrNull(first + milestone * 2) is not { } due || !period.Covers(due))
             return;
         var isDone = row.Text(2) == "done" && row.DayOrNull(3) <= period.Last;
@@ -240,26 +235,21 @@ public sealed class FigureCaseStore(
     {
         if (await CampaignAsync(period, cancel) is not var (stored, opens))
             return null;
-        var rows = new List<FigureCase>();
-        await database.ReadAsync(
-            cancel,
-            new Query(
-                ReadCongresses.With(
-                    stored.Id,
-                    stored.Step,
-                    path,
-                    UnitPaths.EndOf(path),
-                    new ScopeKey(opens, 0).Row,
-                    new ScopeKey(opens + 1, 0).Row
-                ),
-                row =>
-                {
-                    var held = row.Text(2) == "done" ? row.DayOrNull(3) : null;
-                    rows.Add(new(row.CaseOrNull(0), row.Organisation(1), new(held <= period.Last ? 1 : 0, 1), held));
-                }
-            )
+        var call = ReadCongresses.With(
+            stored.Id,
+            stored.Step,
+            path,
+            UnitPaths.EndOf(path),
+            new ScopeKey(opens, 0).Row,
+            new ScopeKey(opens + 1, 0).Row
         );
-        return rows;
+        return await database.ListAsync(call, CongressOf, cancel);
+
+        FigureCase CongressOf(Row row)
+        {
+            var held = row.Text(2) == "done" ? row.DayOrNull(3) : null;
+            return new(row.CaseOrNull(0), row.Organisation(1), new(held <= period.Last ? 1 : 0, 1), held);
+        }
     }
 
     /// <summary>The latest campaign of cells' congresses that was launched by the end of a period, and which of its procedures they are.</summary>
@@ -279,12 +269,7 @@ public sealed class FigureCaseStore(
                 is not { } campaign
             )
                 continue;
-            var opens = campaign
-                .Opens.Index()
-                .Where(indexed => congresses.Contains(indexed.Item.Procedure))
-                .Select(indexed => indexed.Index)
-                .DefaultIfEmpty(-1)
-                .First();
+            var opens = campaign.Opens.ToList().FindIndex(opened => congresses.Contains(opened.Procedure));
             if (opens >= 0 && await campaigns.OfAsync([head], cancel) is [var stored] && !stored.Class.IsNeedToKnow())
                 return (stored, opens);
         }

@@ -38,7 +38,7 @@ public sealed class FigureEntryStore(IDatabase database)
                 row.Text(0),
                 row.Text(1),
                 new(row.Day(2), row.Day(3)),
-                row.IsNull(4) ? null : row.Long(4),
+                row.LongOrNull(4),
                 row.Text(5)
             ),
             cancel
@@ -78,7 +78,7 @@ public sealed class FigureEntryStore(IDatabase database)
                     FigureEntry.Typed,
                     row.Text(1),
                     period,
-                    row.IsNull(2) ? null : row.Long(2),
+                    row.LongOrNull(2),
                     row.Text(3)
                 )
             )

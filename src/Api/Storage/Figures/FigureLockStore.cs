@@ -58,14 +58,10 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     {
         var tree = referenceData.Current.Directory;
         var below = ReportingUnits.Below(organisation, tree, period.Last).ToHashSet();
-        return below.Count == 0
-            ? (0, 0)
-            : (
-                (await LockedOrganisationsAsync(period, queries => database.ReadAsync(cancel, queries))).Count(
-                    below.Contains
-                ),
-                below.Count
-            );
+        if (below.Count == 0)
+            return (0, 0);
+        var locked = await LockedOrganisationsAsync(period, database.Reader(cancel));
+        return (locked.Count(below.Contains), below.Count);
     }
 
     /// <summary>Returns all locks of a period, by organisation.</summary>
@@ -110,14 +106,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     public static async Task<HashSet<OrganisationId>> LockedOrganisationsAsync(
         FigurePeriod period,
         Func<Query[], Task> read
-    )
-    {
-        var organisations = new HashSet<OrganisationId>();
-        await read([
-            new Query(ReadOrganisations.With(period.First, period.Last), row => organisations.Add(row.Organisation(0))),
-        ]);
-        return organisations;
-    }
+    ) => [.. await read.ListAsync(ReadOrganisations.With(period.First, period.Last), row => row.Organisation(0))];
 
     public static Call Locking(
         OrganisationId organisation,

@@ -112,6 +112,14 @@ public sealed record ImportOutcome(int Written, int Late, ImmutableArray<int> Po
 
     /// <summary>The first names of those who stayed after the undo, because something has happened to them since.</summary>
     public ImmutableArray<string> Kept { get; init; } = [];
+
+    internal ImportOutcome AfterUndo(int undone, List<string> keptNames) =>
+        this with
+        {
+            TakenBack = undone,
+            KeptCount = keptNames.Count,
+            Kept = [.. keptNames.Take(20)],
+        };
 }
 
 /// <summary>A line with its result, as pages and the API show it.</summary>
@@ -145,6 +153,8 @@ public sealed record LineRemarks(
 )
 {
     public static readonly LineRemarks Nothing = new([]);
+
+    internal static LineRemarks Read(string? json) => json is null ? Nothing : ImportJson.Read<LineRemarks>(json);
 }
 
 /// <summary>Converts an import's data to and from the JSON in its columns.</summary>

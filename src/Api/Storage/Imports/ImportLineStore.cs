@@ -49,16 +49,8 @@ public static class ImportLineStore
         CancellationToken cancel = default
     )
     {
-        var lines = ImmutableArray.CreateBuilder<ImportLine>(size);
-        var more = false;
-        await database.ReadAsync(cancel, new Query(Page.With(import, state.Id(), after, size + 1), row =>
-            {
-                if (lines.Count < size)
-                    lines.Add(Read(row));
-                else
-                    more = true;
-            }));
-        return (lines.ToImmutable(), more ? lines[^1].Number : null);
+        var lines = await database.ListAsync(Page.With(import, state.Id(), after, size + 1), Read, cancel);
+        return ([.. lines.Take(size)], lines.Count > size ? lines[size - 1].Number : null);
     }
 
     /// <summary>Finds a line by its sheet and row, such as "Đảng viên!20".</summary>
@@ -101,7 +93,7 @@ public static class ImportLineStore
             row.OrganisationOrNull(5),
             row.PersonOrNull(6),
             row.DecryptedTextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null,
-            row.DecryptedTextOrNull(8) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
+            LineRemarks.Read(row.DecryptedTextOrNull(8))
         )
         {
             Code =
@@ -113,24 +105,16 @@ public static class ImportLineStore
             Post = row.TextOrNull(9),
             PostAt = row.OrganisationOrNull(10),
             PostWords = row.TextOrNull(11),
-            PersonalKey = row.IsNull(12) ? 0 : row.Long(12),
-            CardKey = row.IsNull(13) ? 0 : row.Long(13),
+            PersonalKey = row.LongOrNull(12) ?? 0,
+            CardKey = row.LongOrNull(13) ?? 0,
         };
 
     /// <summary>Reserves person numbers for people who may be added. An unused number stays a gap and is never given to anybody else.</summary>
-    public static Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel) =>
-        database.RunAsync(
-            async transaction =>
-            {
-                var last = await transaction.OneAsync(TakeNumbers.With(count), row =>
-                    int.Parse(row.Text(0), CultureInfo.InvariantCulture)
-                );
-                await transaction.CommitAsync([]);
-                return last - count + 1;
-            },
-            alone: true,
-            cancel
-        );
+    public static async Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel)
+    {
+        var last = await database.WriteReturningAsync(TakeNumbers.With(count), row => row.Text(0), cancel);
+        return int.Parse(last.Single(), CultureInfo.InvariantCulture) - count + 1;
+    }
 
     /// <summary>Stages a block of lines, without changing the register.</summary>
     public static Task AddAsync(

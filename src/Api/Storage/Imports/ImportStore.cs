@@ -123,10 +123,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         {
             // a SQLite file has only one host, so any earlier holder of the claim is gone
             var expiredBefore = database.SkipLocked.Length == 0 ? new Instant(long.MaxValue) : Now;
-            if (
-                (await database.WriteAsync([Claim.With(number, host, Now + ClaimLength, expiredBefore)], cancel))[0]
-                == 1
-            )
+            if (await database.TryWriteAsync(Claim.With(number, host, Now + ClaimLength, expiredBefore), cancel))
                 return await FindAsync(number, cancel);
         }
         return null;
@@ -134,12 +131,11 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     /// <summary>Extends the claim. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
     public async Task<bool> RenewAsync(Import import) =>
-        (await database.WriteAsync([Renew.With(import.Number, import.Version, Now + ClaimLength)]))[0] == 1;
+        await database.TryWriteAsync(Renew.With(import.Number, import.Version, Now + ClaimLength));
 
     /// <summary>Records progress. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
     public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) =>
-        (await database.WriteAsync([Progress.With(import.Number, import.Version, lines, Now + ClaimLength)], cancel))[0]
-        == 1;
+        await database.TryWriteAsync(Progress.With(import.Number, import.Version, lines, Now + ClaimLength), cancel);
 
     public async Task<bool> FinishAsync(
         Import import,
@@ -151,46 +147,36 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         long seen,
         CancellationToken cancel
     ) =>
-        (
-            await database.WriteAsync(
-                [
-                    Finish.With(
-                        import.Number,
-                        import.Version,
-                        state,
-                        scope,
-                        asOf,
-                        ImportJson.Write(counts),
-                        ImportJson.Write(head),
-                        seen,
-                        counts.Lines
-                    ),
-                ],
-                cancel
-            )
-        )[0] == 1;
+        await database.TryWriteAsync(
+            Finish.With(
+                import.Number,
+                import.Version,
+                state,
+                scope,
+                asOf,
+                ImportJson.Write(counts),
+                ImportJson.Write(head),
+                seen,
+                counts.Lines
+            ),
+            cancel
+        );
 
     /// <summary>Stores the answers. Returns false if somebody else has answered, confirmed or abandoned the import in the meantime.</summary>
     public async Task<bool> AnswerAsync(Import import, ImmutableDictionary<string, string> answers, bool again) =>
-        (
-            await database.WriteAsync([
-                SetAnswers.With(
-                    import.Number,
-                    import.Version,
-                    ImportJson.Write(answers),
-                    again ? ImportStates.Reading : import.State
-                ),
-            ])
-        )[0] == 1;
+        await database.TryWriteAsync(
+            SetAnswers.With(
+                import.Number,
+                import.Version,
+                ImportJson.Write(answers),
+                again ? ImportStates.Reading : import.State
+            )
+        );
 
     public async Task<ImportCounts> CountAsync(int number, CancellationToken cancel = default)
     {
-        var rows = new Dictionary<string, int>();
-        await database.ReadAsync(
-            cancel,
-            new Query(CountLines.With(number), row => rows[row.Text(0)] = (int)row.Long(1))
-        );
-        var counts = ImportCounts.From(rows);
+        var rows = await database.ListAsync(CountLines.With(number), row => (row.Text(0), (int)row.Long(1)), cancel);
+        var counts = ImportCounts.From(rows.ToDictionary());
         await database.WriteAsync([SetCounts.With(number, ImportJson.Write(counts))], cancel);
         return counts;
     }
@@ -198,7 +184,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     /// <summary>Abandons an import. Nothing was written to the register, and nothing of the file is kept.</summary>
     public async Task<bool> AbandonAsync(Import import, CancellationToken cancel = default)
     {
-        if ((await database.WriteAsync([Abandon.With(import.Number)], cancel))[0] == 0)
+        if (!await database.TryWriteAsync(Abandon.With(import.Number), cancel))
             return false;
         if (import.File is { } file)
             await database.WriteAsync(FileStore.Dropping(file), cancel);

@@ -118,15 +118,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                 : directory.With(
                     posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post)
                 );
-        return new(
-            import.Outcome with
-            {
-                TakenBack = undoneCount,
-                KeptCount = keptNames.Count,
-                Kept = [.. keptNames.Take(20)],
-            },
-            after
-        );
+        return new(import.Outcome.AfterUndo(undoneCount, keptNames), after);
     }
 
     /// <summary>Ends the histories that the import began. SQL cannot change an encrypted record, so those pass through the program.</summary>
@@ -195,8 +187,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                         row.Text(1),
                         born,
                         null,
-                        row.IsNull(4) ? 0 : row.Long(4),
-                        row.IsNull(5) ? 0 : row.Long(5)
+                        row.LongOrNull(4) ?? 0,
+                        row.LongOrNull(5) ?? 0
                     );
                     if (newcomers.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody)
                         conflicts[row.Int(0)] = ChangedSincePreview;
@@ -230,9 +222,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                     row.Person(1),
                     MemberJson.Read(row.DecryptedText(2)),
                     row.TextOrNull(3),
-                    row.DecryptedTextOrNull(4) is { } remarks
-                        ? ImportJson.Read<LineRemarks>(remarks)
-                        : LineRemarks.Nothing
+                    LineRemarks.Read(row.DecryptedTextOrNull(4))
                 )
             );
             if (block.Count == 0)

@@ -9,6 +9,10 @@ namespace Procedures.Api.Storage.Imports;
 /// <summary>Writes a list of organisations into the tree, or undoes that, inside the one transaction of the act.</summary>
 public static class OrganisationImportStore
 {
+    private static readonly Text ChangedSincePreview = new(
+        "Sổ đã thay đổi sau khi xem trước.",
+        "The register has changed since the preview."
+    );
     private static readonly Statement Listed = new(
         "select number, sheet, row, state, line, told from import_rows where import = $1:int and state in ('new', 'changed', 'same') order by number"
     );
@@ -49,7 +53,7 @@ public static class OrganisationImportStore
                 new(row.Text(1), row.Int(2)),
                 row.Text(3),
                 ImportJson.Read<ListedOrganisation>(row.DecryptedText(4)),
-                RemarksOf(row.DecryptedTextOrNull(5))
+                LineRemarks.Read(row.DecryptedTextOrNull(5))
             )
         );
         // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
@@ -67,21 +71,9 @@ public static class OrganisationImportStore
         {
             if (hasConflict[index])
             {
+                var remarks = new LineRemarks([], matched[index].Reason ?? ChangedSincePreview);
                 calls.Add(
-                    ImportStatements.MarkConflict.With(
-                        import.Number,
-                        rows[index].Number,
-                        ImportJson.Write(
-                            new LineRemarks(
-                                [],
-                                matched[index].Reason
-                                    ?? new(
-                                        "Sổ đã thay đổi sau khi xem trước.",
-                                        "The register has changed since the preview."
-                                    )
-                            )
-                        )
-                    )
+                    ImportStatements.MarkConflict.With(import.Number, rows[index].Number, ImportJson.Write(remarks))
                 );
             }
             else if (matched[index] is { State: RowState.New or RowState.Changed, Organisation: { } organisation })
@@ -173,20 +165,9 @@ public static class OrganisationImportStore
             undoneCount++;
         }
         await transaction.WriteAsync(calls);
-        return new(
-            import.Outcome! with
-            {
-                TakenBack = undoneCount,
-                KeptCount = keptNames.Count,
-                Kept = [.. keptNames.Take(20)],
-            },
-            With(directory, after.Values)
-        );
+        return new(import.Outcome!.AfterUndo(undoneCount, keptNames), With(directory, after.Values));
     }
 
     private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
-
-    private static LineRemarks RemarksOf(string? json) =>
-        json is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(json);
 }

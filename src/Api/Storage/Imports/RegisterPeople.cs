@@ -82,9 +82,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)
     {
         var count = await database.OneAsync(Count.With(), row => (int)row.Long(0), cancel);
-        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, queries =>
-            database.ReadAsync(cancel, queries)
-        );
+        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, database.Reader(cancel));
     }
 
     /// <summary>Reads only the people who have a history row after the given one.</summary>
@@ -104,9 +102,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     {
         var numbers = new Dictionary<PersonId, (long Personal, long Card)>();
         await read([
-            new Query(cards, row =>
-                numbers[row.Person(0)] = (row.IsNull(1) ? 0 : row.Long(1), row.IsNull(2) ? 0 : row.Long(2))
-            ),
+            new Query(cards, row => numbers[row.Person(0)] = (row.LongOrNull(1) ?? 0, row.LongOrNull(2) ?? 0)),
         ]);
         var lastRowId = 0L;
         var first = (DateOnly?)null;
@@ -174,11 +170,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 rows.Add((MemberJson.Read(row), row.Long(6)));
             }
             void AddCard(Row row) =>
-                cards[row.Person(0)] = (
-                    NumberOf(row.Text(1)),
-                    row.IsNull(2) ? 0 : row.Long(2),
-                    row.IsNull(3) ? 0 : row.Long(3)
-                );
+                cards[row.Person(0)] = (NumberOf(row.Text(1)), row.LongOrNull(2) ?? 0, row.LongOrNull(3) ?? 0);
             await read([
                 new(Histories.With(ids), AddHistoryRow),
                 new(CardsOf.With(ids), AddCard),

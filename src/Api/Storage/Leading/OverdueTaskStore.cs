@@ -123,12 +123,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
 
     private async Task<List<OverdueItem>> ReadAsync(Call call, DateOnly today, CancellationToken cancel)
     {
-        // a span that only watches, or that runs out by itself, is nobody's work
-        var automaticSpans = referenceData
-            .Current.Definitions.Published.SelectMany(definition => definition.Spans)
-            .Where(span => span.ComesByItself)
-            .Select(span => span.Id)
-            .ToHashSet();
+        var automaticSpans = referenceData.Current.Definitions.AutomaticSpans.ToHashSet();
         var inUse = referenceData.Current.InUse;
         var items = new List<OverdueItem>();
         await database.ReadAsync(cancel, new Query(call, Add));
@@ -155,15 +150,12 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         }
     }
 
-    private static OverdueItem ItemOf(Row row)
-    {
-        var @case = new CaseSummary(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4));
-        return new(@case, row.Int(9), row.Text(10), row.Day(11), [])
+    private static OverdueItem ItemOf(Row row) =>
+        new(CaseSummary.Read(row), row.Int(9), row.Text(10), row.Day(11), [])
         {
             Procedure = row.Text(5),
             UnitPath = row.Text(6),
             Subject = row.PersonOrNull(7),
             Parent = row.CaseOrNull(8),
         };
-    }
 }

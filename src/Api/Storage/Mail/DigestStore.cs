@@ -146,11 +146,7 @@ public sealed class DigestStore(IDatabase database)
         await database.ReadAllAsync(ReadSummaries.Of(cases, Add), cancel);
         return summaries;
 
-        void Add(Row row) =>
-            summaries.Add(
-                row.Case(0),
-                new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4))
-            );
+        void Add(Row row) => summaries.Add(row.Case(0), CaseSummary.Read(row));
     }
 
     /// <summary>Returns the lines already emailed to each person, and who has switched the digest off.</summary>
@@ -280,13 +276,7 @@ public sealed class DigestStore(IDatabase database)
 
         public void AddParked(Row row)
         {
-            var summary = new CaseSummary(
-                row.Case(0),
-                row.Text(1),
-                row.DecryptedText(2),
-                row.Text(3),
-                row.Organisation(4)
-            );
+            var summary = CaseSummary.Read(row);
             Found.Add(
                 new OpenItem(
                     new DigestItem(

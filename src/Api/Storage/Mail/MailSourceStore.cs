@@ -29,7 +29,7 @@ public sealed class MailSourceStore(IDatabase database)
                 entries.Add(entry, Entries.Read(row))
             ));
         var cases = await StoredCases.ReadAsync(
-            queries => database.ReadAsync(cancel, queries),
+            database.Reader(cancel),
             mails.Select(mail => mail.Case).OfType<CaseId>(),
             [.. read]
         );

@@ -58,7 +58,7 @@ public sealed record OutboxSearch(string? Receiver, string? Kind, DateOnly? Day)
 public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string? Next);
 
 /// <summary>The queue of emails that steps caused. The times of tries and of sending are real time.</summary>
-public sealed class Outbox
+public sealed class Outbox(IDatabase database, TimeProvider time)
 {
     private static readonly Statement ReadWritten = new(
         "select 1 from outbox where key = $1:text or key = $2:text limit 1"
@@ -109,27 +109,18 @@ public sealed class Outbox
         """
     );
 
-    private readonly IDatabase database;
-    private readonly TimeProvider time;
-    private readonly Statement claim;
-
-    public Outbox(IDatabase database, TimeProvider time)
-    {
-        this.database = database;
-        this.time = time;
-        // With open ranges, PostgreSQL reads the whole table. Without the state beside each range, SQLite reads the whole queue.
-        claim = new Statement(
-            $"""
-            update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
-                select id from outbox
-                where (state = 'queued' and due_at between {-long.MaxValue} and $1:long
-                        or state = 'queued' and due_at between $1 + {LongestWait} + 1 and {long.MaxValue})
-                    and (kind = '{MailKinds.Message}') = $4:flag
-                order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
-            returning {Columns}, {Urgency}
-            """
-        );
-    }
+    // With open ranges, PostgreSQL reads the whole table. Without the state beside each range, SQLite reads the whole queue.
+    private readonly Statement claim = new(
+        $"""
+        update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
+            select id from outbox
+            where (state = 'queued' and due_at between {-long.MaxValue} and $1:long
+                    or state = 'queued' and due_at between $1 + {LongestWait} + 1 and {long.MaxValue})
+                and (kind = '{MailKinds.Message}') = $4:flag
+            order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
+        returning {Columns}, {Urgency}
+        """
+    );
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
@@ -146,22 +137,12 @@ public sealed class Outbox
     {
         var now = Now;
         var until = now + Lease.Length;
-        return await database.RunAsync(
-            async transaction =>
-            {
-                var mails = await transaction.ListAsync<(OutboxMail Mail, int Urgency)>(
-                    claim.With(now, until, limit, messages),
-                    row => (Read(row) with { ClaimedUntil = until }, row.Int(15))
-                );
-                await transaction.CommitAsync([]);
-                return mails
-                    .OrderBy(claimed => (claimed.Urgency, claimed.Mail.Id))
-                    .Select(claimed => claimed.Mail)
-                    .ToImmutableArray();
-            },
-            alone: true,
+        var mails = await database.WriteReturningAsync(
+            claim.With(now, until, limit, messages),
+            row => (Mail: Read(row) with { ClaimedUntil = until }, Urgency: row.Int(15)),
             cancel
         );
+        return [.. mails.OrderBy(claimed => (claimed.Urgency, claimed.Mail.Id)).Select(claimed => claimed.Mail)];
     }
 
     /// <summary>Keeps the emails of one claim from other hosts.</summary>
@@ -247,9 +228,7 @@ public sealed class Outbox
         string model,
         Instant queuedAt,
         CancellationToken cancel = default
-    ) =>
-        (await database.WriteAsync([Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now)], cancel))[0]
-        > 0;
+    ) => await database.TryWriteAsync(Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now), cancel);
 
     /// <summary>Envelopes, newest first; for administrators alone. Emails of secret cases and steps are not among them.</summary>
     public async Task<OutboxListing> ListAsync(

@@ -89,9 +89,7 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
         {
             if (referenceData.Current.Definitions.Find(version) is not { } definition)
                 continue;
-            var entries = await database.ListAsync(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
-                Entries.Read(row)
-            );
+            var entries = await database.ListAsync(StoredCases.ReadEntries.With(id, int.MaxValue), Entries.Read);
             var news = entries.SelectMany(entry =>
                 entry.Events.OfType<MeetingCalled>().Select(called => (Entry: entry, Called: called))
             );

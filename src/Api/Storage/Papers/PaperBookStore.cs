@@ -29,36 +29,18 @@ public sealed class PaperBookStore(IDatabase database)
         DateOnly? term
     )
     {
-        int? latestBook = null;
-        await read([
-            new Query(StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on)), row =>
-                latestBook = row.IntOrNull(0)
-            ),
-        ]);
+        var call = StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on));
+        var latestBook = await read.OneAsync(call, row => row.IntOrNull(0));
         var book = new PaperBook(issuer, series, PaperBook.On(on, latestBook, term));
         return (book, await LastAsync(read, book));
     }
 
-    public static async Task<int> LastAsync(Func<Query[], Task> read, PaperBook book)
-    {
-        var last = 0;
-        await read([
-            new Query(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row =>
-                last = row.Int(0)
-            ),
-        ]);
-        return last;
-    }
+    public static Task<int> LastAsync(Func<Query[], Task> read, PaperBook book) =>
+        read.OneAsync(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row => row.Int(0));
 
     /// <summary>The day on which a book was closed.</summary>
-    internal static async Task<DateOnly?> ClosedOnAsync(Func<Query[], Task> read, PaperBook book)
-    {
-        DateOnly? closed = null;
-        await read([
-            new Query(Closed.With(book.Issuer, book.Series, book.Begins), row => closed = row.InstantOrNull(0)?.Day),
-        ]);
-        return closed;
-    }
+    internal static Task<DateOnly?> ClosedOnAsync(Func<Query[], Task> read, PaperBook book) =>
+        read.OneAsync(Closed.With(book.Issuer, book.Series, book.Begins), row => row.InstantOrNull(0)?.Day);
 
     public static Call Setting(PaperBook book, int last) => Put.With(book.Issuer, book.Series, book.Begins, last);
 }

@@ -87,37 +87,33 @@ public static class PaperLedgerStore
         return new(book, before, closed, numbers.ToImmutable());
     }
 
-    public static async Task<PaperRow?> FindAsync(Func<Query[], Task> read, PaperBook book, string number)
-    {
-        PaperRow? found = null;
-        await read([new Query(ReadOne.With(book.Issuer, book.Series, book.Begins, number), row => found = new PaperRow
-                {
-                    Issuer = book.Issuer,
-                    Series = book.Series,
-                    Book = book.Begins,
-                    Number = row.Text(0),
-                    Serial = row.Int(1),
-                    State = row.TextOrNull(2),
-                    PaperDate = row.Day(3),
-                    Lapsed = row.Flag(4),
-                    CaseId = row.CaseOrNull(5),
-                    Code = row.Text(6),
-                    Step = row.Text(7),
-                    Paper = row.TextOrNull(8),
-                    Kind = row.TextOrNull(9),
-                    About = row.TextOrNull(10),
-                    Signer = row.TextOrNull(11),
-                    Recipients = row.TextOrNull(12),
-                    KeptAt = row.TextOrNull(13),
-                    Remark = row.TextOrNull(14),
-                    HeldUntil = row.DayOrNull(15),
-                    RevokedBy = row.TextOrNull(16),
-                    Revokes = row.TextOrNull(17),
-                    File = row.TextOrNull(18),
-                    Entry = row.IntOrNull(19),
-                })]);
-        return found;
-    }
+    public static Task<PaperRow?> FindAsync(Func<Query[], Task> read, PaperBook book, string number) =>
+        read.OneAsync(ReadOne.With(book.Issuer, book.Series, book.Begins, number), row => new PaperRow
+        {
+            Issuer = book.Issuer,
+            Series = book.Series,
+            Book = book.Begins,
+            Number = row.Text(0),
+            Serial = row.Int(1),
+            State = row.TextOrNull(2),
+            PaperDate = row.Day(3),
+            Lapsed = row.Flag(4),
+            CaseId = row.CaseOrNull(5),
+            Code = row.Text(6),
+            Step = row.Text(7),
+            Paper = row.TextOrNull(8),
+            Kind = row.TextOrNull(9),
+            About = row.TextOrNull(10),
+            Signer = row.TextOrNull(11),
+            Recipients = row.TextOrNull(12),
+            KeptAt = row.TextOrNull(13),
+            Remark = row.TextOrNull(14),
+            HeldUntil = row.DayOrNull(15),
+            RevokedBy = row.TextOrNull(16),
+            Revokes = row.TextOrNull(17),
+            File = row.TextOrNull(18),
+            Entry = row.IntOrNull(19),
+        });
 
     /// <summary>The number of the paper that has revoked this one in the register. Null: none has.</summary>
     public static async Task<string?> RevokedByAsync(
@@ -142,26 +138,17 @@ public static class PaperLedgerStore
         };
 
     /// <summary>Describes a paper by its kind and topic, such as "quyết định kết nạp đảng viên".</summary>
-    private static string WordsOf(string? kind, string? about) =>
-        string.Join(
-            ' ',
-            new[] { kind is { Length: > 0 } ? kind.LowerFirst() : null, about }.Where(word =>
-                !string.IsNullOrEmpty(word)
-            )
-        )
-            is { Length: > 0 } words
-            ? words
-            : "văn bản khác";
+    private static string WordsOf(string? kind, string? about)
+    {
+        var words = JoinWords(kind is { Length: > 0 } ? kind.LowerFirst() : null, about);
+        return words.Length > 0 ? words : "văn bản khác";
+    }
 
     public static string SearchOf(PaperRow row) =>
-        Folded.Of(
-            string.Join(
-                ' ',
-                new[] { row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark }.Where(
-                    word => !string.IsNullOrEmpty(word)
-                )
-            )
-        );
+        Folded.Of(JoinWords(row.Number, row.Kind, row.About, row.Signer, row.Recipients, row.KeptAt, row.Remark));
+
+    private static string JoinWords(params string?[] words) =>
+        string.Join(' ', words.Where(word => !string.IsNullOrEmpty(word)));
 
     /// <summary>Records a number that no case has issued. Any hold on that number is released.</summary>
     public static IEnumerable<Call> Recording(PaperRow row) =>

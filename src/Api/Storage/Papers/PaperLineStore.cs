@@ -68,15 +68,12 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         CancellationToken cancel = default
     )
     {
-        var books = new Dictionary<PaperBook, long>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadBooks.With(issuer), row =>
-                books[new(issuer, row.Text(0), row.Int(1))] =
-                    books.GetValueOrDefault(new(issuer, row.Text(0), row.Int(1))) + row.Long(2)
-            )
+        var counts = await database.ListAsync(
+            ReadBooks.With(issuer),
+            row => (Book: new PaperBook(issuer, row.Text(0), row.Int(1)), Papers: row.Long(2)),
+            cancel
         );
-        return books;
+        return counts.AggregateBy(count => count.Book, 0L, (sum, count) => sum + count.Papers).ToDictionary();
     }
 
     /// <summary>The names of an issuer's former terms, by <see cref="PaperBook.Begins"/>.</summary>

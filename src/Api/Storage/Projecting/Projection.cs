@@ -389,52 +389,44 @@ public static class Projection
         CaseEvent @event,
         int index,
         Definition? definition
-    ) =>
-        @event switch
+    )
+    {
+        return @event switch
         {
             Reminded reminded => reminded
                 .To.DistinctBy(to => to.Person)
-                .Select(to => new MailRow(
-                    ReminderKey.Of(after.Id, reminded, to.Person),
-                    MailKinds.Reminder,
-                    after.Id,
-                    ClassOf(reminded.Of, after.Class, definition),
-                    to.Person,
-                    to.Name,
-                    ReminderMail.From(reminded, to)
-                )),
+                .Select(to => RowOf(to, MailKinds.Reminder, reminded.Of, ReminderMail.From(reminded, to))),
             NoticeSent notice => notice
                 .To.DistinctBy(to => to.Person)
-                .Select(to => new MailRow(
-                    string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}"),
-                    MailKinds.Notice,
-                    after.Id,
-                    ClassOf(notice.Step, after.Class, definition),
-                    to.Person,
-                    to.Name,
-                    new NoticeMail(notice.Step, to.As, notice.Subject, notice.Body)
-                )),
+                .Select(to =>
+                    RowOf(
+                        to,
+                        MailKinds.Notice,
+                        notice.Step,
+                        new NoticeMail(notice.Step, to.As, notice.Subject, notice.Body)
+                    )
+                ),
             MeetingCalled called => called
                 .To.DistinctBy(to => to.Person)
-                .Select(to => new MailRow(
-                    string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}"),
-                    MailKinds.Invitation,
-                    after.Id,
-                    ClassOf(called.Step, after.Class, definition),
-                    to.Person,
-                    to.Name,
-                    new InvitationMail(
-                        called with
-                        {
-                            Reason = called.Reason ?? entry.Events.Only<WorkItemCompleted>().LastOrDefault()?.Comment,
-                        },
-                        entry.Number,
-                        entry.At
-                    )
-                )),
+                .Select(to => RowOf(to, MailKinds.Invitation, called.Step, InvitationOf(called))),
             QuestionAsked or QuestionAnswered => [MailOf((TalkEvent)@event, after, entry, definition)],
             _ => [],
         };
+
+        MailRow RowOf(Recipient to, string kind, string step, MailModel content)
+        {
+            var key = @event is Reminded reminder
+                ? ReminderKey.Of(after.Id, reminder, to.Person)
+                : string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}");
+            return new(key, kind, after.Id, ClassOf(step, after.Class, definition), to.Person, to.Name, content);
+        }
+
+        InvitationMail InvitationOf(MeetingCalled called)
+        {
+            var reason = called.Reason ?? entry.Events.Only<WorkItemCompleted>().LastOrDefault()?.Comment;
+            return new(called with { Reason = reason }, entry.Number, entry.At);
+        }
+    }
 
     /// <summary>Returns the email that tells the colleague of a question, or the asker of its answer.</summary>
     private static MailRow MailOf(TalkEvent talk, CaseState after, CaseEntry entry, Definition? definition)

@@ -253,33 +253,28 @@ public sealed class RatingStore(IDatabase database)
     }
 
     /// <summary>Returns every rating row of a person, the latest year first. Within a year the rows are in writing order.</summary>
-    public async Task<List<RatingHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
+    public async Task<List<RatingHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
+        await database.ListAsync(ReadPerson.With(person), HistoryRowOf, cancel);
+
+    private static RatingHistoryRow HistoryRowOf(Row row)
     {
-        var history = new List<RatingHistoryRow>();
-        await database.ReadAsync(cancel, new Query(ReadPerson.With(person), row =>
-            {
-                using var data = JsonDocument.Parse(row.Text(3));
-                string? TextAt(string name) =>
-                    Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
-                history.Add(
-                    new(
-                        row.Int(0),
-                        row.Text(1),
-                        row.Text(2),
-                        TextAt("grade") is null,
-                        TextAt("self"),
-                        TextAt("cell"),
-                        TextAt("how"),
-                        Value.At(data.RootElement, "points").Number,
-                        TextAt("decisionNo"),
-                        Value.At(data.RootElement, "decisionDate").Day,
-                        row.TextOrNull(4),
-                        row.Instant(5).Day,
-                        row.Text(6)
-                    )
-                );
-            }));
-        return history;
+        using var data = JsonDocument.Parse(row.Text(3));
+        string? TextAt(string name) => Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
+        return new(
+            row.Int(0),
+            row.Text(1),
+            row.Text(2),
+            TextAt("grade") is null,
+            TextAt("self"),
+            TextAt("cell"),
+            TextAt("how"),
+            Value.At(data.RootElement, "points").Number,
+            TextAt("decisionNo"),
+            Value.At(data.RootElement, "decisionDate").Day,
+            row.TextOrNull(4),
+            row.Instant(5).Day,
+            row.Text(6)
+        );
     }
 
     /// <param name="Last">the newest record when it was counted</param>

@@ -65,7 +65,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             cancel
         );
         await database.UpdateStatisticsAsync(cancel);
-        await database.WriteAsync([ReferenceDataCache.IncrementVersion.With()], cancel);
+        await database.WriteAsync([ReferenceDataCache.Invalidating()], cancel);
         await referenceData.RefreshAsync(cancel);
     }
 

@@ -14,7 +14,7 @@ public sealed class KeptRecordStore(IDatabase database)
         DateOnly on,
         Instant now,
         CancellationToken cancel
-    ) => KeptRecordQueries.KeptAsync(queries => database.ReadAsync(cancel, queries), query, on, now);
+    ) => KeptRecordQueries.KeptAsync(database.Reader(cancel), query, on, now);
 
     /// <summary>The records about an organisation, those below it and their members, that begin on a date or later.</summary>
     public Task<ImmutableArray<KeptRecord>> WithinAsync(
@@ -25,13 +25,7 @@ public sealed class KeptRecordStore(IDatabase database)
     )
     {
         var call = KeptRecordQueries.ReadWithin.With(query.Kind, query.Since, query.Path, UnitPaths.EndOf(query.Path));
-        return KeptRecordQueries.ReadAsync(
-            queries => database.ReadAsync(cancel, queries),
-            call,
-            query.EndedBy,
-            on,
-            now
-        );
+        return KeptRecordQueries.ReadAsync(database.Reader(cancel), call, query.EndedBy, on, now);
     }
 }
 

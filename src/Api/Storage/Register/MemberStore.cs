@@ -108,42 +108,28 @@ public sealed class MemberStore(
         CancellationToken cancel = default
     )
     {
-        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now);
+        var loader = new FactLoader(database.Reader(cancel), clock.Now);
         return (ImmutableArray<RollMember>)(await loader.LoadAsync(new RollFact(cell, on)))!;
     }
 
     /// <summary>Returns the day of an organisation's last congress if its election is not ratified yet; otherwise null.</summary>
     public async Task<DateOnly?> UnratifiedAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
-        DateOnly? since = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
-            {
-                // the latest comes last
-                using var congress = JsonDocument.Parse(row.Text(3));
-                since = congress.RootElement.TryGetProperty("ratifiedOn", out _)
-                    ? null
-                    : Value.At(congress.RootElement, "heldOn").Day;
-            })
-        );
-        return since;
+        if (await LastCongressAsync(organisation, cancel) is not { } congress)
+            return null;
+        return congress.TryGetProperty("ratifiedOn", out _) ? null : Value.At(congress, "heldOn").Day;
     }
 
     /// <summary>Returns the number of committee seats that the organisation's last congress set, or null if none is set.</summary>
-    public async Task<int?> SeatsAsync(OrganisationId organisation, CancellationToken cancel = default)
-    {
-        int? seats = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
-            {
-                using var congress = JsonDocument.Parse(row.Text(3));
-                seats = Value.At(congress.RootElement, "seats").Whole;
-            })
+    public async Task<int?> SeatsAsync(OrganisationId organisation, CancellationToken cancel = default) =>
+        await LastCongressAsync(organisation, cancel) is { } congress ? Value.At(congress, "seats").Whole : null;
+
+    private Task<JsonElement?> LastCongressAsync(OrganisationId organisation, CancellationToken cancel) =>
+        database.OneAsync<JsonElement?>(
+            StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress),
+            row => JsonElement.Parse(row.Text(3)),
+            cancel
         );
-        return seats;
-    }
 
     /// <summary>
     /// Lists people by given name, in the order of <see cref="NameOrder"/>. It lists members unless the filter names another state.
@@ -251,7 +237,7 @@ public sealed class MemberStore(
         }
         var people = await formerMembers.Select(row => row.Id).ToListAsync();
         var records = await FactQueries.ReadAsync(
-            queries => database.ReadAsync(CancellationToken.None, queries),
+            database.Reader(CancellationToken.None),
             [.. people.Select(person => new MemberFact(person, clock.Today))],
             clock.Now
         );
@@ -397,7 +383,7 @@ public sealed class MemberStore(
         CancellationToken cancel = default
     )
     {
-        var history = await HistoryAsync(person, cancel);
+        var history = await database.ListAsync(StepStatements.ReadHistory.With(person), MemberJson.Read, cancel);
         if (MemberHistory.AsOf(history, on, clock.Now) is not { } record)
             return null;
         var directory = referenceData.Current.Directory;
@@ -416,8 +402,6 @@ public sealed class MemberStore(
         CancellationToken cancel = default
     )
     {
-        if (people.Count == 0)
-            return ImmutableDictionary<PersonId, string>.Empty;
         if (knownAt is not { } then)
             return await NamesWhereAsync(people, _ => true, cancel);
         var names = new Dictionary<PersonId, string>();
@@ -440,12 +424,7 @@ public sealed class MemberStore(
         ReadScope scope,
         IReadOnlyCollection<PersonId> people,
         CancellationToken cancel = default
-    )
-    {
-        if (people.Count == 0)
-            return ImmutableDictionary<PersonId, string>.Empty;
-        return await NamesWhereAsync(people, path => scope.IsSystem || scope.Covers(path), cancel);
-    }
+    ) => await NamesWhereAsync(people, path => scope.IsSystem || scope.Covers(path), cancel);
 
     private async Task<Dictionary<PersonId, string>> NamesWhereAsync(
         IEnumerable<PersonId> people,
@@ -454,7 +433,7 @@ public sealed class MemberStore(
     )
     {
         var names = new Dictionary<PersonId, string>();
-        await database.ReadAsync(cancel, [.. ReadNames.Of(people, Add)]);
+        await database.ReadAllAsync(ReadNames.Of(people, Add), cancel);
         return names;
 
         void Add(Row row)
@@ -463,7 +442,4 @@ public sealed class MemberStore(
                 names[row.Person(0)] = row.Text(1);
         }
     }
-
-    private async Task<List<MemberRow>> HistoryAsync(PersonId person, CancellationToken cancel) =>
-        await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).HistoryAsync(person);
 }

@@ -20,13 +20,11 @@ public sealed class PersonStore(IDatabase database)
     )
     {
         var rows = new List<MemberRow>();
-        var found = new HashSet<PersonId>();
         var ofCells = cells.Select(cell => new Query(OfCell.With(cell), row => rows.Add(MemberJson.Read(row))));
         await database.ReadAllAsync(ofCells, cancel);
-        found.UnionWith(rows.Select(row => row.Person));
+        var found = rows.Select(row => row.Person).ToArray();
         var single = persons
-            .Where(person => !found.Contains(person))
-            .Distinct()
+            .Except(found)
             .Select(person => new Query(StepStatements.ReadHistory.With(person), row =>
                 rows.Add(MemberJson.Read(row))
             ));
@@ -36,12 +34,12 @@ public sealed class PersonStore(IDatabase database)
 
     public async Task<IReadOnlyDictionary<PersonId, string>> AccountsAsync(CancellationToken cancel)
     {
-        var names = new Dictionary<PersonId, string>();
-        await database.ReadAsync(
-            cancel,
-            new Query(WithAccount.With(), row => names.TryAdd(row.Person(0), row.Text(1)))
+        var accounts = await database.ListAsync(
+            WithAccount.With(),
+            row => (Person: row.Person(0), row.Text(1)),
+            cancel
         );
-        return names;
+        return accounts.DistinctBy(account => account.Person).ToDictionary();
     }
 
     public async Task<Dictionary<PersonId, string>> NamesAsync(PersonId[] people, CancellationToken cancel)

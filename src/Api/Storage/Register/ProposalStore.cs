@@ -71,7 +71,7 @@ public sealed class ProposalStore(IDatabase database)
 
     /// <returns>false when somebody has answered it already</returns>
     public async Task<bool> DeclineAsync(long proposal, string? reason, PersonId by, string byName, Instant now) =>
-        (await database.WriteAsync([Answer.With(proposal, "declined", now, by, byName, reason)]))[0] > 0;
+        await database.TryWriteAsync(Answer.With(proposal, "declined", now, by, byName, reason));
 
     public static Query ReadingAnswer(long proposal, Action answered) => new(HasAnswer.With(proposal), _ => answered());
 

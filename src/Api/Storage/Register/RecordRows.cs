@@ -85,14 +85,8 @@ public static class RecordRows
     private static IEnumerable<RecordLink> Unreplaced(List<RecordLink> rows) =>
         rows.ExceptBy(rows.Select(row => row.Replaces), row => row.Id);
 
-    private static async Task<List<RecordLink>> ReadAsync(FactLoader loader, Call call)
-    {
-        var rows = new List<RecordLink>();
-        await loader.ReadAsync(
-            new Query(call, row =>
-                rows.Add(new(row.Long(0), row.IsNull(1) ? null : row.Long(1), row.Text(2), row.TextOrNull(3)))
-            )
+    private static Task<List<RecordLink>> ReadAsync(FactLoader loader, Call call) =>
+        RowLists.ListAsync<RecordLink>(loader.ReadAsync, call, row =>
+            new(row.Long(0), row.LongOrNull(1), row.Text(2), row.TextOrNull(3))
         );
-        return rows;
-    }
 }

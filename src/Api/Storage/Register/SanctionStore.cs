@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -31,17 +32,7 @@ public sealed class SanctionStore(IDatabase database)
     public async Task<List<SanctionHistoryRow>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
         await database.ListAsync(
             Read.With(Concealed.Alias(person)),
-            row => new SanctionHistoryRow(
-                new(
-                    row.Long(0),
-                    RecordKinds.Sanction,
-                    row.Day(1),
-                    row.DayOrNull(2),
-                    row.DecryptedJson(3),
-                    row.TextOrNull(4)
-                ),
-                row.IsNull(5) ? null : row.Long(5)
-            ),
+            row => new SanctionHistoryRow(FactQueries.RecordOf(row, RecordKinds.Sanction), row.LongOrNull(5)),
             cancel
         );
 

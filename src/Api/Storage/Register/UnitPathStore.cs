@@ -65,17 +65,11 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
 
         async Task<HashSet<OrganisationId>> MovedAsync(Statement readPaths, Statement readOrganisations)
         {
-            var outdatedPaths = new List<string>();
+            var storedPaths = await database.ListAsync(readPaths.With(), row => row.Text(0), cancel);
             var moved = new HashSet<OrganisationId>();
-            await database.ReadAsync(cancel, new Query(readPaths.With(), row =>
-                {
-                    if (!IsCurrent(row.Text(0)))
-                        outdatedPaths.Add(row.Text(0));
-                }));
-            foreach (var storedPath in outdatedPaths)
-                await database.ReadAsync(
-                    cancel,
-                    new Query(readOrganisations.With(storedPath), row => moved.Add(row.Organisation(0)))
+            foreach (var outdated in storedPaths.Where(path => !IsCurrent(path)))
+                moved.UnionWith(
+                    await database.ListAsync(readOrganisations.With(outdated), row => row.Organisation(0), cancel)
                 );
             moved.RemoveWhere(id => directory.Find(id) is null);
             return moved;

@@ -233,7 +233,7 @@ public sealed class CalendarStore(IDatabase database)
             ? Cancelling(change.Day, change)
             : DropDay.With(change.Organisation?.Value ?? 0, change.Day);
         var day = entry is null ? removal : Entering(entry);
-        return database.WriteAsync([day, ReferenceDataCache.IncrementVersion.With(), Adding(change, person)], cancel);
+        return database.WriteAsync([day, ReferenceDataCache.Invalidating(), Adding(change, person)], cancel);
     }
 
     /// <summary>Replaces the province's entries of a year with those of its notice.</summary>
@@ -251,7 +251,7 @@ public sealed class CalendarStore(IDatabase database)
             DropYear.With(new DateOnly(notice.Year, 1, 1), new DateOnly(notice.Year, 12, 31)),
             .. entries.Select(Entering),
             .. cancelled.Select(day => Cancelling(day, change)),
-            ReferenceDataCache.IncrementVersion.With(),
+            ReferenceDataCache.Invalidating(),
             Adding(change, person),
         ]);
 

@@ -10,11 +10,6 @@ namespace Procedures.Api.Storage.Rules;
 /// </summary>
 public sealed class DefinitionCatalogue
 {
-    private static readonly ImmutableDictionary<string, SwitchOrder?> NoSwitches = ImmutableDictionary<
-        string,
-        SwitchOrder?
-    >.Empty;
-
     private readonly ImmutableDictionary<string, Lazy<Definition>> versions;
     private readonly ImmutableDictionary<string, string> latest;
     private readonly ImmutableDictionary<string, (string Procedure, int Version)> numbers;
@@ -33,7 +28,7 @@ public sealed class DefinitionCatalogue
         ImmutableDictionary<string, SwitchOrder?>? switches = null
     )
     {
-        Switches = switches ?? NoSwitches;
+        Switches = switches ?? [];
         var all = rows.ToArray();
         versions = all.ToImmutableDictionary(row => row.VersionId, row => row.Definition);
         numbers = all.ToImmutableDictionary(row => row.VersionId, row => (row.Procedure, row.Version));
@@ -75,6 +70,10 @@ public sealed class DefinitionCatalogue
 
     /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
     public IEnumerable<Definition> Published => field ??= [.. DefinitionsOf(latest.Where(pair => !IsOff(pair.Key)))];
+
+    /// <summary>The ids of the spans that run out automatically. They are nobody's work, so they are never overdue.</summary>
+    internal IEnumerable<string> AutomaticSpans =>
+        Published.SelectMany(definition => definition.Spans).Where(span => span.ComesByItself).Select(span => span.Id);
 
     /// <summary>Returns the version for a new case of the procedure, or null if none can be opened.</summary>
     public Definition? Latest(string procedure) => IsOff(procedure) ? null : LatestEvenIfOff(procedure);

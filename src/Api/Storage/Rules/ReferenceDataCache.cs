@@ -65,10 +65,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     private async Task<ReferenceData> RefreshAsync(Query[] otherQueries, CancellationToken cancel = default)
     {
         long version = 0;
-        await database.ReadAsync(
-            cancel,
-            [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. otherQueries]
-        );
+        await database.ReadAsync(cancel, [ReadingVersion(stored => version = stored), .. otherQueries]);
         if (current is { } latest && latest.Version >= version)
             return latest;
         return await database.WithReaderAsync(read => AtAsync(version, read), cancel);
@@ -128,7 +125,6 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public static Query ReadingVersion(Action<long> found) =>
         new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
 
-    /// <summary>Makes every host load the reference data again.</summary>
     internal static readonly Statement IncrementVersion = new(
         "update register_version set version = version + 1 where id = 1"
     );

@@ -120,15 +120,12 @@ internal static class ReferenceDataLoader
         // An empty register still needs a root, so that the host can start before the first import.
         if (tree.Length == 0)
             tree = [PlaceholderRoot];
-        var (rules, competence) = previous is null
-            ? (files.Shipped.Rules, files.Shipped.Competence)
-            : (previous.Rules, previous.Competence);
         var loaded = new ReferenceData(
             version,
             new OrganisationDirectory(version, tree, positions, absences, seats, previous?.Directory.Known),
             new Calendars(files.Calendar.Confirmed(confirmedYears), days),
-            rules,
-            competence,
+            previous?.Rules ?? files.Shipped.Rules,
+            previous?.Competence ?? files.Shipped.Competence,
             catalogue,
             files.Province
         )

@@ -63,19 +63,14 @@ internal sealed class BlockOpener(
             referenceData.Current.Definitions.Latest(procedure)?.Start.Every is not null
             && plan.Openings.Any(opening => opening.Occasion is null);
         var now = clock.Now;
+        var read = database.Reader(cancel);
         return Task.Run(
-            () => DecideAsync(ReadAsync, NextFreeNumberAsync, procedure, plan, now, preceding, checksExisting),
+            () => DecideAsync(read, NextFreeNumberAsync, procedure, plan, now, preceding, checksExisting),
             cancel
         );
 
-        Task ReadAsync(params Query[] queries) => database.ReadAsync(cancel, queries);
-
-        async Task<int> NextFreeNumberAsync(string prefix, int year)
-        {
-            var last = 0;
-            await ReadAsync(new Query(ReadNumber.With(prefix, year), row => last = row.Int(0)));
-            return last + 1;
-        }
+        async Task<int> NextFreeNumberAsync(string prefix, int year) =>
+            await read.OneAsync(ReadNumber.With(prefix, year), row => row.Int(0)) + 1;
     }
 
     /// <summary>

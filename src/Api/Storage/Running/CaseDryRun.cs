@@ -38,7 +38,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var facts = PageFacts.AddTo(current.Facts());
-        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now) { Case = @case.Id };
+        var loader = new FactLoader(database.Reader(cancel), clock.Now) { Case = @case.Id };
         return await EngineCalls.DecideAsync(@case, definition, facts, command, current, loader);
     }
 
@@ -83,31 +83,11 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     )
     {
-        var current = await referenceData.RefreshAsync(cancel);
-        var results = await EvaluateManyAsync(
-            current,
-            [
-                .. rows.Select(row => new OfferRequest(
-                    row.Case,
-                    row.By,
-                    EvaluationPoint.Of(row.Case, row.Item.Id),
-                    facts =>
-                        OfferWork.Look(
-                            row.Case,
-                            VersionOf(row.Case, current),
-                            facts,
-                            row.Item.Id,
-                            row.By,
-                            clock.Now,
-                            row.Typed,
-                            row.SharesExamples
-                        )
-                )),
-            ],
-            cancel,
-            withExamples
-        );
+        var results = await EvaluateSheetAsync(rows, Evaluate, withExamples, cancel);
         return [.. results.Cast<Offered>().Select(result => result.Offer)];
+
+        OfferResult Evaluate(SheetDryRun row, Definition definition, Facts facts) =>
+            OfferWork.Look(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed, row.SharesExamples);
     }
 
     /// <summary>What a long list shows of its rows.</summary>
@@ -116,29 +96,27 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     )
     {
-        var current = await referenceData.RefreshAsync(cancel);
-        var results = await EvaluateManyAsync(
-            current,
-            [
-                .. rows.Select(row => new OfferRequest(
-                    row.Case,
-                    row.By,
-                    EvaluationPoint.Of(row.Case, row.Item.Id),
-                    facts =>
-                        RowWork.Look(
-                            row.Case,
-                            VersionOf(row.Case, current),
-                            facts,
-                            row.Item.Id,
-                            row.By,
-                            clock.Now,
-                            row.Typed
-                        )
-                )),
-            ],
-            cancel
-        );
+        var results = await EvaluateSheetAsync(rows, Evaluate, withExamples: true, cancel);
         return [.. results.Cast<OfferedLine>()];
+
+        OfferResult Evaluate(SheetDryRun row, Definition definition, Facts facts) =>
+            RowWork.Look(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed);
+    }
+
+    private async Task<OfferResult[]> EvaluateSheetAsync(
+        IReadOnlyList<SheetDryRun> rows,
+        Func<SheetDryRun, Definition, Facts, OfferResult> evaluate,
+        bool withExamples,
+        CancellationToken cancel
+    )
+    {
+        var current = await referenceData.RefreshAsync(cancel);
+        return await EvaluateManyAsync(current, [.. rows.Select(RequestOf)], cancel, withExamples);
+
+        OfferRequest RequestOf(SheetDryRun row) =>
+            new(row.Case, row.By, EvaluationPoint.Of(row.Case, row.Item.Id), facts =>
+                evaluate(row, VersionOf(row.Case, current), facts)
+            );
     }
 
     /// <summary>Returns the body that each of these votes waits for.</summary>
@@ -215,11 +193,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                 // the facts that the first row needed are already loaded
                 var knownFacts = requestedKeys.Distinct().ToDictionary(key => key, _ => (object?)null);
                 Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
-                await new FactPrefetcher(
-                    queries => database.ReadAsync(cancel, queries),
-                    clock.Now,
-                    knownFacts
-                ).LearnAsync(
+                await new FactPrefetcher(database.Reader(cancel), clock.Now, knownFacts).LearnAsync(
                     step,
                     AskerOf(first.Case),
                     requestedKeys,
@@ -263,22 +237,13 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var current = await referenceData.RefreshAsync(cancel);
         var now = clock.Now;
         var knownFacts = new Dictionary<FactKey, object?>();
-        Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         var decisions = new List<Decision>(commands.Count);
         foreach (var (@case, command) in commands)
         {
             var definition = EngineCalls.DefinitionFor(command, @case, current.Definitions);
-            var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, SharedFacts = knownFacts };
-            decisions.Add(
-                await EngineCalls.DecideAsync(
-                    @case,
-                    definition,
-                    loader.WithSharedFacts(current.Facts()),
-                    command,
-                    current,
-                    loader
-                )
-            );
+            var loader = new FactLoader(database.Reader(cancel), now) { Case = @case.Id, SharedFacts = knownFacts };
+            var facts = loader.WithSharedFacts(current.Facts());
+            decisions.Add(await EngineCalls.DecideAsync(@case, definition, facts, command, current, loader));
         }
         return decisions;
     }
@@ -362,7 +327,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         {
             if (evaluate(facts) is var result && result is not OfferNeeds needs)
                 return result;
-            loader ??= new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now)
+            loader ??= new FactLoader(database.Reader(cancel), clock.Now)
             {
                 Case = @case,
                 Viewer = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null,

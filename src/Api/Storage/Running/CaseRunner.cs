@@ -206,7 +206,7 @@ public sealed class CaseRunner
     public async Task<RunResult.Refused?> PreviewOpeningAsync(string procedure, OpenCase command)
     {
         var (result, _) = await openings.PlanAsync(
-            read: queries => database.ReadAsync(CancellationToken.None, queries),
+            read: database.Reader(CancellationToken.None),
             number: (_, _) => Task.FromResult(0),
             procedure,
             command with
@@ -223,12 +223,7 @@ public sealed class CaseRunner
         definition.Class.IsNeedToKnow()
             ? null
             : (
-                await steps.FindSuccessorAsync(
-                    queries => database.ReadAsync(default, queries),
-                    before,
-                    after,
-                    definition
-                )
+                await steps.FindSuccessorAsync(database.Reader(CancellationToken.None), before, after, definition)
             )?.Refusal;
 
     /// <summary>Notifies the open restricted cases about a person that an attempt was barred.</summary>

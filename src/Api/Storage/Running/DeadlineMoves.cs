@@ -28,16 +28,14 @@ public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseC
         var computed = await store.ComputedDaysAsync(organisation, reference, clock.Today, cancel);
         foreach (var block in computed.GroupBy(deadline => deadline.Case).Chunk(BlockSize))
         {
-            var states = await StoredCases.ReadAsync(ReadAsync, block.Select(ofCase => ofCase.Key));
+            var states = await StoredCases.ReadAsync(database.Reader(cancel), block.Select(ofCase => ofCase.Key));
             foreach (var ofCase in block.Where(ofCase => states.ContainsKey(ofCase.Key)))
             {
-                var recounted = await RecountAsync(states[ofCase.Key], reference, ReadAsync);
+                var recounted = await RecountAsync(states[ofCase.Key], reference, database.Reader(cancel));
                 moves.AddRange(ofCase.Select(stored => MoveOf(stored, recounted)).OfType<DeadlineMove>());
             }
         }
         return moves;
-
-        Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
     }
 
     private async Task<DeadlineChanged[]> RecountAsync(

@@ -65,7 +65,7 @@ internal static class EffectRows
             rows.Add(AddingRecord(effect, after, entry, tree, now));
         if (tree == directory)
             return;
-        rows.Add(ReferenceDataCache.IncrementVersion.With());
+        rows.Add(ReferenceDataCache.Invalidating());
         foreach (var change in RoutingChange.Between(directory, now.Day, tree, now.Day))
             rows.Add(ReroutingStore.Adding(change));
         rows.Tree = tree;

@@ -77,21 +77,10 @@ internal sealed class OpeningBlock
     )
     {
         var block = new OpeningBlock(read, plan, nextFreeNumber, key, now, preceding);
-        await read([new Query(StepStatements.ReadRegisterVersion.With(), row => block.RegisterVersion = row.Long(0))]);
-        foreach (
-            var (fact, value) in await FactQueries.ReadAsync(
-                read,
-                [
-                    .. plan
-                        .Openings.Select(opening => opening.Subject.Person)
-                        .OfType<PersonId>()
-                        .Distinct()
-                        .Select(person => new MemberFact(person, now.Day)),
-                ],
-                now,
-                block.histories
-            )
-        )
+        block.RegisterVersion = await read.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
+        var people = plan.Openings.Select(opening => opening.Subject.Person).OfType<PersonId>().Distinct();
+        FactKey[] members = [.. people.Select(person => new MemberFact(person, now.Day))];
+        foreach (var (fact, value) in await FactQueries.ReadAsync(read, members, now, block.histories))
             block.Facts[fact] = value;
         return block;
     }
@@ -188,8 +177,7 @@ internal sealed class OpeningBlock
         foreach (var ((prefix, year), (first, _)) in numbers)
             if (await transaction.TakeNumbersAsync(prefix, year, 0) != first)
                 return false;
-        long version = 0;
-        await transaction.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)));
+        var version = await transaction.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
         return numbers.Count > 0 && version == RegisterVersion && await Plan.IsStillValidAsync(transaction.ReadAsync);
     }
 }

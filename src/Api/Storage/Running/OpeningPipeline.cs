@@ -95,7 +95,7 @@ public sealed class OpeningPipeline<TPlan>(
         new(
             procedure,
             last,
-            async after => await nextPlan(queries => database.ReadAsync(cancel, queries), (TPlan?)after, false),
+            async after => await nextPlan(database.Reader(cancel), (TPlan?)after, false),
             (plan, before) => runner.BlockOpener.DecideAheadAsync(procedure, plan, before, shouldCheckExisting, cancel),
             log
         );

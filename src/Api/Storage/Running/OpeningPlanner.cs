@@ -69,7 +69,7 @@ internal sealed class OpeningPlanner(
             Unwritten = block?.Earlier,
             TakeNumber = number,
         };
-        var decision = await DecideAsync(command, definition, current, loader, now, block);
+        var decision = await DecideAsync(command, definition, current, loader, block);
         if (decision is Refused refused)
             return (new RunResult.Refused(refused.Refusal), null);
         var accepted = (Accepted)decision;
@@ -156,10 +156,10 @@ internal sealed class OpeningPlanner(
         Definition definition,
         ReferenceData current,
         FactLoader loader,
-        Instant now,
         OpeningBlock? block
     )
     {
+        var now = loader.Now;
         var facts = current.Facts();
         // Every opening needs these facts. Loading them first saves the engine a restart for each.
         if (command.Subject is { Kind: Subject.Member, Person: { } member })
@@ -191,20 +191,14 @@ internal sealed class OpeningPlanner(
         new RunResult.Done((await StoredCases.FindAsync(read, opened))!, NothingToDo, 1) { Wrote = false };
 
     /// <summary>The case that was opened for the same subject, period and values before, open or closed.</summary>
-    private static async Task<(CaseId Case, string Number)?> OpenedForAsync(
+    private static Task<(CaseId Case, string Number)?> OpenedForAsync(
         Func<Query[], Task> read,
         string procedure,
         byte[] key
-    )
-    {
-        (CaseId, string)? found = null;
-        await read([
-            new Query(StepStatements.ReadOpening.With(procedure, key), row =>
-                found = (row.Case(0), row.TextOrNull(1) ?? "")
-            ),
-        ]);
-        return found;
-    }
+    ) =>
+        read.OneAsync<(CaseId, string)?>(StepStatements.ReadOpening.With(procedure, key), row =>
+            (row.Case(0), row.TextOrNull(1) ?? "")
+        );
 
     private static Refusal OpenedAlready(CaseState @case, string number)
     {

@@ -41,7 +41,7 @@ public sealed class SentFormStore(IDatabase database, TimeProvider time)
     {
         var now = Instant.From(time.GetUtcNow());
         var row = Begin.With(form.Key, Encrypted(address: null), NoCase, form.Page, now, form.OpenedAt);
-        return (await database.WriteAsync([row]))[0] > 0;
+        return await database.TryWriteAsync(row);
     }
 
     public Task EndAsync(FormSubmission form, string? address) =>

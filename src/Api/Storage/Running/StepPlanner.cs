@@ -77,7 +77,7 @@ internal sealed class StepPlanner(
 
         // a closed case has no stored state, so it is rebuilt from its entries
         var replayed = await StoredCases.ClosedAsync(transaction.ReadAsync, id, ended.Entries);
-        return replayed is null ? null : new(replayed, ended.UnitPath, ended.Head, ended.ReferenceVersion);
+        return new(replayed, ended.UnitPath, ended.Head, ended.ReferenceVersion);
     }
 
     private async Task<(RunResult Result, StepRows? Rows)> DecideAsync(
@@ -116,10 +116,7 @@ internal sealed class StepPlanner(
         if (await FindDuplicateAsync(step, identities) is { } duplicate)
             return (duplicate, null);
 
-        if (
-            await FindSuccessorAsync(step.Transaction.ReadAsync, step.Before, accepted.State, step.Definition) is
-            { } successor
-        )
+        if (await FindSuccessorAsync(transaction.ReadAsync, step.Before, accepted.State, definition) is { } successor)
             return (successor, null);
 
         var rows = await entryRows.OfAsync(
@@ -200,8 +197,7 @@ internal sealed class StepPlanner(
         if (!before.IsClosed || after.IsClosed || !definition.Start.Single || after.Occasion is not null)
             return null;
         var key = SubjectKeys.Of(after.Subject, settings.SubjectKey);
-        var open = new List<CaseId>();
-        await read([new Query(StepStatements.ReadingOpenSubject(after.Procedure, key), row => open.Add(row.Case(0)))]);
+        var open = await read.ListAsync(StepStatements.ReadingOpenSubject(after.Procedure, key), row => row.Case(0));
         if (open is not [var other, ..])
             return null;
         if (definition.Class.IsNeedToKnow())

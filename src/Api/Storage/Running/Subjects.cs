@@ -24,48 +24,41 @@ internal static class Subjects
             command = command with { Subject = unplaced with { Organisation = command.Organisation } };
         if (command.Subject is not { Kind: Subject.Applicant, Person: null } subject)
             return (command, null);
-        PersonId? person = null;
-        var found = new List<(PersonId Person, OrganisationId Cell)>();
-        if (samePerson != false && subject.Facts.BirthDate is { } birth)
-        {
-            await database.ReadAsync(
-                cancel,
-                new Query(
-                    StepStatements.FindApplicant.With(
-                        Folded.Of(subject.Name),
-                        birth,
-                        new DateOnly(birth.Year, birth.Month, 1),
-                        new DateOnly(birth.Year, 1, 1)
-                    ),
-                    row =>
-                    {
-                        if (SameWords.Are(row.Text(1), subject.Name))
-                            found.Add((row.Person(0), row.Organisation(2)));
-                    }
-                )
-            );
-        }
+        var found = samePerson == false ? [] : await NamesakesAsync(database, subject, cancel);
+        PersonId person;
         if (found.Count > 0)
         {
             person = found.FirstOrDefault(entry => entry.Cell == command.Organisation, found[0]).Person;
             if (samePerson is null && found.All(entry => entry.Cell != command.Organisation))
                 return (command, person);
         }
-        if (person is null)
+        else
         {
-            person = await database.RunAsync(
-                async transaction =>
-                {
-                    var number = await transaction.OneAsync(StepStatements.TakePersonId.With(), row =>
-                        int.Parse(row.Text(0), CultureInfo.InvariantCulture)
-                    );
-                    await transaction.CommitAsync([]);
-                    return new PersonId(number);
-                },
-                alone: true,
+            var numbers = await database.WriteReturningAsync(
+                StepStatements.TakePersonId.With(),
+                row => row.Text(0),
                 cancel
             );
+            person = new(int.Parse(numbers.Single(), CultureInfo.InvariantCulture));
         }
         return (command with { Subject = subject with { Person = person } }, null);
+    }
+
+    private static async Task<List<(PersonId Person, string Name, OrganisationId Cell)>> NamesakesAsync(
+        IDatabase database,
+        Subject applicant,
+        CancellationToken cancel
+    )
+    {
+        if (applicant.Facts.BirthDate is not { } birth)
+            return [];
+        var startOfMonth = new DateOnly(birth.Year, birth.Month, 1);
+        var startOfYear = new DateOnly(birth.Year, 1, 1);
+        var similar = await database.ListAsync(
+            StepStatements.FindApplicant.With(Folded.Of(applicant.Name), birth, startOfMonth, startOfYear),
+            row => (row.Person(0), Name: row.Text(1), row.Organisation(2)),
+            cancel
+        );
+        return similar.FindAll(person => SameWords.Are(person.Name, applicant.Name));
     }
 }

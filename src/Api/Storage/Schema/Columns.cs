@@ -19,10 +19,7 @@ internal sealed class InstantAsMilliseconds()
     : ValueConverter<Instant, long>(instant => instant.Milliseconds, value => new Instant(value));
 
 internal sealed class StatusAsName()
-    : ValueConverter<CaseStatus, string>(
-        status => CaseStatusNames.NameOf(status),
-        name => CaseStatusNames.Read(name)
-    ) { }
+    : ValueConverter<CaseStatus, string>(status => CaseStatusNames.NameOf(status), name => CaseStatusNames.Read(name));
 
 /// <summary>The names of a case's states in columns and in the API.</summary>
 internal static class CaseStatusNames

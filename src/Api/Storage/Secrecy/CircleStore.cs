@@ -82,16 +82,14 @@ public sealed class CircleStore(IDatabase database)
         CancellationToken cancel = default
     )
     {
-        var isHead = false;
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadPosts.With(id, now), row =>
-                isHead |= posts.Any(post =>
-                    post.Organisation == row.Organisation(1) && roles.Heads(post.Role, row.Text(0))
-                )
-            )
+        var handling = await database.ListAsync(
+            ReadPosts.With(id, now),
+            row => (Role: row.Text(0), Organisation: row.Organisation(1)),
+            cancel
         );
-        return isHead;
+        return handling.Exists(body =>
+            posts.Any(post => post.Organisation == body.Organisation && roles.Heads(post.Role, body.Role))
+        );
     }
 
     /// <summary>
@@ -141,13 +139,11 @@ public sealed class CircleStore(IDatabase database)
             && int.TryParse(personText, CultureInfo.InvariantCulture, out var last)
                 ? (ms, last)
                 : (long.MaxValue, 0);
-        var accesses = new List<(AccessLogEntry Entry, long Hour)>();
         size = Cursor.Size(size);
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadAccesses.With(id, hour, person, size + 1), row =>
-                accesses.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))
-            )
+        var accesses = await database.ListAsync<(AccessLogEntry Entry, long Hour)>(
+            ReadAccesses.With(id, hour, person, size + 1),
+            row => (new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)),
+            cancel
         );
         return new(
             [.. accesses.Take(size).Select(access => access.Entry)],

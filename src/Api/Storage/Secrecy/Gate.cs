@@ -1,6 +1,6 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
@@ -176,30 +176,18 @@ internal static class Gate
     private static Expression<Func<T, bool>> Of<T>(
         Expression<Func<T, string>> column,
         Expression<Func<string, bool>> test
-    ) =>
-        Expression.Lambda<Func<T, bool>>(
-            new ParameterReplacer(test.Parameters[0], column.Body).Visit(test.Body),
-            column.Parameters
-        );
+    ) => Expression.Lambda<Func<T, bool>>(BodyWith(test, column.Body), column.Parameters);
 
     private static Expression<Func<T, bool>> Either<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
-        Expression.Lambda<Func<T, bool>>(
-            Expression.OrElse(a.Body, new ParameterReplacer(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
-            a.Parameters
-        );
+        Expression.Lambda<Func<T, bool>>(Expression.OrElse(a.Body, BodyWith(b, a.Parameters[0])), a.Parameters);
 
     private static Expression<Func<T, bool>> Both<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
-        Expression.Lambda<Func<T, bool>>(
-            Expression.AndAlso(a.Body, new ParameterReplacer(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
-            a.Parameters
-        );
+        Expression.Lambda<Func<T, bool>>(Expression.AndAlso(a.Body, BodyWith(b, a.Parameters[0])), a.Parameters);
 
     private static Expression<Func<T, bool>> Not<T>(Expression<Func<T, bool>> test) =>
         Expression.Lambda<Func<T, bool>>(Expression.Not(test.Body), test.Parameters);
 
-    private sealed class ParameterReplacer(Expression from, Expression to) : ExpressionVisitor
-    {
-        [return: NotNullIfNotNull(nameof(node))]
-        public override Expression? Visit(Expression? node) => node == from ? to : base.Visit(node);
-    }
+    /// <summary>Returns the body of a lambda, with the argument in place of its parameter.</summary>
+    private static Expression BodyWith(LambdaExpression lambda, Expression argument) =>
+        ReplacingExpressionVisitor.Replace(lambda.Parameters[0], argument, lambda.Body);
 }

@@ -113,11 +113,6 @@ public sealed class DueWorkStore(IDatabase database)
             row => row.Case(0),
             cancel
         );
-        return
-        [
-            .. (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values.Select(
-                @case => @case.Subject
-            ),
-        ];
+        return [.. (await StoredCases.ReadAsync(database.Reader(cancel), cases)).Values.Select(@case => @case.Subject)];
     }
 }

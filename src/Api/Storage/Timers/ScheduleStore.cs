@@ -21,5 +21,5 @@ public sealed class ScheduleStore(IDatabase database)
 
     /// <returns>false when another host was first</returns>
     public async Task<bool> MoveAsync(string name, Instant from, Instant to, CancellationToken cancel = default) =>
-        (await database.WriteAsync([Move.With(name, from, to)], cancel))[0] == 1;
+        await database.TryWriteAsync(Move.With(name, from, to), cancel);
 }

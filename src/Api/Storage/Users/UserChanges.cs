@@ -308,7 +308,7 @@ public sealed class UserChanges(ITransaction transaction, OrganisationDirectory 
             ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. presences]
             : presences;
         if (after is not null)
-            calls.Add(ReferenceDataCache.IncrementVersion.With());
+            calls.Add(ReferenceDataCache.Invalidating());
         if (routing.Sum(change => Math.Max(1, change.People.Length)) > ManyChanges)
             routing =
             [

@@ -68,7 +68,7 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
             Cached.Put((key.Case, key.Item, person), saved.GetValueOrDefault(key));
     }
 
-    private static Draft DraftOf(Row row) => new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2));
+    internal static Draft DraftOf(Row row) => new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2));
 
     /// <summary>Which of these tasks the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(

@@ -300,26 +300,16 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
                             .Concat(Enumerable.Repeat((chunk[0].Case, -1), statement.Columns.Length / 2 - chunk.Length))
                             .SelectMany(item => new object[] { item.Item1, item.Item2 }),
                     ]),
-                    row =>
-                        found.Add(
-                            (
-                                (row.Case(6), row.Int(7)),
-                                new(
-                                    row.Person(0),
-                                    row.Text(1),
-                                    row.Text(2),
-                                    row.Organisation(3),
-                                    row.Text(4),
-                                    row.TextOrNull(5)
-                                )
-                            )
-                        )
+                    row => found.Add(((row.Case(6), row.Int(7)), AssigneeOf(row)))
                 );
             })
             .ToArray();
         await database.ReadAllAsync(queries, cancel);
         return found.ToLookup(pair => pair.Key, pair => pair.One);
     }
+
+    private static InboxAssignee AssigneeOf(Row row) =>
+        new(row.Person(0), row.Text(1), row.Text(2), row.Organisation(3), row.Text(4), row.TextOrNull(5));
 
     /// <summary>
     /// Returns the lost posts as text, such as "|clerk@12|". A mark in front says that restricted work is left out too. The text is empty

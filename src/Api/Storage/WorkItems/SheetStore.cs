@@ -128,12 +128,8 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                         (
                             row.Int(0),
                             row.DecryptedBytes(1),
-                            row.TextOrNull(2) is { } typed
-                                ? new Draft(
-                                    JsonElement.Parse(database.Cipher.Decrypt(typed)),
-                                    row.Int(3),
-                                    row.Instant(4)
-                                )
+                            row.DecryptedTextOrNull(2) is { } typed
+                                ? new Draft(JsonElement.Parse(typed), row.Int(3), row.Instant(4))
                                 : null,
                             ((Confidentiality)row.Int(5)).IsNeedToKnow()
                         )
@@ -159,11 +155,9 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var found = new List<FormerSheetRow>(items.Count);
-        if (items.Count == 0)
-            return found;
         var wanted = items.ToHashSet();
         var cases = items.Select(item => item.Case);
-        await database.ReadAsync(cancel, [.. Gone.Of(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope))]);
+        await database.ReadAllAsync(Gone.Of(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope)), cancel);
         return found;
 
         void AddIfWanted(Row row)
@@ -252,10 +246,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
             ]
         );
         found.ExceptWith(excluded);
-        var states = await StoredCases.ReadAsync(
-            queries => database.ReadAsync(cancel, queries),
-            found.Select(entry => entry.Case)
-        );
+        var states = await StoredCases.ReadAsync(database.Reader(cancel), found.Select(entry => entry.Case));
         return [.. found.Select(entry => (states[entry.Case], entry.Step))];
     }
 

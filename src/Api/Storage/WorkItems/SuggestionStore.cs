@@ -159,8 +159,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public async Task<List<PersonId>> ChangedAsync(PersonId[] people, Instant since)
     {
         var changed = new List<PersonId>();
-        if (people.Length > 0)
-            await database.ReadAsync(default, [.. ReadChanged.Of(people, row => changed.Add(row.Person(0)), since)]);
+        await database.ReadAllAsync(ReadChanged.Of(people, row => changed.Add(row.Person(0)), since));
         return changed;
     }
 
@@ -219,7 +218,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 
     /// <returns>false when somebody else has answered it meanwhile</returns>
     public async Task<bool> DismissAsync(long id, Instant now, PersonId by, string why, CancellationToken cancel) =>
-        (await database.WriteAsync([Dismiss.With(id, now, by, why)], cancel))[0] == 1;
+        await database.TryWriteAsync(Dismiss.With(id, now, by, why), cancel);
 
     private static StoredSuggestion Of(Row row) =>
         new(
