@@ -118,18 +118,13 @@ internal sealed class DemoActor(
             outcome?.ReturnsTo.FirstOrDefault(),
             null
         );
-        var result = await items.CompleteAsync(viewer, new WorkItemKey(@case.Id, item.Id), request);
+        var key = new WorkItemKey(@case.Id, item.Id);
+        var result = await items.CompleteAsync(viewer, key, request);
+        if (result.IsDone || !hasForm)
+            return result;
         // an optional field that was left empty may be required after all, so retry with all example values
-        return result.IsDone || !hasForm
-            ? result
-            : await items.CompleteAsync(
-                viewer,
-                new WorkItemKey(@case.Id, item.Id),
-                request with
-                {
-                    Data = WithAnswers(JsonNode.Parse(offer.Examples.GetRawText())!.AsObject()),
-                }
-            );
+        var allExamples = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
+        return await items.CompleteAsync(viewer, key, request with { Data = WithAnswers(allExamples) });
 
         JsonElement WithAnswers(JsonObject data)
         {

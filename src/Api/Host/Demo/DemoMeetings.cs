@@ -25,11 +25,6 @@ internal sealed class DemoMeetings(
     /// <summary>Each month adds about eight seconds to the first start.</summary>
     private const int EarlierMonths = 2;
 
-    private static readonly ImmutableSortedDictionary<string, DossierTick> NoPapers = ImmutableSortedDictionary<
-        string,
-        DossierTick
-    >.Empty;
-
     public async Task HoldAsync(CancellationToken cancel)
     {
         var firstDay = clock.FirstDay;
@@ -85,7 +80,8 @@ internal sealed class DemoMeetings(
             conclusion = DemoTexts.Conclusion(state),
         };
         var data = JsonSerializer.SerializeToElement(minutes);
-        return new CompleteWorkItem(item.Id, item.Version, null, data, NoPapers, null, null)
+        var noTicks = ImmutableSortedDictionary<string, DossierTick>.Empty;
+        return new CompleteWorkItem(item.Id, item.Version, null, data, noTicks, null, null)
         {
             By = new(secretary.Person, secretary.Name, secretary.Role, secretary.Organisation),
         };

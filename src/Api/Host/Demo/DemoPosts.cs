@@ -104,18 +104,10 @@ internal sealed class DemoPosts
         var cellsBelow = CellsBelow(tree);
         foreach (var organisation in BottomUp(tree))
             posts.Fill(organisation, cellsBelow[organisation.Id]);
-        posts.Absences =
-        [
-            new(
-                posts
-                    .positions.Single(post =>
-                        post.Organisation == DemoProvince.AbsentSecretaryCell && post.Role == Roles.CellSecretary
-                    )
-                    .Person,
-                new DateOnly(2025, 12, 15),
-                new DateOnly(2027, 12, 31)
-            ),
-        ];
+        var absentee = posts.positions.Single(post =>
+            post.Organisation == DemoProvince.AbsentSecretaryCell && post.Role == Roles.CellSecretary
+        );
+        posts.Absences = [new(absentee.Person, new DateOnly(2025, 12, 15), new DateOnly(2027, 12, 31))];
         posts.OrderAccounts();
         return posts;
     }
@@ -135,27 +127,18 @@ internal sealed class DemoPosts
                 var standing = organisation.Flags.Any(flag => flag.Value == OrganisationFlags.NoStandingCommittee)
                     ? 0
                     : 9;
-                FillCommittee(
-                    organisation,
-                    CommitteePosts,
-                    cellsBelow,
-                    full: standing == 0 ? 8 : 27,
-                    standing,
-                    permanent: 0
-                );
+                FillCommittee(organisation, CommitteePosts, cellsBelow, full: standing == 0 ? 8 : 27, standing);
                 break;
             case OrganisationTypes.SectionalCommittee:
                 FillCommittee(
                     organisation,
                     [Roles.CommitteeSecretary, Roles.StandingDeputySecretary],
                     cellsBelow,
-                    full: 5,
-                    standing: 0,
-                    permanent: 0
+                    full: 5
                 );
                 break;
             default:
-                FillCommittee(organisation, CommitteePosts, cellsBelow, full: 15, standing: 0, permanent: 0);
+                FillCommittee(organisation, CommitteePosts, cellsBelow, full: 15);
                 break;
         }
     }
@@ -177,8 +160,8 @@ internal sealed class DemoPosts
         string[] roles,
         List<DemoCell> cellsBelow,
         int full,
-        int standing,
-        int permanent
+        int standing = 0,
+        int permanent = 0
     )
     {
         var next = FreeMembers(cellsBelow).GetEnumerator();

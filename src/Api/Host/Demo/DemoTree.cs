@@ -138,15 +138,9 @@ internal sealed class DemoTree
     private void AddTheRest(int times)
     {
         var province = organisations[0];
-        var direct =
-            times * DirectCommittees
-            - organisations.Count(organisation => HasType(organisation, OrganisationTypes.DirectSuperior));
-        var committees =
-            times * GrassrootsCommittees
-            - organisations.Count(organisation => HasType(organisation, OrganisationTypes.GrassrootsCommittee));
-        var ownCells =
-            times * GrassrootsCells
-            - organisations.Count(organisation => HasType(organisation, OrganisationTypes.GrassrootsCell));
+        var direct = times * DirectCommittees - CountOf(OrganisationTypes.DirectSuperior);
+        var committees = times * GrassrootsCommittees - CountOf(OrganisationTypes.GrassrootsCommittee);
+        var ownCells = times * GrassrootsCells - CountOf(OrganisationTypes.GrassrootsCell);
         for (var i = 0; i < direct; i++)
         {
             var number = i + 3; // communes go on after the two of the small province, and three are the other offices of the province
@@ -169,23 +163,13 @@ internal sealed class DemoTree
                     $"Grassroots Party Organisation {childNumber:00} of {parent.NameEn}"
                 );
                 for (var hamlet = 1; hamlet <= 6 + Hash(committee.Id.Value) % 13; hamlet++)
-                    unsized.Add(
-                        (AddUnsized(committee, hamlet, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"), Weight())
-                    );
+                    SizeLater(AddUnsized(committee, hamlet, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"));
             }
             for (var remaining = Share(ownCells, i, direct); remaining > 0; remaining--)
             {
                 ++childNumber;
-                unsized.Add(
-                    (
-                        AddGrassrootsCell(
-                            parent,
-                            childNumber,
-                            $"Chi bộ thôn {childNumber}",
-                            $"Hamlet {childNumber} Cell"
-                        ),
-                        Weight()
-                    )
+                SizeLater(
+                    AddGrassrootsCell(parent, childNumber, $"Chi bộ thôn {childNumber}", $"Hamlet {childNumber} Cell")
                 );
             }
         }
@@ -226,7 +210,9 @@ internal sealed class DemoTree
         }
     }
 
-    private int Weight() => 12 + Hash(organisations.Count) % 32;
+    private void SizeLater(Organisation cell) => unsized.Add((cell, Weight: 12 + Hash(organisations.Count) % 32));
+
+    private int CountOf(string type) => organisations.Count(organisation => HasType(organisation, type));
 
     private Organisation AddDirect(
         Organisation province,
@@ -273,8 +259,7 @@ internal sealed class DemoTree
             name,
             nameEn,
             OrganisationTypes.GrassrootsCell,
-            OrganisationTypes.Cell,
-            parent.Area
+            OrganisationTypes.Cell
         );
 
     private Organisation AddUnsized(Organisation parent, int number, string name, string nameEn) =>
@@ -285,9 +270,7 @@ internal sealed class DemoTree
                 : $"{parent.Code}.000.{number:000}",
             name,
             nameEn,
-            OrganisationTypes.Cell,
-            null,
-            parent.Area
+            OrganisationTypes.Cell
         );
 
     private void Cell(Organisation parent, int number, string name, string nameEn, int official, int probationary) =>

@@ -11,6 +11,7 @@ using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
+using static Procedures.Api.Host.Elsa.DefinitionResponses;
 
 namespace Procedures.Api.Host.Elsa;
 
@@ -38,24 +39,10 @@ internal static class DefinitionEndpoints
             ResultOrNotFound(await work.ByIdAsync(id), http)
         );
         definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionCommands work) =>
-            Json(
-                new JsonObject
-                {
-                    ["items"] = new JsonArray([
-                        .. (await work.ManyAsync(version => ids.Contains(version.Id))).Select(Details),
-                    ]),
-                }
-            )
+            Items((await work.ManyAsync(version => ids.Contains(version.Id))).Select(Details))
         );
         definitions.MapGet("{definitionId}/versions", async (string definitionId, DefinitionCommands work) =>
-            Json(
-                new JsonObject
-                {
-                    ["items"] = new JsonArray([
-                        .. (await work.ManyAsync(version => version.Procedure == definitionId)).Select(Summary),
-                    ]),
-                }
-            )
+            Items((await work.ManyAsync(version => version.Procedure == definitionId)).Select(Summary))
         );
         definitions.MapGet(
             "validation/is-name-unique",
@@ -245,7 +232,7 @@ internal static class DefinitionEndpoints
         ];
         var size = pageSize is > 0 and <= 1000 ? pageSize.Value : all.Length;
         var shown = await work.WithJsonAsync([.. all.Skip(Math.Max(0, page ?? 0) * size).Take(size)]);
-        return Json(DefinitionResponses.Page(shown.Select(Summary), all.Length));
+        return Json(Page(shown.Select(Summary), all.Length));
     }
 
     private static IEnumerable<DefinitionVersion> Ordered<TKey>(
@@ -266,14 +253,11 @@ internal static class DefinitionEndpoints
     {
         if (await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found)
             return Problems.Of(Refusals.NotFound, http);
-        return TypedResults.File(
-            Bytes(DefinitionResponses.Export(found.Version, found.Json)),
-            "application/json",
-            FileName(found.Version)
-        );
+        return TypedResults.File(ExportBytes(found), "application/json", FileName(found.Version));
     }
 
-    private static byte[] Bytes(JsonNode json) => Encoding.UTF8.GetBytes(ElsaFormat.Compact(json));
+    private static byte[] ExportBytes(StoredDefinition stored) =>
+        Encoding.UTF8.GetBytes(ElsaFormat.Compact(DefinitionResponses.Export(stored)));
 
     private static string FileName(DefinitionVersion version) => $"{version.Procedure}-v{version.Version}.json";
 
@@ -284,7 +268,7 @@ internal static class DefinitionEndpoints
             foreach (var definition in stored)
             {
                 using var entry = archive.CreateEntry(FileName(definition.Version)).Open();
-                entry.Write(Bytes(DefinitionResponses.Export(definition.Version, definition.Json)));
+                entry.Write(ExportBytes(definition));
             }
         return TypedResults.File(memory.ToArray(), "application/zip", "quy-trinh.zip");
     }
@@ -295,14 +279,7 @@ internal static class DefinitionEndpoints
     /// </summary>
     private static async Task<IResult> Import(Caller caller, DefinitionCommands work, bool overwrite = false)
     {
-        if (
-            await IncomingDefinition.ReadBodyAsync(
-                caller.Http.Request.Body,
-                caller.Http.Request.ContentLength,
-                caller.Aborted
-            )
-            is not { } body
-        )
+        if (await BodyOfAsync(caller.Http) is not { } body)
             return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
         if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal))
             return ElsaProblems.Of(refusal, caller.Http);
@@ -360,11 +337,8 @@ internal static class DefinitionEndpoints
         return TypedResults.Ok<object>(new { count = definitions.Count });
     }
 
-    private static JsonObject Details(StoredDefinition stored) =>
-        DefinitionResponses.Of(stored.Version, stored.Json, writable: true);
-
-    private static JsonObject Summary(StoredDefinition stored) =>
-        DefinitionResponses.Summary(stored.Version, stored.Json, writable: true);
+    private static ContentHttpResult Items(IEnumerable<JsonObject> items) =>
+        Json(new JsonObject { ["items"] = new JsonArray([.. items]) });
 
     private static IResult Result(
         DefinitionResult result,
@@ -383,14 +357,8 @@ internal static class DefinitionEndpoints
     private static IResult NoContentOrProblem(Refusal? refusal, HttpContext http) =>
         refusal is null ? TypedResults.NoContent() : ElsaProblems.Of(refusal, http);
 
-    private static IResult Activities(HttpContext http)
-    {
-        if (http.Request.Headers.IfNoneMatch.ToString() == Descriptors.ETag)
-            return TypedResults.StatusCode(StatusCodes.Status304NotModified);
-        http.Response.Headers.ETag = Descriptors.ETag;
-        http.Response.Headers.CacheControl = "private, no-cache";
-        return TypedResults.Bytes(Descriptors.Activities, "application/json; charset=utf-8");
-    }
+    private static IResult Activities(HttpContext http) =>
+        http.JsonOrNotModified(Descriptors.Activities, Descriptors.ETag);
 
     private static IResult ResultOrNotFound(StoredDefinition? found, HttpContext http) =>
         found is null ? Problems.Of(Refusals.NotFound, http) : Result(new(found, null), http);
@@ -424,10 +392,7 @@ internal static class DefinitionEndpoints
     /// <summary>Reads the body {model, publish}. The model stays text, so that nothing in it is lost or duplicated.</summary>
     private static async Task<(string Model, bool Publish, Refusal? Refusal)> ReadAsync(HttpContext http)
     {
-        if (
-            await IncomingDefinition.ReadBodyAsync(http.Request.Body, http.Request.ContentLength, http.RequestAborted)
-            is not { } body
-        )
+        if (await BodyOfAsync(http) is not { } body)
             return ("", false, DefinitionRefusals.TooLarge);
         try
         {
@@ -449,6 +414,10 @@ internal static class DefinitionEndpoints
         }
         return ("", false, DefinitionRefusals.NotJson);
     }
+
+    /// <summary>Null if the body is too large.</summary>
+    private static Task<string?> BodyOfAsync(HttpContext http) =>
+        IncomingDefinition.ReadBodyAsync(http.Request.Body, http.Request.ContentLength, http.RequestAborted);
 
     /// <summary>The revision in If-Match; null when the request names none.</summary>
     internal static int? SeenRevision(HttpContext http) =>

@@ -9,18 +9,16 @@ internal static class DefinitionResponses
 {
     private const string Schema = "https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json";
 
-    /// <summary>
-    /// Returns the whole workflow. <paramref name="writable"/> says whether the viewer may change it.
-    /// Without the link "publish", Studio opens it read-only.
-    /// </summary>
-    public static JsonObject Of(DefinitionVersion version, string json, bool writable)
+    /// <summary>Returns the whole workflow. Steps that Studio cannot draw become placeholders.</summary>
+    public static JsonObject Details(StoredDefinition stored)
     {
-        var workflow = WithVersion(version, json);
+        var version = stored.Version;
+        var workflow = WithVersion(version, stored.Json);
         var root = (JsonObject)workflow["root"]!;
         NodeIds.Assign(root);
         Placeholders.ReplaceUnknownSteps(root);
         PortLists.AddTo(root);
-        workflow["links"] = Links(version, writable && version.IsLatest);
+        workflow["links"] = Links(version);
         workflow["revision"] = version.Revision;
         workflow["state"] = version.State;
         workflow["savedAt"] = version.SavedAt.ToString();
@@ -29,16 +27,17 @@ internal static class DefinitionResponses
     }
 
     /// <summary>A file that another installation or Elsa reads.</summary>
-    public static JsonObject Export(DefinitionVersion version, string json)
+    public static JsonObject Export(StoredDefinition stored)
     {
-        var workflow = WithVersion(version, json);
+        var workflow = WithVersion(stored.Version, stored.Json);
         workflow["$schema"] = Schema;
         return workflow;
     }
 
-    public static JsonObject Summary(DefinitionVersion version, string json, bool writable)
+    public static JsonObject Summary(StoredDefinition stored)
     {
-        using var workflow = JsonDocument.Parse(json);
+        var version = stored.Version;
+        using var workflow = JsonDocument.Parse(stored.Json);
         return new()
         {
             ["id"] = version.Id,
@@ -59,7 +58,7 @@ internal static class DefinitionResponses
             ["createdAt"] = version.CreatedAt.ToString(),
             ["providerName"] = "Json",
             ["materializerName"] = "Json",
-            ["links"] = Links(version, writable && version.IsLatest),
+            ["links"] = Links(version),
             ["revision"] = version.Revision,
             ["state"] = version.State,
             ["savedAt"] = version.SavedAt.ToString(),
@@ -102,7 +101,8 @@ internal static class DefinitionResponses
         return workflow;
     }
 
-    private static JsonArray Links(DefinitionVersion version, bool writable)
+    /// <summary>Studio opens a version read-only unless it has the link "publish". Only the latest has it.</summary>
+    private static JsonArray Links(DefinitionVersion version)
     {
         (string, string, string)[] readLinks =
         [
@@ -119,7 +119,7 @@ internal static class DefinitionResponses
         ];
         return Links(
             $"/workflow-definitions/{version.Procedure}",
-            writable ? [.. readLinks, .. writeLinks] : readLinks
+            version.IsLatest ? [.. readLinks, .. writeLinks] : readLinks
         );
     }
 

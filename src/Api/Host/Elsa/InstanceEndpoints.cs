@@ -42,7 +42,7 @@ internal static class InstanceEndpoints
             RespondAsync(finder, caller, id, instance => instance.Details())
         );
         elsa.MapGet("workflow-instances/{id}/variables", (string id, InstanceFinder finder, Caller caller) =>
-            RespondAsync(finder, caller, id, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
+            RespondAsync(finder, caller, id, _ => Items([]))
         );
         elsa.MapGet("workflow-instances/{id}/execution-state", (string id, InstanceFinder finder, Caller caller) =>
             RespondAsync(finder, caller, id, instance => instance.ExecutionState())
@@ -77,12 +77,8 @@ internal static class InstanceEndpoints
                     Items(instance.Records(activityNodeId, whole: false))
                 )
         );
-        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Caller caller) =>
-            Execution(id, finder, caller)
-        );
-        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Caller caller) =>
-            Execution(id, finder, caller)
-        );
+        elsa.MapGet("activity-executions/by-id", Execution);
+        elsa.MapGet("activity-executions/{id}", Execution);
         elsa.MapGet("activity-executions/{id}/call-stack", (string id) => TypedResults.Ok<object>(
                 new
                 {
@@ -183,29 +179,10 @@ internal static class InstanceEndpoints
                 && await finder.FindAsync(rows[index].Id.ToString(), caller.Viewer.ForReads()) is { } visible
             )
                 rows = rows.SetItem(index, rows[index] with { UpdatedAt = visible.UpdatedAt });
-        return DefinitionEndpoints.Json(
-            new JsonObject
-            {
-                ["items"] = new JsonArray([
-                    .. rows.Select(row =>
-                        Instance.Summary(
-                            row.Id,
-                            row.Procedure,
-                            row.DefinitionVersion,
-                            referenceData.Current.Definitions.Find(row.DefinitionVersion)?.Version ?? 0,
-                            row.Status,
-                            row.Number,
-                            row.Faults,
-                            row.OpenedAt,
-                            row.UpdatedAt,
-                            row.ClosedAt
-                        )
-                    ),
-                ]),
-                ["totalCount"] = total,
-                ["links"] = new JsonArray(),
-            }
+        var summaries = rows.Select(row =>
+            Instance.Summary(row, referenceData.Current.Definitions.Find(row.DefinitionVersion)?.Version ?? 0)
         );
+        return DefinitionEndpoints.Json(Page(summaries, total));
     }
 
     private static string[] Combine(string[]? several, string? single) =>
@@ -243,13 +220,16 @@ internal static class InstanceEndpoints
                 && filter?.ExcludedActivityTypes?.Contains((string?)record["activityType"]) != true
             )
             .ToArray();
-        return new()
+        return Page(records.Skip(Math.Max(0, skip)).Take(Math.Clamp(take, 1, 1000)), records.Length);
+    }
+
+    private static JsonObject Page(IEnumerable<JsonObject> items, int total) =>
+        new()
         {
-            ["items"] = new JsonArray([.. records.Skip(Math.Max(0, skip)).Take(Math.Clamp(take, 1, 1000))]),
-            ["totalCount"] = records.Length,
+            ["items"] = new JsonArray([.. items]),
+            ["totalCount"] = total,
             ["links"] = new JsonArray(),
         };
-    }
 
     /// <summary>An empty filter matches every value.</summary>
     private static bool Matches(string[]? allowed, JsonNode? value) =>

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -70,56 +71,45 @@ internal sealed class Instance
             CaseStatus.Withdrawn => ("Finished", "Cancelled"),
         };
 
-    public static JsonObject Summary(
-        CaseId id,
-        string procedure,
-        string versionId,
-        int version,
-        CaseStatus status,
-        string number,
-        int faults,
-        Instant openedAt,
-        Instant updatedAt,
-        Instant? closedAt
-    )
+    public static JsonObject Summary(InstanceRow row, int version)
     {
-        var (elsaStatus, subStatus) = ElsaStatusOf(status);
+        var (elsaStatus, subStatus) = ElsaStatusOf(row.Status);
         return new()
         {
-            ["id"] = id.ToString(),
-            ["definitionId"] = procedure,
-            ["definitionVersionId"] = versionId,
+            ["id"] = row.Id.ToString(),
+            ["definitionId"] = row.Procedure,
+            ["definitionVersionId"] = row.DefinitionVersion,
             ["version"] = version,
             ["status"] = elsaStatus,
             ["subStatus"] = subStatus,
-            ["correlationId"] = number,
-            ["name"] = number,
-            ["incidentCount"] = faults,
-            ["createdAt"] = openedAt.ToString(),
-            ["updatedAt"] = updatedAt.ToString(),
-            ["finishedAt"] = closedAt?.ToString(),
+            ["correlationId"] = row.Number,
+            ["name"] = row.Number,
+            ["incidentCount"] = row.Faults,
+            ["createdAt"] = row.OpenedAt.ToString(),
+            ["updatedAt"] = row.UpdatedAt.ToString(),
+            ["finishedAt"] = row.ClosedAt?.ToString(),
         };
     }
 
     public JsonObject Details()
     {
-        var whole = Summary(
+        var row = new InstanceRow(
             state.Id,
+            state.Number,
             state.Procedure,
             state.DefinitionVersion,
-            definition.Version,
             state.Status,
-            state.Number,
             state.Faults.Count(),
             state.OpenedAt,
-            UpdatedAt,
-            state.ClosedAt
+            state.ClosedAt,
+            UpdatedAt
         );
-        whole["parentWorkflowInstanceId"] = null;
-        whole["isExecuting"] = false;
-        whole["isSystem"] = false;
-        whole["workflowState"] = State();
-        return whole;
+        var details = Summary(row, definition.Version);
+        details["parentWorkflowInstanceId"] = null;
+        details["isExecuting"] = false;
+        details["isSystem"] = false;
+        details["workflowState"] = State();
+        return details;
     }
 
     public JsonObject ExecutionState() =>

@@ -9,8 +9,7 @@ namespace Procedures.Api.Host.Http;
 /// </summary>
 internal static class ApiAntiforgery
 {
-    public static WebApplication UseApiAntiforgery(this WebApplication app)
-    {
+    public static void UseApiAntiforgery(this WebApplication app) =>
         app.Use(
             async (http, next) =>
             {
@@ -25,8 +24,6 @@ internal static class ApiAntiforgery
                     await next(http);
             }
         );
-        return app;
-    }
 
     private static bool IsSignedInByCookie(HttpContext http) =>
         http.User.Identity?.IsAuthenticated == true && http.Request.Headers.Authorization.Count == 0;

@@ -17,8 +17,7 @@ internal static class IdempotencyKeys
     public static RouteHandlerBuilder Idempotent(this RouteHandlerBuilder route) =>
         route.WithMetadata(new Honoured()).Confirmed();
 
-    public static WebApplication UseIdempotencyKeys(this WebApplication app)
-    {
+    public static void UseIdempotencyKeys(this WebApplication app) =>
         app.Use(
             async (http, next) =>
             {
@@ -33,8 +32,6 @@ internal static class IdempotencyKeys
                 await next(http);
             }
         );
-        return app;
-    }
 
     /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
     public static Idempotency? Idempotency(this Caller caller) =>

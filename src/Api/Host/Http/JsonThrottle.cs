@@ -10,7 +10,7 @@ internal static class JsonThrottle
         LargestBytes = 512 * 1024,
         MaxConcurrent = 2;
 
-    public static WebApplication UseJsonThrottle(this WebApplication app)
+    public static void UseJsonThrottle(this WebApplication app)
     {
         var largeSlots = new SemaphoreSlim(MaxConcurrent);
         var largestSlot = new SemaphoreSlim(1);
@@ -37,7 +37,6 @@ internal static class JsonThrottle
                 }
             }
         );
-        return app;
     }
 
     /// <summary>

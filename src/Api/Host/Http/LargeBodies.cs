@@ -12,8 +12,7 @@ internal static class LargeBodies
     /// <summary>Nobody sends more than this by mistake. Such a sender gets the browser's own error page.</summary>
     private const long MaxDiscardedBytes = 512L * 1024 * 1024;
 
-    public static WebApplication UseLargeBodies(this WebApplication app)
-    {
+    public static void UseLargeBodies(this WebApplication app) =>
         app.Use(
             async (http, next) =>
             {
@@ -36,6 +35,4 @@ internal static class LargeBodies
                 http.Response.StatusCode = StatusCodes.Status413PayloadTooLarge;
             }
         );
-        return app;
-    }
 }

@@ -19,4 +19,18 @@ internal static class Responses
 
     public static Results<NoContent, ProblemHttpResult> NoContentOrRefuse(this Caller caller, Refusal? refusal) =>
         refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+
+    /// <summary>Sends JSON with its ETag, or 304 if the client already has this version.</summary>
+    public static IResult JsonOrNotModified(this HttpContext http, byte[] json, string etag)
+    {
+        if (http.Request.Headers.IfNoneMatch.ToString() == etag)
+            return TypedResults.StatusCode(StatusCodes.Status304NotModified);
+        http.Response.Headers.ETag = etag;
+        http.Response.Headers.CacheControl = "private, no-cache";
+        return TypedResults.Bytes(json, "application/json; charset=utf-8");
+    }
+
+    /// <summary>Creates a file for a download. It is deleted when it is closed.</summary>
+    public static FileStream CreateTemporaryFile() =>
+        File.Create(Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()), 65_536, FileOptions.DeleteOnClose);
 }

@@ -8,8 +8,7 @@ internal static class SecurityHeaders
     private const string Policy =
         "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-    public static WebApplication UseSecurityHeaders(this WebApplication app)
-    {
+    public static void UseSecurityHeaders(this WebApplication app) =>
         app.Use(
             (http, next) =>
             {
@@ -22,8 +21,6 @@ internal static class SecurityHeaders
                 return next(http);
             }
         );
-        return app;
-    }
 
     public static void AddTo(IHeaderDictionary headers)
     {

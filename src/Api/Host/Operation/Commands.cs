@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Health;
 using Procedures.Api.Storage.Search;
+using Procedures.Running;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -45,8 +46,9 @@ internal static class Commands
                 return await ChangeDatabaseKeyAsync(services, output);
             case CommandList.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
-                await output.WriteLineAsync(
-                    StartFaults.Bilingual("Đã khôi phục; đang kiểm tra từng hồ sơ …", "Restored; verifying all cases …")
+                await output.WriteBilingualAsync(
+                    "Đã khôi phục; đang kiểm tra từng hồ sơ …",
+                    "Restored; verifying all cases …"
                 );
                 await services.PrepareStorageAsync();
                 if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
@@ -55,32 +57,43 @@ internal static class Commands
             case CommandList.Verify:
                 if (line.File is { } backup)
                     await services.GetRequiredService<Backups>().RestoreAsync(backup);
-                await services.RequireStorageAsync();
-                await services.PrepareStorageAsync();
+                await services.OpenExistingStorageAsync();
                 var exitCode = await services.VerifyAsync(output);
                 if (exitCode == 0)
                     await line.NoteVerifiedBackupAsync(errors);
                 return exitCode;
             case CommandList.ApproveRequest:
-                await services.RequireStorageAsync();
-                await services.PrepareStorageAsync();
+                await services.OpenExistingStorageAsync();
                 return await services.ApproveRequestAsync(line, output, errors);
             case CommandList.ConfirmAccount:
-                await services.RequireStorageAsync();
-                await services.PrepareStorageAsync();
+                await services.OpenExistingStorageAsync();
                 return await services.ConfirmAccountAsync(line, output, errors);
             case CommandList.Doctor:
-                await services.RequireStorageAsync();
-                await services.PrepareStorageAsync();
+                await services.OpenExistingStorageAsync();
                 return await services.PrintChecksAsync(output);
             case CommandList.CreateAdministrator:
                 await services.PrepareStorageAsync();
                 return await services.CreateAdministratorAsync(line, output, errors);
             default:
-                await services.RequireStorageAsync();
-                await services.PrepareStorageAsync();
+                await services.OpenExistingStorageAsync();
                 return await services.ResetAdministratorAsync(line, output, errors);
         }
+    }
+
+    public static Task WriteBilingualAsync(this TextWriter output, string vi, string en) =>
+        output.WriteLineAsync(StartFaults.Bilingual(vi, en));
+
+    /// <summary>Prints the refusal, and returns the exit code of a failure.</summary>
+    public static async Task<int> FailAsync(this TextWriter errors, Refusal refusal)
+    {
+        await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
+        return 1;
+    }
+
+    private static async Task OpenExistingStorageAsync(this IServiceProvider services)
+    {
+        await services.RequireStorageAsync();
+        await services.PrepareStorageAsync();
     }
 
     private static async Task<int> BackUpAsync(
@@ -94,26 +107,23 @@ internal static class Commands
         var key = await services.GetRequiredService<Backups>().WriteAsync(line.File!, forTests: isTestCopy);
         if (isTestCopy)
         {
-            await output.WriteLineAsync(
-                StartFaults.Bilingual(
-                    $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
-                    $"A test copy without restricted cases was saved to {line.File}. {key.En}"
-                )
+            await output.WriteBilingualAsync(
+                $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
+                $"A test copy without restricted cases was saved to {line.File}. {key.En}"
             );
             await output.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
             return 0;
         }
 
         await services.NoteBackupAsync(errors);
-        await output.WriteLineAsync(
-            StartFaults.Bilingual($"Đã sao lưu vào {line.File}. {key.Vi}", $"Backed up to {line.File}. {key.En}")
+        await output.WriteBilingualAsync(
+            $"Đã sao lưu vào {line.File}. {key.Vi}",
+            $"Backed up to {line.File}. {key.En}"
         );
         if (services.GetRequiredService<DatabaseKey>().IsSet)
-            await output.WriteLineAsync(
-                StartFaults.Bilingual(
-                    "Khi khôi phục cần cả Database:Key hiện nay.",
-                    "You will also need the current Database:Key to restore it."
-                )
+            await output.WriteBilingualAsync(
+                "Khi khôi phục cần cả Database:Key hiện nay.",
+                "You will also need the current Database:Key to restore it."
             );
         return 0;
     }
@@ -134,26 +144,21 @@ internal static class Commands
         await services.ClaimStorageAsync();
         services.GetRequiredService<CommandProgress>().Begin("Đang mã hóa", "Encrypting");
         await services.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
-        await output.WriteLineAsync(
-            StartFaults.Bilingual(
-                "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
-                "The database is encrypted with Database:Key. If you lose the key, you lose every case, "
-                    + "so keep a copy on another machine. Earlier backups still need the key they were made with."
-            )
+        await output.WriteBilingualAsync(
+            "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
+            "The database is encrypted with Database:Key. If you lose the key, you lose every case, "
+                + "so keep a copy on another machine. Earlier backups still need the key they were made with."
         );
         return 0;
     }
 
     private static async Task<int> ReindexAsync(IServiceProvider services, TextWriter output)
     {
-        await services.RequireStorageAsync();
-        await services.PrepareStorageAsync();
+        await services.OpenExistingStorageAsync();
         await services.GetRequiredService<SearchIndexer>().ClearAsync();
-        await output.WriteLineAsync(
-            StartFaults.Bilingual(
-                "Máy chủ sẽ tự lập lại chỉ mục tìm kiếm.",
-                "The host will rebuild the search index automatically."
-            )
+        await output.WriteBilingualAsync(
+            "Máy chủ sẽ tự lập lại chỉ mục tìm kiếm.",
+            "The host will rebuild the search index automatically."
         );
         return 0;
     }
@@ -165,11 +170,9 @@ internal static class Commands
         await services.ClaimStorageAsync();
         await services.PrepareStorageAsync();
         await SignInKeys.ReplaceAsync(services.GetRequiredService<IDatabase>());
-        await output.WriteLineAsync(
-            StartFaults.Bilingual(
-                "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
-                "The keys have been replaced, and everyone must sign in again. Restart every host. If Access:TokenKey is set, change that too."
-            )
+        await output.WriteBilingualAsync(
+            "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
+            "The keys have been replaced, and everyone must sign in again. Restart every host. If Access:TokenKey is set, change that too."
         );
         return 0;
     }
@@ -183,11 +186,9 @@ internal static class Commands
         }
         catch (Exception fault) when (DatabaseFaults.IsUnavailable(fault))
         {
-            await errors.WriteLineAsync(
-                StartFaults.Bilingual(
-                    $"Bản sao lưu đã xong, nhưng không ghi được giờ sao lưu vào cơ sở dữ liệu. Đề nghị xem đĩa có đầy không. {fault.Message}",
-                    $"The backup is complete, but its time could not be recorded in the database. Check whether the disk is full. {fault.Message}"
-                )
+            await errors.WriteBilingualAsync(
+                $"Bản sao lưu đã xong, nhưng không ghi được giờ sao lưu vào cơ sở dữ liệu. Đề nghị xem đĩa có đầy không. {fault.Message}",
+                $"The backup is complete, but its time could not be recorded in the database. Check whether the disk is full. {fault.Message}"
             );
         }
     }

@@ -29,10 +29,7 @@ internal static class FirstAdministrator
         }
         var result = await services.GetRequiredService<UserCommands>().CreateFirstAdministratorAsync(userName, name);
         if (result.Refusal is { } refusal)
-        {
-            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
-            return 1;
-        }
+            return await errors.FailAsync(refusal);
         await output.WriteLineAsync(
             $"Đã tạo người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
         );
@@ -51,10 +48,7 @@ internal static class FirstAdministrator
             .GetRequiredService<UserCommands>()
             .ResetAdministratorAsync(line.ValueOf(CommandList.UserName));
         if (result.Refusal is { } refusal)
-        {
-            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
-            return 1;
-        }
+            return await errors.FailAsync(refusal);
         await output.WriteLineAsync(
             $"Người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
         );

@@ -50,11 +50,9 @@ internal static class HealthCommands
         catch (Exception exception)
             when (exception is ConfigurationFaultException || DatabaseFaults.IsUnavailable(exception))
         {
-            await errors.WriteLineAsync(
-                StartFaults.Bilingual(
-                    "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại. Nếu dữ liệu ở máy này, thêm --data THƯ-MỤC.",
-                    "This machine cannot reach the live database, so this verification was not recorded. If the data is on this machine, add --data FOLDER."
-                )
+            await errors.WriteBilingualAsync(
+                "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại. Nếu dữ liệu ở máy này, thêm --data THƯ-MỤC.",
+                "This machine cannot reach the live database, so this verification was not recorded. If the data is on this machine, add --data FOLDER."
             );
         }
     }

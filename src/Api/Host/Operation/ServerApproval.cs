@@ -22,10 +22,7 @@ internal static class ServerApproval
         }
         var result = await services.GetRequiredService<RequestCommands>().ApproveAtServerAsync(number, reason);
         if (result.Refusal is { } refusal)
-        {
-            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
-            return 1;
-        }
+            return await errors.FailAsync(refusal);
         await output.WriteLineAsync($"Đã duyệt đề nghị số {number}. / Request {number} is approved.");
         foreach (var account in result.Accounts?.People.Where(account => account.Password is not null) ?? [])
             await output.WriteLineAsync(
@@ -53,10 +50,7 @@ internal static class ServerApproval
             await services.GetRequiredService<AccountConfirmations>().ConfirmAsync(server, userName, code) is
             { } refusal
         )
-        {
-            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
-            return 1;
-        }
+            return await errors.FailAsync(refusal);
         await output.WriteLineAsync($"Đã xác nhận tài khoản {userName}. / The account {userName} is confirmed.");
         return 0;
     }

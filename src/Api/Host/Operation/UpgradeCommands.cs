@@ -14,7 +14,7 @@ internal static class UpgradeCommands
         if (line.Command == CommandList.SetAside)
         {
             var place = await SetAsideAsync(configuration);
-            await output.WriteLineAsync(StartFaults.Bilingual(place.Vi, place.En));
+            await output.WriteBilingualAsync(place.Vi, place.En);
             return 0;
         }
         var changes = new ShippedChanges(WorkflowsOf(line.File!), WorkflowsOf(AppContext.BaseDirectory));

@@ -79,13 +79,7 @@ internal sealed class DelimitedFile(string path, string fileName, Encoding encod
                 if (letter == '"')
                     (quoted, closed) = (false, true);
                 else if (field.Append(letter).Length > LongestField)
-                    throw new UnreadableException(
-                        new Refusal(
-                            "open-quote",
-                            $"Dòng {number}: thiếu dấu ngoặc kép đóng.",
-                            $"Row {number}: a closing quote is missing."
-                        )
-                    );
+                    throw OpenQuote(number);
             }
             else if (letter == '"' && (field.Length == 0 || closed) && !(closed && before != '"'))
             {
@@ -110,13 +104,7 @@ internal sealed class DelimitedFile(string path, string fileName, Encoding encod
                 field.Append(letter);
         }
         if (quoted && field.Length > 1_000)
-            throw new UnreadableException(
-                new Refusal(
-                    "open-quote",
-                    $"Dòng {number}: thiếu dấu ngoặc kép đóng.",
-                    $"Row {number}: a closing quote is missing."
-                )
-            );
+            throw OpenQuote(number);
         if (fields.Count > 0 || field.Length > 0 || closed)
         {
             End();
@@ -130,6 +118,15 @@ internal sealed class DelimitedFile(string path, string fileName, Encoding encod
             closed = false;
         }
     }
+
+    private static UnreadableException OpenQuote(int row) =>
+        new(
+            new Refusal(
+                "open-quote",
+                $"Dòng {row}: thiếu dấu ngoặc kép đóng.",
+                $"Row {row}: a closing quote is missing."
+            )
+        );
 }
 
 /// <summary>Reads the cells of file formats that store only text.</summary>

@@ -45,7 +45,7 @@ internal sealed class PersonRowReader(
                     + "Open the original in Excel, save it as .xlsx or “CSV UTF-8”, and upload it again."
             );
         var (birth, sex) = ReadBirth();
-        var (cells, words) = FindCells(name);
+        var (cells, words) = FindCells();
         var joined = DaysOf(Field.JoinDate, "joinDate");
         var official =
             DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
@@ -138,7 +138,7 @@ internal sealed class PersonRowReader(
         return (days[0], sex);
     }
 
-    private (ImmutableArray<OrganisationId>, string? Words) FindCells(string name)
+    private (ImmutableArray<OrganisationId>, string? Words) FindCells()
     {
         var code = Text(Field.CellCode);
         var cellName = Text(Field.Cell);

@@ -45,74 +45,57 @@ public static class Questions
                 : field == Field.JoinDate ? ("vào Đảng", "admitted on")
                 : field == Field.OfficialDate ? ("chính thức", "made a full member on")
                 : ("có quyết định kết nạp", "approved for admission on");
-            questions.Add(
-                new ReadQuestion(
-                    DayMonth,
-                    new Text(
-                        $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {swapped}?",
-                        $"Excel may have swapped the day and month in {Plural.Of(cells, "date")}. Was {name} {en} {day} or {swapped}?"
-                    ),
-                    [
-                        new(Exchange, new Text("Đảo lại", "Swap them back")),
-                        new(Keep, new Text("Giữ nguyên", "Leave unchanged")),
-                    ]
-                )
+            Ask(
+                DayMonth,
+                $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {swapped}?",
+                $"Excel may have swapped the day and month in {Plural.Of(cells, "date")}. Was {name} {en} {day} or {swapped}?",
+                [
+                    new(Exchange, new Text("Đảo lại", "Swap them back")),
+                    new(Keep, new Text("Giữ nguyên", "Leave unchanged")),
+                ]
             );
         }
         if (findings.Hidden.Times > 0)
-            questions.Add(
-                new ReadQuestion(
-                    HiddenRows,
-                    new Text(
-                        $"Tệp có {findings.Hidden.Times} dòng đang ẩn. Lấy cả những dòng này?",
-                        $"The file has {Plural.Of(findings.Hidden.Times, "hidden row")}. Include hidden rows?"
-                    ),
-                    [new(Take, new Text("Lấy cả", "Include")), new(Skip, new Text("Bỏ qua", "Skip"))]
-                )
+            Ask(
+                HiddenRows,
+                $"Tệp có {findings.Hidden.Times} dòng đang ẩn. Lấy cả những dòng này?",
+                $"The file has {Plural.Of(findings.Hidden.Times, "hidden row")}. Include hidden rows?",
+                [new(Take, new Text("Lấy cả", "Include")), new(Skip, new Text("Bỏ qua", "Skip"))]
             );
         if (plans.Any(plan => plan.TwoDigitColumns.Count > 0))
-            questions.Add(
-                new ReadQuestion(
-                    AgeOrYear,
-                    new Text(
-                        "Cột “Năm sinh” chỉ có hai chữ số: tuổi hay năm sinh?",
-                        "The year of birth column has two-digit values. Are they ages or years?"
-                    ),
-                    [new(Year, new Text("Năm sinh", "Years of birth")), new(Age, new Text("Tuổi", "Ages"))]
-                )
+            Ask(
+                AgeOrYear,
+                "Cột “Năm sinh” chỉ có hai chữ số: tuổi hay năm sinh?",
+                "The year of birth column has two-digit values. Are they ages or years?",
+                [new(Year, new Text("Năm sinh", "Years of birth")), new(Age, new Text("Tuổi", "Ages"))]
             );
         foreach (
             var (key, (cell, cells, people)) in findings.Ambiguous.OrderBy(pair => pair.Key, StringComparer.Ordinal)
         )
-            questions.Add(
-                new ReadQuestion(
-                    CellAmbiguous + key,
-                    new Text(
-                        $"Có {cells.Length} chi bộ tên “{cell}”. {people} người thuộc chi bộ nào?",
-                        $"{cells.Length} cells are called “{cell}”. Which one should be used for {Plural.Of(people, "person", "people")}?"
-                    ),
-                    [
-                        new(Each, new Text("Chọn cho từng người", "Choose for each person")),
-                        .. cells.Select(candidate => new ReadChoice(
-                            candidate.Value.ToString(CultureInfo.InvariantCulture),
-                            names.Describe(candidate)
-                        )),
-                    ]
-                )
+            Ask(
+                CellAmbiguous + key,
+                $"Có {cells.Length} chi bộ tên “{cell}”. {people} người thuộc chi bộ nào?",
+                $"{cells.Length} cells are called “{cell}”. Which one should be used for {Plural.Of(people, "person", "people")}?",
+                [
+                    new(Each, new Text("Chọn cho từng người", "Choose for each person")),
+                    .. cells.Select(candidate => new ReadChoice(
+                        candidate.Value.ToString(CultureInfo.InvariantCulture),
+                        names.Describe(candidate)
+                    )),
+                ]
             );
         if (!marksFullMembers && findings.Lines > 0)
-            questions.Add(
-                new ReadQuestion(
-                    OfficialUnknown,
-                    new Text(
-                        $"Tệp không ghi ai đã chính thức. Coi người vào Đảng trên 12 tháng là chính thức, {findings.Probationers} người còn lại là dự bị?",
-                        "No one is marked as a full member. Treat those who joined over 12 months ago as full members, "
-                            + $"and the other {Plural.Of(findings.Probationers, "person", "people")} as probationary?"
-                    ),
-                    [new(ByTime, new Text("Đồng ý", "Yes")), new(Leave, new Text("Không, để trống", "No, leave blank"))]
-                )
+            Ask(
+                OfficialUnknown,
+                $"Tệp không ghi ai đã chính thức. Coi người vào Đảng trên 12 tháng là chính thức, {findings.Probationers} người còn lại là dự bị?",
+                "No one is marked as a full member. Treat those who joined over 12 months ago as full members, "
+                    + $"and the other {Plural.Of(findings.Probationers, "person", "people")} as probationary?",
+                [new(ByTime, new Text("Đồng ý", "Yes")), new(Leave, new Text("Không, để trống", "No, leave blank"))]
             );
         questions.AddRange(findings.Titles.MostFrequent);
         return questions.ToImmutable();
+
+        void Ask(string id, string vi, string en, ImmutableArray<ReadChoice> choices) =>
+            questions.Add(new ReadQuestion(id, new Text(vi, en), choices));
     }
 }

@@ -6,6 +6,8 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// </summary>
 internal sealed class ColumnWidths(int maxColumns)
 {
+    private const string NarrowLetters = "ijltfrìíịỉĩ.,;:-/() \u00a0";
+
     private readonly int[] wordWidths = new int[maxColumns],
         lineWidths = new int[maxColumns];
     private int count;
@@ -62,27 +64,7 @@ internal sealed class ColumnWidths(int maxColumns)
     private static int WidthOf(char letter) =>
         letter switch
         {
-            'i'
-            or 'j'
-            or 'l'
-            or 't'
-            or 'f'
-            or 'r'
-            or 'ì'
-            or 'í'
-            or 'ị'
-            or 'ỉ'
-            or 'ĩ'
-            or '.'
-            or ','
-            or ';'
-            or ':'
-            or '-'
-            or '/'
-            or '('
-            or ')'
-            or ' '
-            or '\u00a0' => 90,
+            _ when NarrowLetters.Contains(letter, StringComparison.Ordinal) => 90,
             'm' or 'w' or 'M' or 'W' or '%' => 230,
             '…' => 280,
             _ when char.IsUpper(letter) => 200,

@@ -113,17 +113,10 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
                     return [];
                 if (ownStyle == WordStyles.Body && IsHeading(element))
                     return [new Block(paragraph).KeptWithNext()];
-                return ownStyle == WordStyles.About
-                    ?
-                    [
-                        new(paragraph),
-                        new(
-                            new WordLine()
-                                .Add(element.Owner!.CreateTextNode("-----"), default)
-                                .InStyle(WordStyles.Dashes)!
-                        ),
-                    ]
-                    : [new(paragraph)];
+                if (ownStyle != WordStyles.About)
+                    return [new(paragraph)];
+                var dashes = new WordLine().Add(element.Owner!.CreateTextNode("-----"), default);
+                return [new(paragraph), new(dashes.InStyle(WordStyles.Dashes)!)];
         }
     }
 

@@ -58,12 +58,12 @@ internal static class WordStyles
 
     private static readonly ParagraphStyle[] Paragraphs =
     [
-        new(Body, "Normal") { FirstLine = Indent, After = PaperLayout.ParagraphSpacing },
+        new(Body, "Normal") { FirstLine = Indent, After = ParagraphSpacing },
         new(Head, "Đầu văn bản") { Alignment = Centre },
         new(Title, "Tên loại văn bản")
         {
             Alignment = Centre,
-            Size = PaperLayout.TitleFontSize,
+            Size = TitleFontSize,
             Bold = true,
             Capitals = true,
             Before = 240,
@@ -88,21 +88,21 @@ internal static class WordStyles
             Size = SmallFontSize,
             Italic = true,
             Height = 300,
-            Right = PaperLayout.TextWidth - PaperLayout.LetterheadLeftWidth,
+            Right = TextWidth - LetterheadLeftWidth,
             After = 240,
         },
         new(Ground, "Căn cứ")
         {
             Italic = true,
             FirstLine = Indent,
-            After = PaperLayout.ParagraphSpacing,
+            After = ParagraphSpacing,
         },
         new(Act, "Quyết nghị")
         {
             Alignment = Centre,
             Bold = true,
             Capitals = true,
-            Before = PaperLayout.ParagraphSpacing,
+            Before = ParagraphSpacing,
             After = 240,
             StaysWithNext = true,
         },
@@ -110,15 +110,15 @@ internal static class WordStyles
         {
             Alignment = W.JustificationValues.Left,
             Bold = true,
-            Before = PaperLayout.ParagraphSpacing,
-            After = PaperLayout.ParagraphSpacing,
+            Before = ParagraphSpacing,
+            After = ParagraphSpacing,
             StaysWithNext = true,
         },
         new(Restricted, "Dấu hạn chế")
         {
             Alignment = W.JustificationValues.Right,
             Bold = true,
-            After = PaperLayout.ParagraphSpacing,
+            After = ParagraphSpacing,
         },
         new(Void, "Hết hiệu lực")
         {
@@ -155,7 +155,7 @@ internal static class WordStyles
             FirstLine = Indent,
             After = SignatureHeight,
         },
-        new(Item, "Danh sách") { Left = 2 * Indent, After = PaperLayout.ParagraphSpacing },
+        new(Item, "Danh sách") { Left = 2 * Indent, After = ParagraphSpacing },
         new(Rule, "Đường kẻ") { Height = 120, After = 240 },
         new(WordStyles.Between, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
         new(Cell, "Ô của bảng") { Alignment = W.JustificationValues.Left },
@@ -208,7 +208,7 @@ internal static class WordStyles
                 new W.StyleParagraphProperties(
                     new W.SpacingBetweenLines
                     {
-                        Before = $"{NumberAt - PaperLayout.Edge}",
+                        Before = $"{NumberAt - Edge}",
                         After = "0",
                         Line = "240",
                         LineRule = W.LineSpacingRuleValues.Auto,
@@ -225,7 +225,7 @@ internal static class WordStyles
                 new W.StyleName { Val = "Tiêu đề trên cùng" },
                 new W.StyleRunProperties(
                     new W.Bold(),
-                    new W.FontSize { Val = $"{PaperLayout.PartyNameFontSize}" },
+                    new W.FontSize { Val = $"{PartyNameFontSize}" },
                     new W.Underline { Val = W.UnderlineValues.Single }
                 )
             )

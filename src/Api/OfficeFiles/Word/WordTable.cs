@@ -64,15 +64,8 @@ internal sealed class WordTable
                 if (placed.TryGetValue(column, out var cell))
                 {
                     columnSpan = Math.Min(cell.Across, widths.Length - column);
-                    row.Append(
-                        Cell(
-                            cell.Cell,
-                            column,
-                            columnSpan,
-                            isHead,
-                            cell.Down > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null
-                        )
-                    );
+                    var merge = cell.Down > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null;
+                    row.Append(Cell(cell.Cell, column, columnSpan, isHead, merge));
                     if (cell.Down > 1)
                         rowSpans[column] = (columnSpan, cell.Down - 1);
                 }
@@ -106,16 +99,12 @@ internal sealed class WordTable
     {
         var small = widths.Length >= ColumnsForSmallFont;
         var fill = cell?.ClassList.Select(Fills.GetValueOrDefault).OfType<string>().FirstOrDefault();
+        var headStyle = small ? WordStyles.SmallCellHead : WordStyles.CellHead;
+        var bodyStyle = small ? WordStyles.SmallCell : WordStyles.Cell;
         return blocks.Cell(
             cell,
             widths.AsSpan(column, columnSpan).ToArray().Sum(),
-            isHead
-                ? small
-                    ? WordStyles.SmallCellHead
-                    : WordStyles.CellHead
-                : small
-                    ? WordStyles.SmallCell
-                    : WordStyles.Cell,
+            isHead ? headStyle : bodyStyle,
             new W.TableCellProperties
             {
                 GridSpan = columnSpan > 1 ? new W.GridSpan { Val = columnSpan } : null,

@@ -56,10 +56,7 @@ internal static class AccessEndpoints
         return TypedResults.Ok(new SignInAnswer(token.AccessToken, token.ExpiresIn));
     }
 
-    private static Ok<MeView> Me(Caller caller, ViewContexts views, DemoMode demo) =>
-        TypedResults.Ok(MeOf(caller, views, demo));
-
-    internal static MeView MeOf(Caller caller, ViewContexts views, DemoMode demo)
+    private static Ok<MeView> Me(Caller caller, ViewContexts views, DemoMode demo)
     {
         var context = views.Context(caller.Viewer, caller.Language);
         var posts = caller
@@ -69,7 +66,7 @@ internal static class AccessEndpoints
                 context.Organisation(post.Organisation)
             ))
             .ToArray();
-        return new MeView(
+        var me = new MeView(
             caller.Viewer.UserName,
             caller.Viewer.Name,
             caller.Viewer.Person.Value,
@@ -78,5 +75,6 @@ internal static class AccessEndpoints
             context.Now.InVietnam,
             demo.On
         );
+        return TypedResults.Ok(me);
     }
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Access;
@@ -79,45 +80,38 @@ internal static class UserEndpoints
     private static void MapAccountCommands(RouteGroupBuilder users)
     {
         users
-            .MapPost("", (CreateRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                RunAsync(
-                    new CreateAccount(new PersonId(request.Person ?? 0), request.UserName),
-                    caller,
-                    commands,
-                    queries
-                )
+            .MapPost("", (CreateRequest request, [AsParameters] UserActions actions) =>
+                actions.DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName))
             )
             .Describe("CreateAccount", "Create an account")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/disable",
-                (int person, UserReasonRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(new DisableAccount(new(person), request.Reason ?? ""), caller, commands, queries)
+                (int person, UserReasonRequest request, [AsParameters] UserActions actions) =>
+                    actions.DoAsync(new DisableAccount(new(person), request.Reason ?? ""))
             )
             .Describe("DisableAccount", "Disable an account")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/enable",
-                (int person, UserReasonRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(new EnableAccount(new(person), request.Reason ?? ""), caller, commands, queries)
+                (int person, UserReasonRequest request, [AsParameters] UserActions actions) =>
+                    actions.DoAsync(new EnableAccount(new(person), request.Reason ?? ""))
             )
             .Describe("EnableAccount", "Enable an account")
             .Idempotent();
         users
-            .MapPost(
-                "{person:int}/one-time-password",
-                (int person, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(new GiveOneTimePassword(new(person)), caller, commands, queries)
+            .MapPost("{person:int}/one-time-password", (int person, [AsParameters] UserActions actions) =>
+                actions.DoAsync(new GiveOneTimePassword(new(person)))
             )
             .Describe("GiveOneTimePassword", "Issue a one-time password")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/subject",
-                (int person, SubjectLinkRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(new LinkSubject(new(person), request.Issuer, request.Sub), caller, commands, queries)
+                (int person, SubjectLinkRequest request, [AsParameters] UserActions actions) =>
+                    actions.DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub))
             )
             .Describe("LinkAccount", "Link an account to the identity provider")
             .Idempotent();
@@ -126,50 +120,39 @@ internal static class UserEndpoints
     private static void MapPostsAndAbsences(RouteGroupBuilder users)
     {
         users
-            .MapPost(
-                "{person:int}/posts",
-                (int person, PostRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(
-                        new GivePost(
-                            new(person),
-                            request.Role ?? "",
-                            new(request.Organisation ?? 0),
-                            request.From ?? default
-                        ),
-                        caller,
-                        commands,
-                        queries
+            .MapPost("{person:int}/posts", (int person, PostRequest request, [AsParameters] UserActions actions) =>
+                actions.DoAsync(
+                    new GivePost(
+                        new(person),
+                        request.Role ?? "",
+                        new(request.Organisation ?? 0),
+                        request.From ?? default
                     )
+                )
             )
             .Describe("GivePost", "Assign a post")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/posts/{post:int}/end",
-                (int person, int post, EndRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(new EndPost(new(person), post, request.To ?? default), caller, commands, queries)
+                (int person, int post, EndRequest request, [AsParameters] UserActions actions) =>
+                    actions.DoAsync(new EndPost(new(person), post, request.To ?? default))
             )
             .Describe("EndPost", "End an appointment to a post")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/absences",
-                (int person, AbsenceRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(Absence(new(person), request), caller, commands, queries)
+                (int person, AbsenceRequest request, [AsParameters] UserActions actions) =>
+                    actions.DoAsync(Absence(new(person), request))
             )
             .Describe("NoteAbsence", "Record a person's absence")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/absences/{from}/end",
-                (
-                    int person,
-                    DateOnly from,
-                    EndRequest request,
-                    Caller caller,
-                    UserCommands commands,
-                    UserQueries queries
-                ) => RunAsync(new EndAbsence(new(person), from, request.To ?? default), caller, commands, queries)
+                (int person, DateOnly from, EndRequest request, [AsParameters] UserActions actions) =>
+                    actions.DoAsync(new EndAbsence(new(person), from, request.To ?? default))
             )
             .Describe("EndAbsence", "End a person's absence")
             .Idempotent();
@@ -184,21 +167,14 @@ internal static class UserEndpoints
             )
             .Describe("GetOwnAccount", "Get your account, posts and absences");
         account
-            .MapPost("absences", (AbsenceRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                RunAsync(Absence(caller.Viewer.Person, request), caller, commands, queries)
+            .MapPost("absences", (AbsenceRequest request, [AsParameters] UserActions actions) =>
+                actions.DoAsync(Absence(actions.Caller.Viewer.Person, request))
             )
             .Describe("NoteOwnAbsence", "Record your absence")
             .Idempotent();
         account
-            .MapPost(
-                "absences/{from}/end",
-                (DateOnly from, EndRequest request, Caller caller, UserCommands commands, UserQueries queries) =>
-                    RunAsync(
-                        new EndAbsence(caller.Viewer.Person, from, request.To ?? default),
-                        caller,
-                        commands,
-                        queries
-                    )
+            .MapPost("absences/{from}/end", (DateOnly from, EndRequest request, [AsParameters] UserActions actions) =>
+                actions.DoAsync(new EndAbsence(actions.Caller.Viewer.Person, from, request.To ?? default))
             )
             .Describe("EndOwnAbsence", "End your absence")
             .Idempotent();
@@ -228,28 +204,6 @@ internal static class UserEndpoints
             request.Substitute is { } substitute ? new PersonId(substitute) : null
         );
 
-    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> RunAsync(
-        UserAct act,
-        Caller caller,
-        UserCommands commands,
-        UserQueries queries
-    )
-    {
-        var result = await commands.DoAsync(ActingUser.Of(caller.Viewer), act, caller.Idempotency());
-        if (result.Refusal is { } refusal)
-            return caller.Refuse(refusal);
-        // a password that is in the answer stays out of every cache on the way
-        caller.Http.Response.Headers.CacheControl = "no-store";
-        return TypedResults.Ok(
-            new ActAnswer(
-                (await queries.FindAsync(caller.Viewer, act.Person, caller.Language))!,
-                [.. result.Warnings.Select(warning => warning.In(caller.Language))],
-                result.OneTimePassword,
-                result.Repeated
-            )
-        );
-    }
-
     private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> ChangePasswordAsync(
         PasswordRequest request,
         Caller caller,
@@ -278,5 +232,25 @@ internal static class UserEndpoints
         caller.Http.Response.Headers.CacheControl = "no-store";
         var token = await tokens.ReissueAsync(caller.Http, caller.Viewer, result.Account!);
         return TypedResults.Ok(new SessionAnswer(token.AccessToken, token.ExpiresIn));
+    }
+
+    /// <summary>Runs an action on an account, a post or an absence, and returns the updated user.</summary>
+    internal sealed record UserActions(
+        Caller Caller,
+        [FromServices] UserCommands Commands,
+        [FromServices] UserQueries Queries
+    )
+    {
+        public async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> DoAsync(UserAct act)
+        {
+            var result = await Commands.DoAsync(ActingUser.Of(Caller.Viewer), act, Caller.Idempotency());
+            if (result.Refusal is { } refusal)
+                return Caller.Refuse(refusal);
+            // the response may contain a password, so it must not be cached
+            Caller.Http.Response.Headers.CacheControl = "no-store";
+            var user = await Queries.FindAsync(Caller.Viewer, act.Person, Caller.Language);
+            var warnings = result.Warnings.Select(warning => warning.In(Caller.Language));
+            return TypedResults.Ok(new ActAnswer(user!, [.. warnings], result.OneTimePassword, result.Repeated));
+        }
     }
 }

@@ -42,13 +42,7 @@ internal static class CircleEndpoints
     {
         if (CaseEndpoints.ParseId(id) is not { } @case)
             return caller.Refuse(Refusal.NoSuchCase);
-        if (
-            (await circles.RequestAccessAsync(caller.Viewer, @case, request.Reason, caller.Idempotency())).Refusal is
-            { } refusal
-        )
-            return caller.Refuse(refusal);
-        return await circles.FindAsync(caller.Viewer, @case, null, caller.Language) is { } circle
-            ? TypedResults.Ok(circle)
-            : caller.Refuse(Refusal.NoSuchCase);
+        var result = await circles.RequestAccessAsync(caller.Viewer, @case, request.Reason, caller.Idempotency());
+        return result.Refusal is { } refusal ? caller.Refuse(refusal) : await Get(id, cursor: null, caller, circles);
     }
 }

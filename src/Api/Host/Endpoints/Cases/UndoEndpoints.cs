@@ -44,8 +44,7 @@ internal static class UndoEndpoints
     {
         if (CaseEndpoints.ParseId(id) is not { } @case)
             return caller.Refuse(Refusal.NoSuchCase);
-        var (preview, refusal) = await commands.PreviewAsync(caller.Viewer, @case, step, caller.Language);
-        return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
+        return caller.OkOrRefuse(await commands.PreviewAsync(caller.Viewer, @case, step, caller.Language));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Undo(
@@ -59,6 +58,6 @@ internal static class UndoEndpoints
         if (CaseEndpoints.ParseId(id) is not { } @case)
             return caller.Refuse(Refusal.NoSuchCase);
         var result = await commands.UndoAsync(caller.Viewer, @case, step, body.Reason, caller.Idempotency());
-        return result.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.NoContent();
+        return caller.NoContentOrRefuse(result.Refusal);
     }
 }

@@ -4,7 +4,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Closings;
 

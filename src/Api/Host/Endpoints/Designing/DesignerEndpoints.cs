@@ -5,10 +5,8 @@ using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
@@ -69,10 +67,6 @@ internal static class DesignerEndpoints
         );
         var systems = connections.Ids.Select(id => new WordView(id, new(connections.NameOf(id))));
         var (bytes, tag) = (vocabulary with { Connections = [.. systems] }).Write();
-        if (http.Request.Headers.IfNoneMatch.ToString() == tag)
-            return TypedResults.StatusCode(StatusCodes.Status304NotModified);
-        http.Response.Headers.ETag = tag;
-        http.Response.Headers.CacheControl = "private, no-cache";
-        return TypedResults.Bytes(bytes, "application/json; charset=utf-8");
+        return http.JsonOrNotModified(bytes, tag);
     }
 }

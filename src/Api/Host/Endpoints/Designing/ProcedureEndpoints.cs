@@ -70,8 +70,5 @@ internal static class ProcedureEndpoints
         string id,
         Caller caller,
         ProcedureQueries queries
-    ) =>
-        queries.Flowchart(caller.Viewer, id, caller.Language) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(queries.Flowchart(caller.Viewer, id, caller.Language));
 }

@@ -74,15 +74,16 @@ internal static class PublishingEndpoints
     )
     {
         var json = request.Definition is { ValueKind: JsonValueKind.Object } given ? given.GetRawText() : null;
-        var (view, refusal) = await publishing.PreviewAsync(
-            id,
-            json,
-            Sorted(request.Mapping),
-            caller.Viewer,
-            caller.Language,
-            caller.Aborted
+        return caller.OkOrRefuse(
+            await publishing.PreviewAsync(
+                id,
+                json,
+                Sorted(request.Mapping),
+                caller.Viewer,
+                caller.Language,
+                caller.Aborted
+            )
         );
-        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
     }
 
     /// <summary>

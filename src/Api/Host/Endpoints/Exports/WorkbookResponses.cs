@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Running;
 
@@ -16,14 +17,7 @@ internal static class WorkbookResponses
         Func<Stream, Task<(string? Name, Refusal? Refusal)>> write
     )
     {
-        var file = new FileStream(
-            Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
-            FileMode.CreateNew,
-            FileAccess.ReadWrite,
-            FileShare.None,
-            65_536,
-            FileOptions.DeleteOnClose
-        );
+        var file = Responses.CreateTemporaryFile();
         var name = (string?)null;
         var refusal = (Refusal?)null;
         try

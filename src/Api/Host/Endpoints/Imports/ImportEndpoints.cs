@@ -11,6 +11,8 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Imports;
 
+using Reply = Results<Ok<ImportView>, ProblemHttpResult>;
+
 /// <summary>Imports into the register over HTTP: upload, preview, answer, confirm, undo.</summary>
 internal static class ImportEndpoints
 {
@@ -44,65 +46,18 @@ internal static class ImportEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
         imports
-            .MapPost(
-                "{number:int}/answers",
-                async (
-                    int number,
-                    AnswersRequest request,
-                    Caller caller,
-                    ImportCommands commands,
-                    ImportQueries queries
-                ) =>
-                    await RespondAsync(
-                        number,
-                        await commands.AnswerAsync(caller.Viewer, number, request.Answers ?? []),
-                        caller,
-                        queries
-                    )
-            )
+            .MapPost("{number:int}/answers", Answer)
             .Describe("AnswerImport", "Answer an import's questions")
             .WithDescription(
                 "Each key in `answers` is a question ID or a row's position in the file: "
                     + "`{\"hidden-rows\": \"take\", \"Sheet1!20\": \"follow\"}`."
             );
         imports
-            .MapPost(
-                "{number:int}/confirm",
-                async (
-                    int number,
-                    ConfirmRequest request,
-                    Caller caller,
-                    ImportCommands commands,
-                    ImportQueries queries
-                ) =>
-                    await RespondAsync(
-                        number,
-                        (await commands.ConfirmAsync(caller.Viewer, number, request.Version)).Refusal,
-                        caller,
-                        queries
-                    )
-            )
+            .MapPost("{number:int}/confirm", Confirm)
             .Describe("ConfirmImport", "Confirm an import and update the register")
             .WithDescription("Send the preview's `version`. A repeated request returns the original response.");
-        imports
-            .MapPost(
-                "{number:int}/undo",
-                async (int number, Caller caller, ImportCommands commands, ImportQueries queries) =>
-                    await RespondAsync(
-                        number,
-                        (await commands.UndoAsync(caller.Viewer, number)).Refusal,
-                        caller,
-                        queries
-                    )
-            )
-            .Describe("UndoImport", "Undo a confirmed import");
-        imports
-            .MapPost(
-                "{number:int}/leave",
-                async (int number, Caller caller, ImportCommands commands, ImportQueries queries) =>
-                    await RespondAsync(number, await commands.AbandonAsync(caller.Viewer, number), caller, queries)
-            )
-            .Describe("LeaveImport", "Cancel an import");
+        imports.MapPost("{number:int}/undo", Undo).Describe("UndoImport", "Undo a confirmed import");
+        imports.MapPost("{number:int}/leave", Cancel).Describe("LeaveImport", "Cancel an import");
     }
 
     private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(
@@ -154,11 +109,8 @@ internal static class ImportEndpoints
             );
     }
 
-    private static Task<Results<Ok<ImportView>, ProblemHttpResult>> Get(
-        int number,
-        Caller caller,
-        ImportQueries queries
-    ) => RespondAsync(number, null, caller, queries);
+    private static Task<Reply> Get(int number, Caller caller, ImportQueries queries) =>
+        RespondAsync(number, null, caller, queries);
 
     /// <param name="state">only the rows in this state</param>
     private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
@@ -183,12 +135,41 @@ internal static class ImportEndpoints
         return TypedResults.File(workbook.ToArray(), Workbook.ContentType, $"dong-loi-{number}.xlsx");
     }
 
-    private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> RespondAsync(
+    private static async Task<Reply> Answer(
         int number,
-        Refusal? refusal,
+        AnswersRequest request,
         Caller caller,
+        ImportCommands commands,
         ImportQueries queries
     )
+    {
+        var refusal = await commands.AnswerAsync(caller.Viewer, number, request.Answers ?? []);
+        return await RespondAsync(number, refusal, caller, queries);
+    }
+
+    private static async Task<Reply> Confirm(
+        int number,
+        ConfirmRequest request,
+        Caller caller,
+        ImportCommands commands,
+        ImportQueries queries
+    )
+    {
+        var result = await commands.ConfirmAsync(caller.Viewer, number, request.Version);
+        return await RespondAsync(number, result.Refusal, caller, queries);
+    }
+
+    private static async Task<Reply> Undo(int number, Caller caller, ImportCommands commands, ImportQueries queries) =>
+        await RespondAsync(number, (await commands.UndoAsync(caller.Viewer, number)).Refusal, caller, queries);
+
+    private static async Task<Reply> Cancel(
+        int number,
+        Caller caller,
+        ImportCommands commands,
+        ImportQueries queries
+    ) => await RespondAsync(number, await commands.AbandonAsync(caller.Viewer, number), caller, queries);
+
+    private static async Task<Reply> RespondAsync(int number, Refusal? refusal, Caller caller, ImportQueries queries)
     {
         if (refusal is not null)
             return caller.Refuse(refusal);

@@ -7,7 +7,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Running;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Leading;
 

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Word;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
@@ -39,14 +40,7 @@ internal static partial class PaperFiles
     public static FileStreamHttpResult Download(HttpContext http, string title, IReadOnlyList<WordPaper> papers)
     {
         http.Response.Headers.CacheControl = "private, no-store";
-        var file = new FileStream(
-            Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
-            FileMode.CreateNew,
-            FileAccess.ReadWrite,
-            FileShare.None,
-            65_536,
-            FileOptions.DeleteOnClose
-        );
+        var file = Responses.CreateTemporaryFile();
         try
         {
             var format = PaperFormat.Of(http);

@@ -9,6 +9,8 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
+using Reply = Results<Ok<CaseView>, ProblemHttpResult>;
+
 /// <summary>Photos and scans on the lines of a case's papers. Files are uploaded first.</summary>
 internal static class ScanEndpoints
 {
@@ -20,55 +22,43 @@ internal static class ScanEndpoints
     public static void MapScans(this RouteGroupBuilder cases)
     {
         cases
-            .MapPost(
-                "{id}/scans/{of}",
-                (string id, string of, AddScansRequest body, Caller caller, ScanCommands commands) =>
-                    RespondAsync(
-                        commands.AddAsync(
-                            caller.Viewer,
-                            CaseEndpoints.ParseId(id),
-                            of,
-                            body.Files ?? [],
-                            caller.Idempotency()
-                        ),
-                        id,
-                        caller
-                    )
-            )
+            .MapPost("{id}/scans/{of}", Add)
             .Describe("AddScans", "Attach scans to a paper")
             .WithDescription("`of` is a paper ID or a dossier item code. `files` contains IDs from `POST /api/files`.")
             .Idempotent();
         cases
-            .MapPost(
-                "{id}/scans/{of}/take-off",
-                (string id, string of, TakeOffRequest body, Caller caller, ScanCommands commands) =>
-                    RespondAsync(
-                        commands.RemoveAsync(
-                            caller.Viewer,
-                            CaseEndpoints.ParseId(id),
-                            of,
-                            body.File ?? "",
-                            body.Reason ?? "",
-                            caller.Idempotency()
-                        ),
-                        id,
-                        caller
-                    )
-            )
+            .MapPost("{id}/scans/{of}/take-off", Remove)
             .Describe("TakeOffScan", "Remove a scan from a paper")
             .Idempotent();
     }
 
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> RespondAsync(
-        Task<CommandResult> act,
+    private static async Task<Reply> Add(string id, string of, AddScansRequest body, Caller caller, ScanCommands scans)
+    {
+        var @case = CaseEndpoints.ParseId(id);
+        var result = await scans.AddAsync(caller.Viewer, @case, of, body.Files ?? [], caller.Idempotency());
+        return await RespondAsync(result, @case, caller);
+    }
+
+    private static async Task<Reply> Remove(
         string id,
-        Caller caller
+        string of,
+        TakeOffRequest body,
+        Caller caller,
+        ScanCommands scans
     )
     {
-        if ((await act).Refusal is { } refusal)
+        var @case = CaseEndpoints.ParseId(id);
+        var key = caller.Idempotency();
+        var result = await scans.RemoveAsync(caller.Viewer, @case, of, body.File ?? "", body.Reason ?? "", key);
+        return await RespondAsync(result, @case, caller);
+    }
+
+    private static async Task<Reply> RespondAsync(CommandResult result, CaseId? @case, Caller caller)
+    {
+        if (result.Refusal is { } refusal)
             return caller.Refuse(refusal);
         var cases = caller.Http.RequestServices.GetRequiredService<CaseQueries>();
-        var updated = await cases.CaseAsync(caller.Viewer, CaseEndpoints.ParseId(id)!.Value, caller.Language);
+        var updated = await cases.CaseAsync(caller.Viewer, @case!.Value, caller.Language);
         return updated is null ? caller.Refuse(Refusal.NoSuchCase) : TypedResults.Ok(updated);
     }
 }

@@ -18,9 +18,10 @@ internal static class ProposalEndpoints
 
     public static void MapProposals(this IEndpointRouteBuilder routes)
     {
-        routes
+        var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
+        members
             .MapPost(
-                "/api/members/{id:int}/report-death",
+                "{id:int}/report-death",
                 (
                     int id,
                     Dictionary<string, JsonElement> body,
@@ -30,12 +31,10 @@ internal static class ProposalEndpoints
                 ) => Propose("report-death", id, body, caller, commands, queries)
             )
             .Describe("ReportDeath", "Report a member's death for an officer to confirm")
-            .WithDescription("Send the date as `from`. The report needs approval, like a proposed correction.")
-            .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Members");
-        routes
+            .WithDescription("Send the date as `from`. The report needs approval, like a proposed correction.");
+        members
             .MapPost(
-                "/api/members/{id:int}/propose",
+                "{id:int}/propose",
                 (
                     int id,
                     Dictionary<string, JsonElement> body,
@@ -45,9 +44,7 @@ internal static class ProposalEndpoints
                 ) => Propose("correct", id, body, caller, commands, queries)
             )
             .Describe("ProposeMemberCorrection", "Propose a correction to a member's record")
-            .WithDescription("Send the changed fields and a `reason`.")
-            .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Members");
+            .WithDescription("Send the changed fields and a `reason`.");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         proposals
             .MapGet("", async (Caller caller, ProposalCommands commands) =>
@@ -57,25 +54,16 @@ internal static class ProposalEndpoints
             )
             .Describe("ListProposals", "List register corrections awaiting your approval");
         proposals
-            .MapPost(
-                "{id:long}/accept",
-                async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (
-                    long id,
-                    Caller caller,
-                    ProposalCommands commands
-                ) => ResultOf(await commands.AcceptAsync(caller.Viewer, id, caller.Idempotency()), caller)
+            .MapPost("{id:long}/accept", async (long id, Caller caller, ProposalCommands commands) =>
+                ResultOf(await commands.AcceptAsync(caller.Viewer, id, caller.Idempotency()), caller)
             )
             .Describe("AcceptProposal", "Apply a proposed correction")
             .Idempotent();
         proposals
             .MapPost(
                 "{id:long}/decline",
-                async Task<Results<NoContent, ProblemHttpResult>> (
-                    long id,
-                    DeclineRequest request,
-                    Caller caller,
-                    ProposalCommands commands
-                ) => caller.NoContentOrRefuse(await commands.DeclineAsync(caller.Viewer, id, request.Reason))
+                async (long id, DeclineRequest request, Caller caller, ProposalCommands commands) =>
+                    caller.NoContentOrRefuse(await commands.DeclineAsync(caller.Viewer, id, request.Reason))
             )
             .Describe("DeclineProposal", "Decline a proposed correction");
     }

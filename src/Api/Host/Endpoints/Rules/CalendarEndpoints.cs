@@ -13,27 +13,20 @@ internal static class CalendarEndpoints
 {
     public static void MapCalendars(this IEndpointRouteBuilder routes)
     {
-        var calendars = routes.MapGroup("/api/calendars").WithTags("Calendars");
-        calendars
-            .MapGet("", GetYear)
-            .Describe("GetCalendar", "Get the working calendar")
-            .RequireAuthorization(Policies.SignedIn);
-        calendars
+        var reading = routes.MapGroup("/api/calendars").RequireAuthorization(Policies.SignedIn).WithTags("Calendars");
+        var editing = routes
+            .MapGroup("/api/calendars")
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Calendars");
+        reading.MapGet("", GetYear).Describe("GetCalendar", "Get the working calendar");
+        editing
             .MapPost("preview", Preview)
-            .Describe("PreviewCalendarChange", "Preview how a calendar change affects deadlines")
-            .RequireAuthorization(Policies.Administrator);
-        calendars
-            .MapPost("", Enter)
-            .Describe("ChangeCalendarDay", "Add a holiday or a working day")
-            .RequireAuthorization(Policies.Administrator);
-        calendars
-            .MapDelete("{day}", Remove)
-            .Describe("RemoveCalendarDay", "Remove a calendar entry")
-            .RequireAuthorization(Policies.Administrator);
-        calendars
+            .Describe("PreviewCalendarChange", "Preview how a calendar change affects deadlines");
+        editing.MapPost("", Enter).Describe("ChangeCalendarDay", "Add a holiday or a working day");
+        editing.MapDelete("{day}", Remove).Describe("RemoveCalendarDay", "Remove a calendar entry");
+        editing
             .MapGet("changes/{id}", GetChange)
-            .Describe("GetCalendarChange", "Get the progress of a deadline recalculation")
-            .RequireAuthorization(Policies.Administrator);
+            .Describe("GetCalendarChange", "Get the progress of a deadline recalculation");
     }
 
     private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> GetYear(
@@ -51,11 +44,7 @@ internal static class CalendarEndpoints
         CalendarRequest request,
         Caller caller,
         CalendarCommands calendars
-    )
-    {
-        var (preview, refusal) = await calendars.PreviewAsync(caller.Viewer, request, caller.Language);
-        return preview is null ? caller.Refuse(refusal!) : TypedResults.Ok(preview);
-    }
+    ) => caller.OkOrRefuse(await calendars.PreviewAsync(caller.Viewer, request, caller.Language));
 
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Enter(
         CalendarRequest request,

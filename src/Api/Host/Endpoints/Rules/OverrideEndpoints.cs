@@ -33,66 +33,42 @@ internal static class OverrideEndpoints
 {
     public static void MapOverrides(this IEndpointRouteBuilder routes)
     {
-        var rules = routes.MapGroup("/api/rules").WithTags("Rules");
-        rules
-            .MapGet("", List)
-            .Describe("ListRules", "List rules and other content that can be overridden")
-            .RequireAuthorization(Policies.SignedIn);
-        rules
+        var reading = routes.MapGroup("/api/rules").RequireAuthorization(Policies.SignedIn).WithTags("Rules");
+        var editing = routes.MapGroup("/api/rules").RequireAuthorization(Policies.Rules).WithTags("Rules");
+        reading.MapGet("", List).Describe("ListRules", "List rules and other content that can be overridden");
+        reading
             .MapGet("kinds", (Caller caller, OverrideQueries queries) => queries.Kinds(caller.Language))
-            .Describe("ListRuleKinds", "List the kinds of content that can be overridden")
-            .RequireAuthorization(Policies.SignedIn);
-        rules
+            .Describe("ListRuleKinds", "List the kinds of content that can be overridden");
+        editing
             .MapGet("changed", (Caller caller, OverrideQueries queries) =>
                 queries.Changed(caller.Viewer, caller.Language)
             )
-            .Describe("ListChangedRules", "List overrides whose default changed in a later release")
-            .RequireAuthorization(Policies.Rules);
-        rules
+            .Describe("ListChangedRules", "List overrides whose default changed in a later release");
+        editing
             .MapGet("reviews", (Caller caller, RuleReviews reviews) => reviews.List(caller.Language))
             .Describe("ListRuleReviews", "List values based on a superseded regulation")
             .WithDescription(
                 "These values are based on a regulation that has been superseded. Other responses mark them with `replacedBy`."
-            )
-            .RequireAuthorization(Policies.Rules);
-        rules
+            );
+        editing
             .MapPost("reviews", Confirm)
-            .Describe("ConfirmRules", "Confirm that values still apply under the current regulation")
-            .RequireAuthorization(Policies.Rules);
-        rules
+            .Describe("ConfirmRules", "Confirm that values still apply under the current regulation");
+        editing
             .MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange))
             .Describe("ExportOverrides", "Export all overrides as one file")
-            .WithDescription("To import this file, send it as `text`.")
-            .RequireAuthorization(Policies.Rules);
-        rules
+            .WithDescription("To import this file, send it as `text`.");
+        editing
             .MapPost("import/preview", PreviewImport)
-            .Describe("PreviewOverrideImport", "Preview importing overrides")
-            .RequireAuthorization(Policies.Rules);
-        rules
-            .MapPost("import", Import)
-            .Describe("ImportOverrides", "Import overrides from a file")
-            .RequireAuthorization(Policies.Rules);
-        rules
-            .MapGet("{kind}/{key}", Get)
-            .Describe("GetRule", "Get a rule's values and effective dates")
-            .RequireAuthorization(Policies.SignedIn);
-        rules
-            .MapGet("{kind}/{key}/form", Form)
-            .Describe("GetRuleForm", "Get the form for changing a rule")
-            .RequireAuthorization(Policies.Rules);
-        rules
-            .MapPost("{kind}/{key}/preview", Preview)
-            .Describe("PreviewOverride", "Preview an override")
-            .RequireAuthorization(Policies.Rules);
-        rules
-            .MapPost("{kind}/{key}", Enter)
-            .Describe("OverrideRule", "Override a rule from a given date")
-            .RequireAuthorization(Policies.Rules);
-        rules
+            .Describe("PreviewOverrideImport", "Preview importing overrides");
+        editing.MapPost("import", Import).Describe("ImportOverrides", "Import overrides from a file");
+        reading.MapGet("{kind}/{key}", Get).Describe("GetRule", "Get a rule's values and effective dates");
+        editing.MapGet("{kind}/{key}/form", Form).Describe("GetRuleForm", "Get the form for changing a rule");
+        editing.MapPost("{kind}/{key}/preview", Preview).Describe("PreviewOverride", "Preview an override");
+        editing.MapPost("{kind}/{key}", Enter).Describe("OverrideRule", "Override a rule from a given date");
+        editing
             .MapPost("{kind}/{key}/keep", Keep)
-            .Describe("KeepOverride", "Keep an override after the default has changed")
-            .RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}", Create).Describe("AddRule", "Add custom content").RequireAuthorization(Policies.Rules);
+            .Describe("KeepOverride", "Keep an override after the default has changed");
+        editing.MapPost("{kind}", Create).Describe("AddRule", "Add custom content");
     }
 
     /// <param name="kind">a kind from <c>GET /api/rules/kinds</c></param>
@@ -139,11 +115,7 @@ internal static class OverrideEndpoints
         OverrideRequest request,
         Caller caller,
         OverridePreviews previews
-    )
-    {
-        var (preview, refusal) = await previews.OfAsync(caller.Viewer, kind, key, "", request, caller.Language);
-        return preview is null ? caller.Refuse(refusal!) : TypedResults.Ok(preview);
-    }
+    ) => caller.OkOrRefuse(await previews.OfAsync(caller.Viewer, kind, key, "", request, caller.Language));
 
     /// <summary>
     /// Read the item's fields with <c>GET /api/rules/{kind}/{key}/form</c>. Send them as <c>typed</c>, with
@@ -193,26 +165,16 @@ internal static class OverrideEndpoints
         ReviewRequest request,
         Caller caller,
         RuleReviews reviews
-    )
-    {
-        var (confirmed, refusal) = await reviews.ConfirmAsync(caller.Viewer, request);
-        return confirmed is null ? caller.Refuse(refusal!) : TypedResults.Ok(confirmed);
-    }
+    ) => caller.OkOrRefuse(await reviews.ConfirmAsync(caller.Viewer, request));
 
     private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> PreviewImport(
         OverrideFileRequest request,
         Caller caller,
         OverrideExchange exchange
-    )
-    {
-        var (lines, refusal) = await exchange.PreviewAsync(
-            caller.Viewer,
-            request.Name ?? "",
-            request.Text ?? "",
-            caller.Language
+    ) =>
+        caller.OkOrRefuse(
+            await exchange.PreviewAsync(caller.Viewer, request.Name ?? "", request.Text ?? "", caller.Language)
         );
-        return lines is null ? caller.Refuse(refusal!) : TypedResults.Ok(lines);
-    }
 
     private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Import(
         OverrideFileRequest request,

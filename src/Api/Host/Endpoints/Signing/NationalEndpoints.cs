@@ -6,7 +6,6 @@ using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 

@@ -3,9 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Signing;
 

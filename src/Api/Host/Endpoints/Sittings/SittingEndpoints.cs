@@ -4,7 +4,6 @@ using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Sittings;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Sittings;
 

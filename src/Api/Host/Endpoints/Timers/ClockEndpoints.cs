@@ -43,35 +43,25 @@ internal static partial class ClockEndpoints
         // read the clock once: it keeps running, and "today" must mean this exact moment
         var now = clock.Now;
         var field = request.To is null ? "advance" : "to";
+        ProblemHttpResult Refuse(string code, string vi, string en) =>
+            caller.Refuse(Refusal.At(field, code, new(vi, en)));
         if (Target(request.Advance, request.To, now) is not { } to)
-            return caller.Refuse(
-                Refusal.At(
-                    field,
-                    "invalid",
-                    new(
-                        "Đề nghị ghi khoảng thời gian như P3D, P1M hoặc ngày như 2027-01-05.",
-                        "Enter a duration such as P3D or P1M, or a date such as 2027-01-05."
-                    )
-                )
+            return Refuse(
+                "invalid",
+                "Đề nghị ghi khoảng thời gian như P3D, P1M hoặc ngày như 2027-01-05.",
+                "Enter a duration such as P3D or P1M, or a date such as 2027-01-05."
             );
         if (to < now)
-            return caller.Refuse(
-                Refusal.At(
-                    field,
-                    "clock-goes-forward",
-                    new("Đồng hồ chỉ đi tới, không quay lại.", "The clock can only move forward.")
-                )
+            return Refuse(
+                "clock-goes-forward",
+                "Đồng hồ chỉ đi tới, không quay lại.",
+                "The clock can only move forward."
             );
         if (to.Day > clock.Today.AddYears(MaxYears))
-            return caller.Refuse(
-                Refusal.At(
-                    field,
-                    "invalid",
-                    new(
-                        $"Ngày quá xa. Mỗi lần tối đa {MaxYears} năm.",
-                        $"That date is too far ahead. You can advance up to {MaxYears} years at a time."
-                    )
-                )
+            return Refuse(
+                "invalid",
+                $"Ngày quá xa. Mỗi lần tối đa {MaxYears} năm.",
+                $"That date is too far ahead. You can advance up to {MaxYears} years at a time."
             );
         var run = await advance.MoveToAsync(to, caller.Aborted);
         return TypedResults.Ok(
@@ -112,15 +102,7 @@ internal static partial class ClockEndpoints
         if (Period().Match(advance) is not { Success: true } match || advance is "P" || advance.EndsWith('T'))
             return null;
         int Part(string name) =>
-            match.Groups[name].Success
-            && int.TryParse(
-                match.Groups[name].ValueSpan,
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var number
-            )
-                ? number
-                : 0;
+            int.TryParse(match.Groups[name].ValueSpan, CultureInfo.InvariantCulture, out var number) ? number : 0;
         if (
             Part("y") > MaxYears
             || Part("m") > 12 * MaxYears

@@ -31,12 +31,7 @@ internal static class SuggestionEndpoints
         suggestions
             .MapPost(
                 "{id:long}/dismiss",
-                async Task<Results<NoContent, ProblemHttpResult>> (
-                    long id,
-                    DismissRequest request,
-                    Caller caller,
-                    SuggestedWork commands
-                ) =>
+                async (long id, DismissRequest request, Caller caller, SuggestedWork commands) =>
                     caller.NoContentOrRefuse(
                         await commands.DismissAsync(caller.Viewer, id, request.Reason, caller.Aborted)
                     )
