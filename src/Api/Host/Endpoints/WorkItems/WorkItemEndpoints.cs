@@ -35,7 +35,7 @@ internal static class WorkItemEndpoints
         /// The tab: <c>mine</c> (the default), <c>queue</c>, <c>waiting</c>, <c>returned</c> or <c>done</c>.
         /// </summary>
         [FromQuery(Name = "box")]
-        public string? GetInbox { get; init; }
+        public string? Box { get; init; }
 
         [FromQuery(Name = "q")]
         public string? Q { get; init; }
@@ -69,7 +69,7 @@ internal static class WorkItemEndpoints
         public bool? Sheets { get; init; }
 
         internal InboxQuery Query =>
-            new(GetInbox, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
+            new(Box, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
     }
 
     public sealed record ConfirmView(string WorkItem, IReadOnlyList<AssigneeView> Assignees);
