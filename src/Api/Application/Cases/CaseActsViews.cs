@@ -36,19 +36,9 @@ internal static class CaseActsViews
         var hasTask = HasWork(@case, context);
         var isSubject = @case.Subject.Person == context.Viewer.Person;
         var isAttended = @case.WorkItems.Values.Any(item => !definition.Step(item.Step).IsUnattended);
-        var interrupts =
-            running && mayManage
-                ? definition
-                    .Interrupts.Where(interrupt => interrupt.Command == "event" && IsAvailable(interrupt, @case))
-                    .GroupBy(interrupt => interrupt.Id)
-                    .Select(group => group.First())
-                : [];
+        var interrupts = running && mayManage ? AvailableFor("event").DistinctBy(interrupt => interrupt.Id) : [];
         return new CaseActsView(
-            Withdraw: open
-                && mayManage
-                && definition.Interrupts.Any(interrupt =>
-                    interrupt.Command == "withdraw" && IsAvailable(interrupt, @case)
-                ),
+            Withdraw: open && mayManage && AvailableFor("withdraw").Any(),
             Suspend: running && mayManage,
             Resume: @case.Status == CaseStatus.Suspended && mayManage,
             Reassign: open && !isSubject && (context.Viewer.Administrator || hasTask) && isAttended,

@@ -150,10 +150,7 @@ public sealed class CaseCommands(
         await AuthoriseAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
             ? EndedWorkView.Of(
                 await dryRuns.TryAsync(found!.State, command(by!)),
-                found.State,
-                null,
-                found.Definition,
-                viewer,
+                found,
                 views.Context(viewer, language)
             )
             : [];
@@ -215,16 +212,10 @@ public sealed class CaseCommands(
     )
     {
         if (request?.Kind is { } named && named != kind)
-            return (
-                null,
-                Refusal.At(
-                    "subject.kind",
-                    "invalid",
-                    new(
-                        $"Quy trình này xét “{kind}”, không phải “{named}”.",
-                        $"This procedure applies to “{kind}”, not “{named}”."
-                    )
-                )
+            return InvalidSubject(
+                "subject.kind",
+                $"Quy trình này xét “{kind}”, không phải “{named}”.",
+                $"This procedure applies to “{kind}”, not “{named}”."
             );
         switch (kind)
         {
@@ -232,10 +223,7 @@ public sealed class CaseCommands(
                 return ApplicantOf(request, organisation);
             case Subject.Member:
                 if (request?.Id is not { } id)
-                    return (
-                        null,
-                        Refusal.At("subject.id", "invalid", new("Đề nghị chọn đảng viên.", "Choose the member."))
-                    );
+                    return InvalidSubject("subject.id", "Đề nghị chọn đảng viên.", "Choose the member.");
                 return (new Subject(kind, new PersonId(id), null, request.Name ?? ""), null);
             default:
                 var about = request?.Id is { } chosen ? new OrganisationId(chosen) : organisation;
@@ -249,31 +237,25 @@ public sealed class CaseCommands(
     )
     {
         if (string.IsNullOrWhiteSpace(request?.Name))
-            return (
-                null,
-                Refusal.At(
-                    "subject.name",
-                    "invalid",
-                    new("Đề nghị nhập họ và tên người xin vào Đảng.", "Enter the applicant's full name.")
-                )
+            return InvalidSubject(
+                "subject.name",
+                "Đề nghị nhập họ và tên người xin vào Đảng.",
+                "Enter the applicant's full name."
             );
         if (request.Name.Length > 200)
-            return (null, Refusal.At("subject.name", "invalid", new("Họ và tên quá dài.", "The name is too long.")));
+            return InvalidSubject("subject.name", "Họ và tên quá dài.", "The name is too long.");
         var born = TypedDay.Read(request.BirthDate);
         if (born is null && !string.IsNullOrWhiteSpace(request.BirthDate))
-            return (
-                null,
-                Refusal.At(
-                    "subject.birthDate",
-                    "invalid",
-                    new(
-                        $"Ngày sinh: {TypedDay.Wrong(request.BirthDate).Vi}",
-                        $"Date of birth: {TypedDay.Wrong(request.BirthDate).En}"
-                    )
-                )
+            return InvalidSubject(
+                "subject.birthDate",
+                $"Ngày sinh: {TypedDay.Wrong(request.BirthDate).Vi}",
+                $"Date of birth: {TypedDay.Wrong(request.BirthDate).En}"
             );
         PersonId? person = request.Id is { } id ? new PersonId(id) : null;
         var facts = new SubjectFacts { BirthDate = born, Cell = organisation };
         return (new Subject(Subject.Applicant, person, null, MemberActs.Tidy(request.Name)) { Facts = facts }, null);
     }
+
+    private static (Subject?, Refusal?) InvalidSubject(string path, string vi, string en) =>
+        (null, Refusal.At(path, "invalid", new(vi, en)));
 }

@@ -37,7 +37,7 @@ internal sealed class CaseExport(
             filter.Number("organisation"),
             filter["state"],
             filter[ListFilter.SearchParameter],
-            null,
+            Cursor: null,
             Paged.Size,
             filter.Flag("inTrouble"),
             filter.Number("subject")

@@ -17,14 +17,7 @@ internal static class CaseLabels
             CaseStatus.Withdrawn => context.Say("Đã rút", "Withdrawn"),
         };
 
-    public static string Id(CaseStatus status) =>
-        status switch
-        {
-            CaseStatus.Running => "running",
-            CaseStatus.Suspended => "suspended",
-            CaseStatus.Finished => "finished",
-            CaseStatus.Withdrawn => "withdrawn",
-        };
+    public static string Id(CaseStatus status) => status.ToString().ToLowerInvariant();
 
     public static string Dossier(string state, ViewContext context) => context.Say(DossierState.NameOf(state));
 

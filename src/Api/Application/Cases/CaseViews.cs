@@ -21,8 +21,8 @@ internal static class CaseViews
         var definition = found.Definition;
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
-        var undoRights = UndoCommands.RightsOf(found, context);
-        var correctionRights = CorrectionAccess.RightsOf(found, context);
+        var undoRights = UndoCommands.RightsOf(context.Viewer.Person, found, context);
+        var correctionRights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
             .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
@@ -41,14 +41,7 @@ internal static class CaseViews
             Subject = Subject(@case, context),
             State = CaseLabels.Id(@case.Status),
             StateWords = CaseLabels.State(@case.Status, context),
-            Faults =
-            [
-                .. @case.Faults.Select(token => new FaultView(
-                    token.Id,
-                    CaseLabels.Step(token.Node, definition, context),
-                    token.Fault!
-                )),
-            ],
+            Faults = Faults(@case, definition, context),
             Outcome = @case.Outcome,
             OutcomeWords = CaseLabels.Outcome(@case, definition, context),
             OpenedOn = @case.OpenedAt.Day,
@@ -96,6 +89,15 @@ internal static class CaseViews
                 )
         );
 
+    public static FaultView[] Faults(CaseState @case, Definition definition, ViewContext context) =>
+        [
+            .. @case.Faults.Select(token => new FaultView(
+                token.Id,
+                CaseLabels.Step(token.Node, definition, context),
+                token.Fault!
+            )),
+        ];
+
     private static SuspensionView ViewOf(Suspension suspension, ViewContext context)
     {
         var by = suspension.By == default ? context.Say("Hệ thống", "System") : context.NameOf(suspension.By);
@@ -130,15 +132,13 @@ internal static class CaseViews
         };
 
     /// <summary>A case about an organisation that has no name of its own takes the organisation's name.</summary>
-    private static string NameOf(CaseState @case, ViewContext context) =>
-        @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
-            ? Viewing.CaseNameTranslation.In(
-                context.Language,
-                @case,
-                @case.Subject.Organisation ?? @case.Organisation,
-                context.Organisations
-            )
-            : context.OrganisationName(@case.Subject.Organisation ?? @case.Organisation);
+    private static string NameOf(CaseState @case, ViewContext context)
+    {
+        var organisation = @case.Subject.Organisation ?? @case.Organisation;
+        return @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
+            ? CaseNameTranslation.In(context.Language, @case, organisation, context.Organisations)
+            : context.OrganisationName(organisation);
+    }
 
     public static CaseReference Reference(CaseState @case, Definition definition, ViewContext context) =>
         new(
@@ -161,9 +161,7 @@ internal static class CaseViews
             new WorkItemKey(@case.Id, item.Id).ToString(),
             CaseLabels.Step(item.Step, definition, context),
             [.. item.Assignees.Select(context.Assignee)],
-            item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
-                ? DeadlineViews.Of(deadline, @case, definition, context)
-                : null,
+            DeadlineViews.OfTask(item, @case, definition, context),
             item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person),
             AssignmentReasons.Of(item.Assignees, item.Pending is not null, context),
             Claimed(item, context),
@@ -222,13 +220,9 @@ internal static class CaseViews
         foreach (var (step, visit) in @case.Written)
         {
             Add(step, visit.EventDate);
-            if (
-                definition.Nodes.GetValueOrDefault(step) is not HumanStep humanStep
-                || visit.Data.ValueKind != JsonValueKind.Object
-            )
-                continue;
-            foreach (var field in humanStep.Fields.Where(field => field.Type == FieldType.Date && !field.Private))
-                if (visit.Data.TryGetProperty(field.Id, out var value))
+            var fields = PrivateFields.FieldsOf(step, definition);
+            foreach (var field in fields.Where(field => field.Type == FieldType.Date && !field.Private))
+                if (FieldViews.At(visit.Data, field.Id) is { } value)
                     Add($"{step}.{field.Id}", Value.From(value).Day);
         }
         return dates;
@@ -243,19 +237,11 @@ internal static class CaseViews
                         rule.Version,
                         context.Say(rule.Vi, rule.En),
                         rule.Basis?.Citation ?? context.Say("giả định, chờ xác nhận", "assumed, to be confirmed"),
-                        Confidence(rule.State)
+                        JsonNamingPolicy.CamelCase.ConvertName(rule.State.ToString())
                     )
                     : new RuleUsedView(used, "", used, "", "reported")
             ),
         ];
-
-    private static string Confidence(Confidence state) =>
-        state switch
-        {
-            Procedures.Rules.Confidence.Confirmed => "confirmed",
-            Procedures.Rules.Confidence.Reported => "reported",
-            Procedures.Rules.Confidence.Assumed => "assumed",
-        };
 
     /// <summary>Returns the sitting at which a vote was taken. It has an id only if the viewer may see that committee's cases.</summary>
     private static SittingReference? SittingOf(WorkItemCompleted vote, ViewContext context)

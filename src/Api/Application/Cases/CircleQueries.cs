@@ -156,9 +156,7 @@ public sealed class CircleQueries(
 
     private string DescribePart(Knower row, CaseState @case, ViewContext context)
     {
-        var step = row.Step is { } id
-            ? Procedures.Api.Application.Cases.CaseLabels.Step(id, views.Definition(@case), context).Name
-            : null;
+        var step = row.Step is { } id ? CaseLabels.Step(id, views.Definition(@case), context).Name : null;
         return row.As switch
         {
             Knower.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the responsible body"),

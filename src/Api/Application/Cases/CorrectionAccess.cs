@@ -9,8 +9,8 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>What a viewer may correct in a case.</summary>
 internal static class CorrectionAccess
 {
-    public static CorrectionRights RightsOf(FoundCase found, ViewContext context) =>
-        new(found.State, found.Entries, found.Definition, context.Organisations, context.Viewer.Person, context.Today);
+    public static CorrectionRights RightsOf(PersonId person, FoundCase found, ViewContext context) =>
+        new(found.State, found.Entries, found.Definition, context.Organisations, person, context.Today);
 
     /// <summary>Returns the fields that the viewer may correct. Fields that the viewer may not read are left out.</summary>
     public static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)

@@ -21,7 +21,7 @@ internal sealed class DeadlineExport(CaseQueries cases, ViewContexts views) : IL
         var query = new DeadlineQuery(
             filter.Number("organisation"),
             filter["state"] is "late" or "open" ? filter["state"] : null,
-            null,
+            Cursor: null,
             Paged.Size
         )
         {

@@ -91,6 +91,12 @@ internal static class DeadlineViews
         );
     }
 
+    /// <summary>Returns the deadline of the task's step; null if it has none.</summary>
+    public static DeadlineView? OfTask(WorkItem item, CaseState @case, Definition definition, ViewContext context) =>
+        item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
+            ? Of(deadline, @case, definition, context)
+            : null;
+
     /// <summary>Returns a deadline for a row of a list: the due date and the time left, without the explanation.</summary>
     public static DeadlineView? OfRow(
         DateOnly? due,
@@ -110,7 +116,7 @@ internal static class DeadlineViews
         return new DeadlineView(
             0,
             step,
-            Procedures.Api.Application.Cases.CaseLabels.Step(step, definition, context).Name,
+            CaseLabels.Step(step, definition, context).Name,
             day,
             day,
             "",
@@ -149,7 +155,7 @@ internal static class DeadlineViews
             .ThenBy(deadline => deadline.Due)
             .FirstOrDefault();
 
-    public static string Words(string state, int daysLeft, DateOnly due, ViewContext context) =>
+    private static string Words(string state, int daysLeft, DateOnly due, ViewContext context) =>
         state switch
         {
             Waiting => context.Say($"Chờ đến {due.Print()}", $"Waiting until {due.Print()}"),

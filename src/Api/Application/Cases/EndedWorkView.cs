@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Viewing;
-using Procedures.Definitions;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
@@ -7,15 +7,13 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Other people's open work that an action would close unfinished.</summary>
 public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assignees)
 {
-    /// <param name="before">the case as the viewer sees it, so hidden work is not listed</param>
+    /// <param name="found">the case as the viewer sees it, so hidden work is not listed</param>
     /// <param name="done">the task that is completed; null when the act is one on the whole case</param>
     internal static IReadOnlyList<EndedWorkView> Of(
         Decision decision,
-        CaseState before,
-        int? done,
-        Definition definition,
-        Viewer viewer,
-        ViewContext context
+        FoundCase found,
+        ViewContext context,
+        int? done = null
     )
     {
         if (decision is not Accepted accepted)
@@ -25,11 +23,11 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
             .. accepted
                 .Events.OfType<WorkItemClosed>()
                 .Where(closed => closed.WorkItem != done)
-                .Select(closed => before.WorkItems.GetValueOrDefault(closed.WorkItem))
+                .Select(closed => found.State.WorkItems.GetValueOrDefault(closed.WorkItem))
                 .OfType<WorkItem>()
-                .Where(item => item.Assignees.All(assignee => assignee.Person != viewer.Person))
+                .Where(item => item.Assignees.All(assignee => assignee.Person != context.Viewer.Person))
                 .Select(item => new EndedWorkView(
-                    CaseLabels.Step(item.Step, definition, context).Name,
+                    CaseLabels.Step(item.Step, found.Definition, context).Name,
                     [.. item.Assignees.Select(context.Assignee)]
                 )),
         ];

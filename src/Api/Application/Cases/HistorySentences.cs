@@ -667,7 +667,7 @@ internal sealed class HistorySentences(
         // a step's internal deadline starts with the step, so its start needs no line
         if (changed.Change == "started" && !deadline.IsSpan && !deadline.Statutory)
             return deadline.IsWait ? DescribeWait(deadline) : null;
-        var name = Name(deadline);
+        var name = Name(deadline.Of);
         var due = deadline.Due.Print();
         var (vi, en) = changed.Change switch
         {
@@ -713,8 +713,8 @@ internal sealed class HistorySentences(
     private HistoryLineView DescribeWait(Deadline deadline) =>
         Line(
             "deadline-changed",
-            $"{Name(deadline)}: chờ đến {deadline.Due.Print()}.",
-            $"{Name(deadline)}: waiting until {deadline.Due.Print()}."
+            $"{Name(deadline.Of)}: chờ đến {deadline.Due.Print()}.",
+            $"{Name(deadline.Of)}: waiting until {deadline.Due.Print()}."
         );
 
     private HistoryLineView? DescribeDeadlineEnd(DeadlineEnded ended)
@@ -774,8 +774,6 @@ internal sealed class HistorySentences(
 
     private string Step(string? step) =>
         step is not null && definition.Nodes.GetValueOrDefault(step) is { } node ? context.Say(node.Label) : step ?? "";
-
-    private string Name(Deadline deadline) => Name(deadline.Of);
 
     private string Name(string of) =>
         definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : Step(of);

@@ -59,19 +59,8 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
             return Refusal.AlreadyDone;
         if (string.IsNullOrWhiteSpace(reason))
             return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
-        await faults.RequestRepairAsync(
-            new(
-                id,
-                token,
-                act,
-                to,
-                reason.Trim(),
-                Actors.At(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese)) with
-                {
-                    Administrator = false,
-                }
-            )
-        );
+        var by = Actors.At(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese));
+        await faults.RequestRepairAsync(new(id, token, act, to, reason.Trim(), by with { Administrator = false }));
         return null;
     }
 

@@ -45,10 +45,7 @@ internal static class ProgressViews
         }
         foreach (var item in waiting.SelectMany(group => group).OrderBy(item => item.OpenedAt).ThenBy(item => item.Id))
         {
-            var deadline =
-                item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var found)
-                    ? DeadlineViews.Of(found, @case, definition, context)
-                    : null;
+            var deadline = DeadlineViews.OfTask(item, @case, definition, context);
             rows.Add(
                 new ProgressView(
                     item.Step,

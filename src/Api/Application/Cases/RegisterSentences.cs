@@ -15,10 +15,10 @@ internal static class RegisterSentences
         effect switch
         {
             // an effect on somebody other than the case's subject starts with that person's name
-            MemberEffect { Of: { } person } => Of(effect, context, $"{context.NameOf(person)}: "),
+            MemberEffect { Of: { } person } => WithName(context.NameOf(person), DescribeMemberEffect(effect, context)),
             TreeEffect tree => Of(tree, context),
             RecordEffect record => Of(record, context),
-            _ => Of(effect, context, ""),
+            _ => DescribeMemberEffect(effect, context),
         };
 
     private static Text Of(TreeEffect effect, ViewContext context)
@@ -77,21 +77,16 @@ internal static class RegisterSentences
             );
     }
 
-    private static Text Of(RegisterEffect effect, ViewContext context, string prefix)
-    {
-        var sentence = DescribeMemberEffect(effect, context);
-        return prefix.Length == 0 ? sentence : new(prefix + sentence.Vi, prefix + sentence.En);
-    }
+    private static Text WithName(string name, Text sentence) => new($"{name}: {sentence.Vi}", $"{name}: {sentence.En}");
 
     private static Text DescribeMemberEffect(RegisterEffect effect, ViewContext context)
     {
-        string Day(DateOnly day) => day.Print();
         string Cell(OrganisationId cell) => context.OrganisationName(cell);
         return effect switch
         {
             PersonBecameApplicant e => new(
-                $"Danh sách: người xin vào Đảng của {Cell(e.Cell)} từ {Day(e.From)}.",
-                $"Register: applicant in {Cell(e.Cell)} from {Day(e.From)}."
+                $"Danh sách: người xin vào Đảng của {Cell(e.Cell)} từ {e.From.Print()}.",
+                $"Register: applicant in {Cell(e.Cell)} from {e.From.Print()}."
             ),
             DetailsCorrected { Name: { } name } => new(
                 $"Danh sách: sửa họ tên thành {name}.",
@@ -99,68 +94,68 @@ internal static class RegisterSentences
             ),
             DetailsCorrected => new("Danh sách: sửa thông tin cá nhân.", "Register: personal details corrected."),
             ReturnedToSympathiser e => new(
-                $"Danh sách: trở lại cảm tình Đảng từ {Day(e.From)}.",
-                $"Register: sympathiser again from {Day(e.From)}."
+                $"Danh sách: trở lại cảm tình Đảng từ {e.From.Print()}.",
+                $"Register: sympathiser again from {e.From.Print()}."
             ),
             AdmissionDecided e => new(
-                $"Danh sách: quyết định kết nạp {e.DecisionNo} ngày {Day(e.DecisionDate)}.",
-                $"Register: admission decision {e.DecisionNo}, dated {Day(e.DecisionDate)}."
+                $"Danh sách: quyết định kết nạp {e.DecisionNo} ngày {e.DecisionDate.Print()}.",
+                $"Register: admission decision {e.DecisionNo}, dated {e.DecisionDate.Print()}."
             ),
             AdmissionDecisionLapsed e => new(
-                $"Danh sách: quyết định kết nạp hết hiệu lực từ {Day(e.From)}.",
-                $"Register: the admission decision lapsed on {Day(e.From)}."
+                $"Danh sách: quyết định kết nạp hết hiệu lực từ {e.From.Print()}.",
+                $"Register: the admission decision lapsed on {e.From.Print()}."
             ),
             BecameProbationary e => new(
-                $"Danh sách: đảng viên dự bị của {Cell(e.Cell)} từ {Day(e.JoinDate)}, hết dự bị {Day(e.ProbationEnd)}.",
-                $"Register: probationary member of {Cell(e.Cell)} from {Day(e.JoinDate)}, probation ends {Day(e.ProbationEnd)}."
+                $"Danh sách: đảng viên dự bị của {Cell(e.Cell)} từ {e.JoinDate.Print()}, hết dự bị {e.ProbationEnd.Print()}.",
+                $"Register: probationary member of {Cell(e.Cell)} from {e.JoinDate.Print()}, probation ends {e.ProbationEnd.Print()}."
             ),
             MemberRecordMade e => new(
                 $"Danh sách: số lý lịch đảng viên {e.MemberNumber}.",
                 $"Register: member number {e.MemberNumber}."
             ),
             BecameOfficial e => new(
-                $"Danh sách: đảng viên chính thức từ {Day(e.OfficialDate)}, có quyền biểu quyết từ {Day(e.VotingFrom)}.",
-                $"Register: full member from {Day(e.OfficialDate)}, eligible to vote from {Day(e.VotingFrom)}."
+                $"Danh sách: đảng viên chính thức từ {e.OfficialDate.Print()}, có quyền biểu quyết từ {e.VotingFrom.Print()}.",
+                $"Register: full member from {e.OfficialDate.Print()}, eligible to vote from {e.VotingFrom.Print()}."
             ),
             StruckOffProbationary e => new(
-                $"Danh sách: xóa tên đảng viên dự bị theo {e.DecisionNo} từ {Day(e.From)}.",
-                $"Register: probationary member struck off under {e.DecisionNo} from {Day(e.From)}."
+                $"Danh sách: xóa tên đảng viên dự bị theo {e.DecisionNo} từ {e.From.Print()}.",
+                $"Register: probationary member struck off under {e.DecisionNo} from {e.From.Print()}."
             ),
             HelperAssigned e => new(
-                $"Danh sách: người giúp đỡ là {context.NameOf(e.Helper)} từ {Day(e.From)}.",
-                $"Register: mentored by {context.NameOf(e.Helper)} from {Day(e.From)}."
+                $"Danh sách: người giúp đỡ là {context.NameOf(e.Helper)} từ {e.From.Print()}.",
+                $"Register: mentored by {context.NameOf(e.Helper)} from {e.From.Print()}."
             ),
             MovedToCell e => new(
-                $"Danh sách: chuyển đến {Cell(e.Cell)} từ {Day(e.From)}.",
-                $"Register: moved to {Cell(e.Cell)} from {Day(e.From)}."
+                $"Danh sách: chuyển đến {Cell(e.Cell)} từ {e.From.Print()}.",
+                $"Register: moved to {Cell(e.Cell)} from {e.From.Print()}."
             ),
             MembershipEnded e => new(
-                $"Danh sách: {MemberStates.NameOf(e.State)} từ {Day(e.From)}.",
-                $"Register: {MemberStates.LabelOf(e.State).En} from {Day(e.From)}."
+                $"Danh sách: {MemberStates.NameOf(e.State)} từ {e.From.Print()}.",
+                $"Register: {MemberStates.LabelOf(e.State).En} from {e.From.Print()}."
             ),
             Marked e => new(
-                $"Danh sách: {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}{(e.Until is { } last ? $" đến {Day(last)}" : "")}.",
-                $"Register: {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {Day(e.From)}{(e.Until is { } end ? $" to {Day(end)}" : "")}."
+                $"Danh sách: {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {e.From.Print()}{(e.Until is { } last ? $" đến {last.Print()}" : "")}.",
+                $"Register: {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {e.From.Print()}{(e.Until is { } end ? $" to {end.Print()}" : "")}."
             ),
             Unmarked e => new(
-                $"Danh sách: hết {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}.",
-                $"Register: no longer {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {Day(e.From)}."
+                $"Danh sách: hết {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {e.From.Print()}.",
+                $"Register: no longer {MemberMark.Find(e.Mark)?.Name.En.ToLowerInvariant()} from {e.From.Print()}."
             ),
             MovedOut e => new(
-                $"Danh sách: chuyển đi nơi khác từ {Day(e.From)}.",
-                $"Register: transferred out on {Day(e.From)}."
+                $"Danh sách: chuyển đi nơi khác từ {e.From.Print()}.",
+                $"Register: transferred out on {e.From.Print()}."
             ),
             MovedIn e => new(
-                $"Danh sách: về sinh hoạt tại {Cell(e.Cell)} từ {Day(e.From)}.",
-                $"Register: back in {Cell(e.Cell)} from {Day(e.From)}."
+                $"Danh sách: về sinh hoạt tại {Cell(e.Cell)} từ {e.From.Print()}.",
+                $"Register: back in {Cell(e.Cell)} from {e.From.Print()}."
             ),
             MembershipRestored e => new(
-                $"Danh sách: khôi phục đảng tịch từ {Day(e.From)}.",
-                $"Register: membership restored from {Day(e.From)}."
+                $"Danh sách: khôi phục đảng tịch từ {e.From.Print()}.",
+                $"Register: membership restored from {e.From.Print()}."
             ),
             _ => new(
-                $"Danh sách thay đổi từ {Day(effect.From)}.",
-                $"Register updated with effect from {Day(effect.From)}."
+                $"Danh sách thay đổi từ {effect.From.Print()}.",
+                $"Register updated with effect from {effect.From.Print()}."
             ),
         };
     }

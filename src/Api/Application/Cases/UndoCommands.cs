@@ -66,7 +66,7 @@ public sealed class UndoCommands(
         if (await runner.RefusalOfReopeningAsync(found.State, after, found.Definition) is { } alreadyOpen)
             return (null, alreadyOpen);
 
-        var ends = EndedWorkView.Of(decision, found.State, null, found.Definition, viewer, context);
+        var ends = EndedWorkView.Of(decision, found, context);
         return (await DescribeAsync(found, step, context) with { Ends = ends }, null);
     }
 
@@ -89,7 +89,7 @@ public sealed class UndoCommands(
             .Of(found.Entries, found.Definition, context)
             .Where(paper => paper.FirstEntry >= first && paper.LapsedOn is null);
         return new UndoPreview(
-            NeedsReason: step is not null || RightsOf(found, context).NeedsReason,
+            NeedsReason: step is not null || RightsOf(context.Viewer.Person, found, context).NeedsReason,
             Steps: [.. steps.Select(visit => CaseLabels.Step(visit.Key, found.Definition, context).Name)],
             Papers: [.. papers.Select(paper => VoidedPart(paper, context))],
             Register:
@@ -112,8 +112,8 @@ public sealed class UndoCommands(
         }
     }
 
-    internal static UndoRights RightsOf(FoundCase found, ViewContext context) =>
-        new(found.State, found.Entries, found.Definition, context.Organisations, context.Viewer.Person, context.Today);
+    internal static UndoRights RightsOf(PersonId person, FoundCase found, ViewContext context) =>
+        new(found.State, found.Entries, found.Definition, context.Organisations, person, context.Today);
 
     private static Command CommandOf(FoundCase found, string? step, string? reason, ViewContext context)
     {

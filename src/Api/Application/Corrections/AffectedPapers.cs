@@ -66,7 +66,7 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
     )
     {
         var asPrinted = correction with { Before = WithFilledBlanks(correction, paper, found) };
-        var changes = await queries.NonPrivateChangesAsync(asPrinted, found, context);
+        var changes = await queries.ChangesAsync(asPrinted, found, context, withPrivate: false);
         var stated = changes.Where(change => IsStated(change, difference)).ToArray();
         if (stated.Length == 0)
             stated = [.. changes];

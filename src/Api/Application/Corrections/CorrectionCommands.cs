@@ -210,7 +210,9 @@ public sealed class CorrectionCommands(
         }
 
         // a proposal that already waits is not written again
-        var waiting = CorrectionAccess.RightsOf(found, views.Context(viewer, Language.Vietnamese)).Waiting;
+        var waiting = CorrectionAccess
+            .RightsOf(viewer.Person, found, views.Context(viewer, Language.Vietnamese))
+            .Waiting;
         var proposals = events.OfType<CorrectionProposed>().Concat(waiting.Select(pending => pending.Proposal));
         return (proposals.First(proposal => proposal.Correction.Step == correct.Step), null);
     }
@@ -243,7 +245,9 @@ public sealed class CorrectionCommands(
     private CorrectStep CommandOf(Viewer viewer, FoundCase found, StepCorrection correction)
     {
         var (step, data, reason) = correction;
-        var sent = CorrectionAccess.RightsOf(found, views.Context(viewer, Language.Vietnamese)).SentAt(step);
+        var sent = CorrectionAccess
+            .RightsOf(viewer.Person, found, views.Context(viewer, Language.Vietnamese))
+            .SentAt(step);
         var allowed = sent is null ? [] : CorrectionAccess.CorrectableFields(found, sent, viewer);
         var given =
             data.ValueKind == JsonValueKind.Object

@@ -58,7 +58,7 @@ public sealed class CorrectionQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        var rights = CorrectionAccess.RightsOf(found, context);
+        var rights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         if (rights.RefusalToCorrect(step) is not null)
             return null;
         var sent = rights.SentAt(step)!;
@@ -88,7 +88,7 @@ public sealed class CorrectionQueries(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        var rights = CorrectionAccess.RightsOf(found, views.Context(viewer, Language.Vietnamese));
+        var rights = CorrectionAccess.RightsOf(viewer.Person, found, views.Context(viewer, Language.Vietnamese));
         var offered =
             from step in rights.Correctable
             from field in OfferedFields(found, rights.SentAt(step)!, viewer)
@@ -110,7 +110,7 @@ public sealed class CorrectionQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return [];
         var context = views.Context(viewer, language);
-        var rights = CorrectionAccess.RightsOf(found, context);
+        var rights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         var proposals = new List<WaitingCorrectionView>();
         foreach (var (entry, proposal) in rights.Waiting)
         {
@@ -147,27 +147,18 @@ public sealed class CorrectionQueries(
         );
     }
 
+    /// <param name="withPrivate">false for a text that somebody other than the viewer will read</param>
     internal async Task<IReadOnlyList<FormChange>> ChangesAsync(
         StepCorrected correction,
         FoundCase found,
-        ViewContext context
+        ViewContext context,
+        bool withPrivate = true
     )
     {
         var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context));
         var author = found.State.Visits.GetValueOrDefault(correction.Step)?.By;
-        var seesPrivate = PrivateFields.MaySee(context.Viewer.Person, author, found.State);
+        var seesPrivate = withPrivate && PrivateFields.MaySee(context.Viewer.Person, author, found.State);
         return FormChanges.Of(correction, found.Definition, seesPrivate, context with { Members = names });
-    }
-
-    /// <summary>The changes without those of private fields, for words that somebody else will read.</summary>
-    internal async Task<IReadOnlyList<FormChange>> NonPrivateChangesAsync(
-        StepCorrected correction,
-        FoundCase found,
-        ViewContext context
-    )
-    {
-        var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, found.Definition, context));
-        return FormChanges.Of(correction, found.Definition, seesPrivate: false, context with { Members = names });
     }
 
     /// <summary>Says what a reopening from the step voids, and what it leaves.</summary>

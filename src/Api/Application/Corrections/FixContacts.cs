@@ -26,7 +26,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        var why = UndoCommands.RightsOf(found, context).IsDiscardable
+        var why = UndoCommands.RightsOf(context.Viewer.Person, found, context).IsDiscardable
             ? context.Say(
                 "Hồ sơ này do cán bộ tổ chức phụ trách hủy.",
                 "Only the responsible officer can discard this case."
@@ -42,7 +42,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
         );
         return await HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret: false);
 
-        bool MayFix(PersonId person) => UndoRightsOf(person, found, context).MayDiscard;
+        bool MayFix(PersonId person) => UndoCommands.RightsOf(person, found, context).MayDiscard;
     }
 
     /// <summary>For wrong words on a numbered paper. Null if the viewer sees no such paper.</summary>
@@ -107,13 +107,7 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
 
     internal static bool MayCorrect(PersonId person, CasePaper paper, FoundCase found, ViewContext context) =>
         found.State.Papers.FindLast(paper.Is) is { } numbered
-        && CorrectionRightsOf(person, found, context).MayCorrect(numbered);
-
-    internal static CorrectionRights CorrectionRightsOf(PersonId person, FoundCase found, ViewContext context) =>
-        new(found.State, found.Entries, found.Definition, context.Organisations, person, context.Today);
-
-    internal static UndoRights UndoRightsOf(PersonId person, FoundCase found, ViewContext context) =>
-        new(found.State, found.Entries, found.Definition, context.Organisations, person, context.Today);
+        && CorrectionAccess.RightsOf(person, found, context).MayCorrect(numbered);
 
     private static bool IsSecret(string step, FoundCase found) =>
         found.Definition.SecretStepsIn(found.State).Contains(step);

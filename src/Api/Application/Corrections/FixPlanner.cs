@@ -79,7 +79,7 @@ public sealed class FixPlanner(
         return (await PlanRequestAsync(correction, why, IsOfficerAbove, found, context), null);
 
         bool IsOfficerAbove(PersonId person) =>
-            FixContacts.CorrectionRightsOf(person, found, context).IsOfficerAbove(correction.Step);
+            CorrectionAccess.RightsOf(person, found, context).IsOfficerAbove(correction.Step);
     }
 
     private static bool HasPapers(StepCorrected correction, FoundCase found, ViewContext context) =>
@@ -166,12 +166,12 @@ public sealed class FixPlanner(
         return (await PlanRequestAsync(correction, why, MayFix, found, context), null);
 
         bool MayFix(PersonId person) =>
-            FixContacts.UndoRightsOf(person, found, context).RefusalToReopen(step) is null
+            UndoCommands.RightsOf(person, found, context).RefusalToReopen(step) is null
             || (!isAuthor && IsResponsible(person));
 
         bool IsResponsible(PersonId person)
         {
-            var rights = FixContacts.CorrectionRightsOf(person, found, context);
+            var rights = CorrectionAccess.RightsOf(person, found, context);
             return rights.SentAt(step) is { } sent && rights.AnswersFor(sent);
         }
     }
@@ -190,7 +190,9 @@ public sealed class FixPlanner(
         if ((unconfirmed?.Id ?? last?.WorkItem) is not { } workItem)
             return null;
         // a second person would get back only the confirmation, which has no fields
-        var isConfirmed = CorrectionAccess.RightsOf(found, context).SentAt(correction.Step)?.Entered is not null;
+        var isConfirmed =
+            CorrectionAccess.RightsOf(context.Viewer.Person, found, context).SentAt(correction.Step)?.Entered
+            is not null;
         if (isConfirmed && HasValues(correction))
             return null;
         var takeBack = new TakeBack(workItem) { By = Actors.At(context.Viewer, @case.Organisation, context) };
@@ -217,14 +219,7 @@ public sealed class FixPlanner(
     )
     {
         var changes = await ChangesAsync(correction, found, context);
-        var quoted =
-            changes.Count == 0
-                ? []
-                : await queries.NonPrivateChangesAsync(
-                    await corrections.WantedAsync(context.Viewer, found, correction),
-                    found,
-                    context
-                );
+        var quoted = changes.Count == 0 ? [] : await ChangesAsync(correction, found, context, withPrivate: false);
         return new(FixMethod.Ask, new(changes, [], []))
         {
             Help = await helpers.ForStepAsync(correction, quoted, why, mayFix, found, context),
@@ -234,13 +229,13 @@ public sealed class FixPlanner(
     private async Task<IReadOnlyList<FormChange>> ChangesAsync(
         StepCorrection correction,
         FoundCase found,
-        ViewContext context
-    ) =>
-        HasValues(correction) && found.State.Visits.ContainsKey(correction.Step)
-            ? await queries.ChangesAsync(
-                await corrections.WantedAsync(context.Viewer, found, correction),
-                found,
-                context
-            )
-            : [];
+        ViewContext context,
+        bool withPrivate = true
+    )
+    {
+        if (!HasValues(correction) || !found.State.Visits.ContainsKey(correction.Step))
+            return [];
+        var wanted = await corrections.WantedAsync(context.Viewer, found, correction);
+        return await queries.ChangesAsync(wanted, found, context, withPrivate);
+    }
 }

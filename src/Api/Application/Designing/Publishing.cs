@@ -269,7 +269,7 @@ public sealed class PublishingCommands(
         var canUndo =
             publication is { UndoneAt: null, Previous: not null }
             && referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId == publication.VersionId
-            && (await TouchedCasesAsync(publication.VersionId)).Count == 0;
+            && await CountTouchedCasesAsync(publication.VersionId) == 0;
         return new PublicationView(
             publication.VersionId,
             referenceData.Current.Definitions.Find(publication.VersionId)?.Version ?? 0,
@@ -294,7 +294,7 @@ public sealed class PublishingCommands(
             || referenceData.Current.Definitions.LatestEvenIfOff(procedure)?.VersionId != publication.VersionId
         )
             return (null, NothingToUndo);
-        if (await TouchedCasesAsync(publication.VersionId) is { Count: > 0 and var touched })
+        if (await CountTouchedCasesAsync(publication.VersionId) is > 0 and var touched)
             return (
                 null,
                 new Refusal(
@@ -501,15 +501,14 @@ public sealed class PublishingCommands(
     /// The cases that cannot go back: opened under the version, or worked on since they were moved to it.
     /// Restricted cases do not count. They stay on the version, so that the answer reveals none.
     /// </summary>
-    private async Task<IReadOnlyCollection<CaseState>> TouchedCasesAsync(string version)
+    private async Task<int> CountTouchedCasesAsync(string version)
     {
-        var touched = new List<CaseState>();
+        var touched = 0;
         foreach (var batch in (await publications.OfVersionAsync(version)).Chunk(BatchSize))
-            touched.AddRange(
-                (await publications.StatesAsync(batch)).Where(state =>
-                    state.Migration is null && !state.Class.IsNeedToKnow()
-                )
-            );
+        {
+            var states = await publications.StatesAsync(batch);
+            touched += states.Count(state => state.Migration is null && !state.Class.IsNeedToKnow());
+        }
         return touched;
     }
 

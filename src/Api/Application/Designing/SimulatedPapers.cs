@@ -75,9 +75,36 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     )
     {
         var viewer = new Viewer("", new PersonId(1), "", "", [], false, province.Today);
-        var context = new ViewContext(
+        var context = ContextIn(province, viewer, Language.Vietnamese);
+        var names = province.Register.Persons.ToDictionary(
+            person => person,
+            person => province.Register.History(person)[^1].Record.Name
+        );
+        return from @case in province.Cases
+            where only is null || @case == only
+            from paper in CasePapers.Of(@case.Entries, @case.Definition, context)
+            // a paper that lists many cases gets one row, for this case
+            let writer = Writer(@case, paper, paper.Definition.List ? [Writer(@case, paper, []).AsRow(1)] : [])
+            select (@case.Definition.Id, paper, writer);
+
+        MergeFieldBuilder Writer(SimulatedCase @case, CasePaper paper, Dictionary<string, object?>[] list)
+        {
+            var state = PaperPrinter.AsOf(@case.Entries, paper.Entry);
+            var paperEntry = @case.Entries.First(entry => entry.Number == paper.Entry);
+            return new(paper, state, paperEntry, @case.Definition, context, names, citations)
+            {
+                List = list,
+                Comments = MergeFieldBuilder.CommentsIn(@case.Entries, paper.Entry),
+                WrittenVotes = WrittenVoteRequest.In(@case.Entries, paper.Entry),
+                Competence = province.CompetenceOfPaper(@case, state, paper.Date),
+            };
+        }
+    }
+
+    internal static ViewContext ContextIn(SimulatedProvince province, Viewer viewer, Language language) =>
+        new(
             viewer,
-            Language.Vietnamese,
+            language,
             province.Now,
             province.Organisations,
             province.Competence,
@@ -85,39 +112,6 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             Calendars.Of(province.Calendar),
             ImmutableDictionary<PersonId, string>.Empty
         );
-        var names = province.Register.Persons.ToDictionary(
-            person => person,
-            person => province.Register.History(person)[^1].Record.Name
-        );
-        return province
-            .Cases.Where(@case => only is null || @case == only)
-            .SelectMany(@case =>
-                CasePapers
-                    .Of(@case.Entries, @case.Definition, context)
-                    .Select(paper =>
-                    {
-                        var state = PaperPrinter.AsOf(@case.Entries, paper.Entry);
-                        MergeFieldBuilder Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
-                            new(
-                                paper,
-                                state,
-                                @case.Entries.First(entry => entry.Number == paper.Entry),
-                                @case.Definition,
-                                context,
-                                names,
-                                citations
-                            )
-                            {
-                                List = list,
-                                Comments = MergeFieldBuilder.CommentsIn(@case.Entries, paper.Entry),
-                                WrittenVotes = WrittenVoteRequest.In(@case.Entries, paper.Entry),
-                                Competence = province.CompetenceOfPaper(@case, state, paper.Date),
-                            };
-                        // A paper that lists many cases gets one row, for this case.
-                        return (@case.Definition.Id, paper, Writer(paper.Definition.List ? [Writer([]).AsRow(1)] : []));
-                    })
-            );
-    }
 
     private static Scenario ScenarioFor(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)
     {

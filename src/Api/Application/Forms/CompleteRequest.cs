@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -51,8 +52,15 @@ public sealed record CompleteRequest(
 /// <summary>Turns a saved draft into a request, and a request into the engine's command.</summary>
 internal static class CompleteRequests
 {
-    public static CompleteWorkItem ToCommandWithPassages(FoundWorkItem open, CompleteRequest request, Actor by) =>
-        SavedPassages.AddTo(ToCommand(new WorkItemKey(open.State.Id, open.Item.Id), request, by), open);
+    public static CompleteWorkItem ToCommandWithPassages(
+        FoundWorkItem open,
+        CompleteRequest request,
+        ViewContext context
+    )
+    {
+        var by = Actors.For(context.Viewer, open.State, open.Item, context);
+        return SavedPassages.AddTo(ToCommand(new WorkItemKey(open.State.Id, open.Item.Id), request, by), open);
+    }
 
     public static CompleteWorkItem ToCommand(WorkItemKey key, CompleteRequest request, Actor by)
     {

@@ -71,7 +71,7 @@ internal static class FieldViews
                     {
                         Values = null,
                         Given = null,
-                        Examples = FirstRow(At(sources.Examples, field.Id)),
+                        Examples = RowAt(sources.Examples, field.Id, 0),
                         Shown = _ => true,
                         Demanded = _ => false,
                         Path = field.Id + ".",
@@ -145,8 +145,14 @@ internal static class FieldViews
             ? value
             : null;
 
-    private static JsonElement? FirstRow(JsonElement? rows) =>
-        rows is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? list[0] : null;
+    /// <summary>Returns the rows of a repeat, or the items of another list. Empty if the field holds no list.</summary>
+    internal static JsonElement[] RowsAt(JsonElement? form, string id) =>
+        At(form, id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
+
+    internal static JsonElement? RowAt(JsonElement? form, string id, int index) =>
+        At(form, id) is { ValueKind: JsonValueKind.Array } rows && index >= 0 && index < rows.GetArrayLength()
+            ? rows[index]
+            : null;
 
     private static Dictionary<string, string> NamesInColumn(
         JsonElement rows,

@@ -21,15 +21,11 @@ internal static class FormMembers
     {
         foreach (var field in fields)
         {
-            if (
-                field.Type is not (FieldType.Member or FieldType.Repeat)
-                || FieldViews.At(data, field.Id) is not { } value
-            )
-                continue;
-            if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
-                yield return new PersonId((int)id);
-            if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
-                foreach (var member in value.EnumerateArray().SelectMany(row => In(field.Fields, row)))
+            if (field.Type == FieldType.Member && FieldViews.At(data, field.Id) is { } value)
+                if (Value.From(value).Number is { } id)
+                    yield return new PersonId((int)id);
+            if (field.Type == FieldType.Repeat)
+                foreach (var member in FieldViews.RowsAt(data, field.Id).SelectMany(row => In(field.Fields, row)))
                     yield return member;
         }
     }

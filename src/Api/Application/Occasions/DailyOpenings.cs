@@ -30,7 +30,6 @@ public sealed class DailyOpenings(
     internal const string Schedule = "daily-openings";
     private const int BatchSize = 500;
     private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
-    private static readonly JsonElement EmptyData = JsonSerializer.SerializeToElement(new { });
 
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
@@ -101,9 +100,7 @@ public sealed class DailyOpenings(
         if (definition.Start.Daily is not { } daily)
             return count;
         var current = await referenceData.RefreshAsync(cancel);
-        await foreach (var _ in DueAsync(definition, daily, firstDay, current, day, cancel))
-            count++;
-        return count;
+        return count + await DueAsync(definition, daily, firstDay, current, day, cancel).CountAsync(cancel);
     }
 
     /// <summary>Opens the recurring cases of a procedure. A rule without a value for today stops only this procedure.</summary>
@@ -160,7 +157,7 @@ public sealed class DailyOpenings(
     {
         var opened = 0;
         var commands = DueAsync(definition, daily, firstDay, current, today, cancel)
-            .Select(member => new OpenCase(CaseIds.New(), member.Cell, SubjectValues.Of(member), EmptyData)
+            .Select(member => new OpenCase(CaseIds.New(), member.Cell, SubjectValues.Of(member), CaseJson.Empty)
             {
                 By = Actor.Clock,
             });

@@ -27,7 +27,6 @@ public sealed class PeriodOpenings(
 {
     // kept small: officials are working on the morning when thousands of meetings open, and each of their steps waits for a batch
     private const int BatchSize = 8;
-    private static readonly JsonElement EmptyData = JsonSerializer.SerializeToElement(new { });
 
     /// <returns>how many were opened</returns>
     public async Task<int> RunAsync(
@@ -50,10 +49,7 @@ public sealed class PeriodOpenings(
         FirstDay firstDay,
         DateOnly day,
         CancellationToken cancel = default
-    )
-    {
-        return await DueAsync(definition, firstDay, Instant.StartOf(day), [], cancel).CountAsync(cancel);
-    }
+    ) => await DueAsync(definition, firstDay, Instant.StartOf(day), [], cancel).CountAsync(cancel);
 
     /// <param name="preloaded">receives the facts read for all organisations, which the caller reuses to open their cases</param>
     private async IAsyncEnumerable<OpenCase> DueAsync(
@@ -77,7 +73,7 @@ public sealed class PeriodOpenings(
             if (candidates.Length > 0)
                 foreach (var (key, value) in await reads.RecordsAsync(current.Directory, cancel))
                     preloaded[key] = value;
-            var facts = Facts(current, preloaded);
+            var facts = FactsWith(current, preloaded);
             foreach (var organisation in candidates)
             {
                 var subject = new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name);
@@ -205,7 +201,7 @@ public sealed class PeriodOpenings(
                     yield return record;
             yield break;
         }
-        foreach (var state in RequiredStates(definition))
+        foreach (var state in RequiredStates(AutomaticOpenings(definition)))
         await foreach (var record in members.MembersAsync(state, today, cancel))
             if (!existing.HasAll(record.Id.Value))
                 yield return record;
@@ -228,11 +224,11 @@ public sealed class PeriodOpenings(
     /// <summary>
     /// Returns the member states to read, each once. If any opening names no state, returns only null, which means everybody.
     /// </summary>
-    private static string?[] RequiredStates(Definition definition)
+    internal static string?[] RequiredStates(IEnumerable<Opening> openings)
     {
         string?[] states =
         [
-            .. AutomaticOpenings(definition)
+            .. openings
                 .Where(opening => !opening.OfOrganisations)
                 .Select(opening => DailyOpenings.StateRequiredBy(opening.Scope))
                 .Distinct(),
@@ -245,9 +241,9 @@ public sealed class PeriodOpenings(
         definition.Start.Openings.Where(opening => opening.Suggest is null);
 
     private static OpenCase CommandFor(Subject subject, OrganisationId organisation, Occasion occasion) =>
-        new(CaseIds.New(), organisation, subject, EmptyData) { By = Actor.Clock, Occasion = occasion };
+        new(CaseIds.New(), organisation, subject, CaseJson.Empty) { By = Actor.Clock, Occasion = occasion };
 
-    private static Facts Facts(ReferenceData current, Dictionary<FactKey, object?> preloaded)
+    internal static Facts FactsWith(ReferenceData current, Dictionary<FactKey, object?> preloaded)
     {
         var facts = current.Facts();
         foreach (var (key, value) in preloaded)

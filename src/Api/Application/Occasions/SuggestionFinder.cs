@@ -139,31 +139,16 @@ public sealed class SuggestionFinder(
     {
         var count = 0;
         var suggested = definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray();
-        var places = suggested.Any(opening => opening.OfOrganisations)
-            ? await reads.RecordsAsync(current.Directory, cancel)
-            : [];
         if (suggested.Any(opening => opening.OfOrganisations))
-            count += await SaveBatchAsync(
-                [
-                    .. current
-                        .Directory.All.Where(organisation => organisation.Exists(now.Day))
-                        .Select(organisation =>
-                            (
-                                new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
-                                organisation.Id
-                            )
-                        ),
-                ],
-                places
-            );
-        string?[] states =
-        [
-            .. suggested
-                .Where(opening => !opening.OfOrganisations)
-                .Select(opening => DailyOpenings.StateRequiredBy(opening.Scope))
-                .Distinct(),
-        ];
-        foreach (var state in states.Contains(null) ? [null] : states)
+        {
+            var records = await reads.RecordsAsync(current.Directory, cancel);
+            var organisations =
+                from unit in current.Directory.All
+                where unit.Exists(now.Day)
+                select (new Subject(Subject.OrganisationKind, null, unit.Id, unit.Name), unit.Id);
+            count += await SaveBatchAsync([.. organisations], records);
+        }
+        foreach (var state in PeriodOpenings.RequiredStates(suggested))
         {
             await foreach (var batch in members.MembersAsync(state, now.Day, cancel).Chunk(BatchSize))
                 count += await SaveBatchAsync(Subjects(batch), await LoadFactsAsync(definition, batch, now, cancel));
@@ -197,9 +182,7 @@ public sealed class SuggestionFinder(
     )
     {
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
-        var facts = current.Facts();
-        foreach (var (key, value) in preloaded)
-            facts.Add(key, value);
+        var facts = PeriodOpenings.FactsWith(current, preloaded);
         var found = new List<FoundSuggestion>();
         var inUse = current.InUse;
         foreach (var (subject, place) in subjects.Where(candidate => inUse.At(definition.Id, candidate.Place, now.Day)))

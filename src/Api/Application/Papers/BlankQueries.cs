@@ -27,8 +27,7 @@ public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewCont
         var gaps = new List<PaperGapView>();
         foreach (var paper in papers.Where(paper => paper.Entry == completion?.Number))
         {
-            var ownRow = new ListedCase(PaperPrinter.AsOf(found.Entries, paper.Entry), found.Definition, paper.Step);
-            var content = await printer.PrintListAsync(paper, found, viewer, [ownRow]);
+            var content = await printer.PrintAsync(paper, found, viewer, rows: [ListedCase.Of(found, paper)]);
             var open = content.Blanks.Where(blank => blank.IsOpen);
             gaps.AddRange(open.Select(blank => new PaperGapView(paper.Id, blank.Id, blank.Label)));
         }

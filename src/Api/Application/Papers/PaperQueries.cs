@@ -116,7 +116,7 @@ public sealed class PaperQueries(
         var papers = CasePapers.Of(found.Entries, definition, context);
         if (papers.FirstOrDefault(candidate => candidate.Id == paper || candidate.LegacyId == paper) is not { } wanted)
             return null;
-        var rights = CorrectionAccess.RightsOf(found, context);
+        var rights = CorrectionAccess.RightsOf(context.Viewer.Person, found, context);
         return await ReadAsync(new(wanted, found, papers), viewer, context) with
         {
             MayCorrect = found.State.Papers.Any(issued => wanted.Is(issued) && rights.MayCorrect(issued)),

@@ -20,14 +20,14 @@ public sealed class PaperUpdateQueries(
         ViewContext context
     ) =>
         new(
-            RevokedBy: await RevokedByAsync(wanted.Paper),
+            RevokedBy: await RevokedByAsync(database, wanted.Paper),
             Corrections: sheets,
             CorrectedOn: await corrections.DaysWithoutSheetAsync(wanted, context.Viewer),
             VoidRows: await voidRows.OfAsync(wanted, context),
             Changes: await minutesCorrections.OfAsync(wanted.Paper, wanted.Case, context.Viewer)
         );
 
-    private async Task<string?> RevokedByAsync(CasePaper paper) =>
+    internal static async Task<string?> RevokedByAsync(IDatabase database, CasePaper paper) =>
         paper.Number is { } number
             ? await PaperLedgerStore.RevokedByAsync(database, paper.Issuer, paper.Definition.Code, number, paper.Date)
             : null;

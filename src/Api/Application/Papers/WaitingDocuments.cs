@@ -133,7 +133,7 @@ public sealed class WaitingDocuments(
             Data = NumberAndDate.ForNextNumber(step, typed.Data ?? CaseJson.Empty, date, context.Today),
             Version = open.Item.Version,
         };
-        var command = CompleteRequests.ToCommandWithPassages(open, request, by) with { Given = given };
+        var command = CompleteRequests.ToCommandWithPassages(open, request, context) with { Given = given };
         return await dryRuns.TryAsync(open.State, command) switch
         {
             Refused refused => (null, refused.Refusal),

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -112,7 +113,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                             AddCorrection(entry, null, new(minutes, corrected.Reason, corrected, null));
                         break;
                     case PaperIssued { Paper: var paper } issued when DefinitionOf(paper) is { } defined:
-                        var row = defined.Rows is { } rows ? Row(formData, rows, rowIndex++) : null;
+                        var row = defined.Rows is { } rows ? FieldViews.RowAt(formData, rows, rowIndex++) : null;
                         var inSeries = defined with { Series = issued.Series };
                         Add(entry, inSeries, paper.Number, paper.Date, paper.Issuer, paper.Step, row);
                         break;
@@ -173,16 +174,14 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             )
         )
         {
-            var date =
-                paperDefinition.DateField is { } field
-                && data.ValueKind == JsonValueKind.Object
-                && data.TryGetProperty(field, out var value)
-                && Value.From(value).Day is { } day
-                    ? day
-                    : on;
+            var dateValue = paperDefinition.DateField is { } field ? FieldViews.At(data, field) : null;
+            var date = dateValue is { } value ? Value.From(value).Day ?? on : on;
             var recordedIssuer = definition.IsHandledAt(step, paperDefinition.Issuer) ? handler : null;
             var issuer = IssuerOf(paperDefinition, entry, date, body, recordedIssuer);
-            var row = paperDefinition.Rows is { } rows && entry.Number == SketchEntry ? Row(data, rows, 0) : null;
+            var row =
+                paperDefinition.Rows is { } rows && entry.Number == SketchEntry
+                    ? FieldViews.RowAt(data, rows, 0)
+                    : null;
             Add(entry, paperDefinition, number: null, date, issuer, step, row);
         }
     }
@@ -264,12 +263,4 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 ?? caseOrganisation,
             var place => organisations.Place(place, caseOrganisation, on) ?? caseOrganisation,
         };
-
-    private static JsonElement? Row(JsonElement data, string rows, int index) =>
-        data.ValueKind == JsonValueKind.Object
-        && data.TryGetProperty(rows, out var list)
-        && list.ValueKind == JsonValueKind.Array
-        && index < list.GetArrayLength()
-            ? list[index]
-            : null;
 }

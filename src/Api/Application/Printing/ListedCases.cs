@@ -15,7 +15,12 @@ namespace Procedures.Api.Application.Printing;
 
 /// <summary>One row of a paper that lists many cases.</summary>
 /// <param name="Step">the step of that case from which the paper is printed</param>
-public sealed record ListedCase(CaseState State, Definition Definition, string Step);
+public sealed record ListedCase(CaseState State, Definition Definition, string Step)
+{
+    /// <summary>Returns the row of the paper's own case, as it was when the paper was made.</summary>
+    internal static ListedCase Of(FoundCase found, CasePaper paper) =>
+        new(PaperPrinter.AsOf(found.Entries, paper.Entry), found.Definition, paper.Step);
+}
 
 /// <summary>
 /// Finds the cases that a paper lists: those below the issuer that have the same paper, and the same campaign or else the same period. A

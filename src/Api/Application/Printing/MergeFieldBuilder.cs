@@ -371,23 +371,21 @@ public sealed class MergeFieldBuilder(
     private void Add(Dictionary<string, object?> words, ImmutableArray<RecordPath> paths, JsonElement record)
     {
         foreach (var path in paths)
-            if (Value.At(record, path.Path) is { IsEmpty: false } value)
-                Put(
-                    words,
-                    path.Path,
-                    path.Columns.IsEmpty
-                        ? PrintValue(path, path.Read(value))
-                        : value
-                            .Items.OfType<ObjectValue>()
-                            .Select(row =>
-                            {
-                                var cells = new Dictionary<string, object?>();
-                                Add(cells, path.Columns, row.Json);
-                                return cells;
-                            })
-                            .Select(WithRowNumber)
-                            .ToList()
-                );
+        {
+            if (Value.At(record, path.Path) is not { IsEmpty: false } value)
+                continue;
+            if (path.Columns.IsEmpty)
+                Put(words, path.Path, PrintValue(path, path.Read(value)));
+            else
+                Put(words, path.Path, value.Items.OfType<ObjectValue>().Select(CellsOf).ToList());
+
+            Dictionary<string, object?> CellsOf(ObjectValue row, int index)
+            {
+                var cells = new Dictionary<string, object?>();
+                Add(cells, path.Columns, row.Json);
+                return WithRowNumber(cells, index);
+            }
+        }
     }
 
     /// <summary>Stores a value under a dotted path such as "count.good", in nested dictionaries.</summary>
@@ -543,13 +541,7 @@ public sealed class MergeFieldBuilder(
             || !state.Visits.TryGetValue(step, out var visit)
         )
             return null;
-        return
-            visit.Data.TryGetProperty(repeat, out var list)
-            && list.ValueKind == JsonValueKind.Array
-            && number >= 1
-            && number <= list.GetArrayLength()
-            ? (rows.Fields, list[number - 1])
-            : null;
+        return FieldViews.RowAt(visit.Data, repeat, number - 1) is { } row ? (rows.Fields, row) : null;
     }
 
     private Field? Repeat(string? rows) =>

@@ -55,17 +55,8 @@ public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, Memb
         foreach (var (day, correction) in In(found, row.Step, row.State.Written[row.Step].Number))
         {
             var names = await members.NamesAsync(FormChanges.UnnamedMembers(correction, row.Definition, context));
-            foreach (
-                var change in FormChanges.Of(
-                    correction,
-                    row.Definition,
-                    seesPrivate: false,
-                    context with
-                    {
-                        Members = names,
-                    }
-                )
-            )
+            var withNames = context with { Members = names };
+            foreach (var change in FormChanges.Of(correction, row.Definition, seesPrivate: false, withNames))
             {
                 var isOfMeeting = header.Any(field =>
                     change.Label.StartsWith(field.Label.Vi, StringComparison.Ordinal)

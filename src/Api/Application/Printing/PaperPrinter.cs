@@ -75,14 +75,16 @@ public sealed class PaperPrinter(
 {
     /// <param name="reader">a paper that lists many cases has only the rows that this reader may see</param>
     /// <param name="stored">the paper as it was frozen; its head, its signature and its edition stay</param>
+    /// <param name="rows">the exact cases to list, such as the rows of an unsent sheet; null: they are looked up</param>
     public async Task<PaperContent> PrintAsync(
         CasePaper paper,
         FoundCase found,
         Viewer reader,
-        PaperContent? stored = null
+        PaperContent? stored = null,
+        ImmutableArray<ListedCase>? rows = null
     )
     {
-        var prepared = await PrepareAsync(paper, found, reader, stored);
+        var prepared = await PrepareAsync(paper, found, reader, stored, draftRows: rows);
         // a correction cites minutes by the number in their head, which no register holds
         if (
             paper.Correction is { Original: { Number: null } minutes } correction
@@ -92,7 +94,31 @@ public sealed class PaperPrinter(
             var number = (await PrepareAsync(minutes, found, reader, stored: null)).Writer.Number;
             paper = paper with { Correction = correction with { Original = minutes with { Number = number } } };
         }
-        return Print(paper, found, prepared);
+        var (writer, words, templates, context, edition, ownWords) = prepared;
+        if (paper.Correction is not null)
+            return new(
+                CorrectionSheet.Print(paper, words, templates, found.Definition, context, writer.Revision),
+                [],
+                []
+            )
+            {
+                Edition = edition,
+            };
+        var filled = new FilledPaper(templates.PrintMarked(paper.Definition.Template, words), paper, ownWords);
+        var grounds = writer
+            .Grounds()
+            .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null));
+        var assumed = writer
+            .Assumed(templates.TextOf(paper.Definition.Template))
+            .Select(value => new PaperGround(value.Words, value.Rule, Cited: false));
+        return new(filled.Html, [.. grounds], [.. assumed])
+        {
+            Signature = writer.Signature,
+            Head = writer.Head,
+            Edition = edition,
+            Stretches = filled.Stretches,
+            Blanks = filled.Blanks,
+        };
     }
 
     /// <summary>Reads at once the names and facts of the papers that a page is about to print one by one.</summary>
@@ -108,49 +134,6 @@ public sealed class PaperPrinter(
             members.NamesAsync([.. people.Distinct()], madeAt),
             dryRuns.ReadAheadForPapersAsync(papers.Select(printed => (printed.Case.State, printed.Paper.Date)))
         );
-    }
-
-    /// <summary>Prints a paper that lists exactly these cases, such as the rows of a sheet that is not sent yet.</summary>
-    internal async Task<PaperContent> PrintListAsync(
-        CasePaper paper,
-        FoundCase found,
-        Viewer reader,
-        ImmutableArray<ListedCase> rows
-    ) => Print(paper, found, await PrepareAsync(paper, found, reader, stored: null, draftRows: rows));
-
-    private static PaperContent Print(CasePaper paper, FoundCase found, PrintInputs prepared)
-    {
-        var (writer, words, templates, context, edition, ownWords) = prepared;
-        if (paper.Correction is not null)
-            return new(
-                CorrectionSheet.Print(paper, words, templates, found.Definition, context, writer.Revision),
-                [],
-                []
-            )
-            {
-                Edition = edition,
-            };
-        var filled = new FilledPaper(templates.PrintMarked(paper.Definition.Template, words), paper, ownWords);
-        return new(
-            filled.Html,
-            [
-                .. writer
-                    .Grounds()
-                    .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null)),
-            ],
-            [
-                .. writer
-                    .Assumed(templates.TextOf(paper.Definition.Template))
-                    .Select(value => new PaperGround(value.Words, value.Rule, Cited: false)),
-            ]
-        )
-        {
-            Signature = writer.Signature,
-            Head = writer.Head,
-            Edition = edition,
-            Stretches = filled.Stretches,
-            Blanks = filled.Blanks,
-        };
     }
 
     /// <summary>Returns the number of the edition that was in use when the paper was made.</summary>
@@ -333,28 +316,21 @@ public sealed class PaperPrinter(
         CaseEntry.Fold(
             entries
                 .Where(entry => entry.Number <= number)
-                .Select(entry =>
-                    entry with
-                    {
-                        Events =
-                        [
-                            .. entry.Events.Where(@event =>
-                                @event
-                                    is CaseOpened
-                                        or WorkItemCompleted
-                                        or InterruptRaised
-                                        or Lapsed
-                                        or PaperIssued
-                                        or SubjectLookedUp
-                                        or CaseMoved
-                                        or TakenBack
-                                        or CaseRewound
-                                        or StepCorrected
-                                        or RulesApplied
-                            ),
-                        ],
-                    }
-                )
+                .Select(entry => entry with { Events = [.. entry.Events.Where(IsUsedByPapers)] })
                 .Where(entry => !entry.Events.IsEmpty)
         );
+
+    private static bool IsUsedByPapers(CaseEvent @event) =>
+        @event
+            is CaseOpened
+                or WorkItemCompleted
+                or InterruptRaised
+                or Lapsed
+                or PaperIssued
+                or SubjectLookedUp
+                or CaseMoved
+                or TakenBack
+                or CaseRewound
+                or StepCorrected
+                or RulesApplied;
 }

@@ -87,16 +87,7 @@ public sealed class NumberedPapers(
                     $"Văn bản hết hiệu lực từ ngày {day.Print()}.",
                     $"This paper ceased to be in force on {day.Print()}."
                 );
-        if (
-            await PaperLedgerStore.RevokedByAsync(
-                database,
-                paper.Issuer,
-                paper.Definition.Code,
-                paper.Number!,
-                paper.Date
-            ) is
-            { } other
-        )
+        if (await PaperUpdateQueries.RevokedByAsync(database, paper) is { } other)
             return new(
                 $"Văn bản hết hiệu lực: đã bị văn bản số {other} bãi bỏ.",
                 $"This paper is no longer in force. It was revoked by no. {other}."

@@ -43,7 +43,7 @@ public sealed class PaperDrafts(
 
         var context = views.Context(viewer, Language.Vietnamese);
         var (after, papers) = AsIssued(ready, context);
-        var row = RowOf(after, papers[0]);
+        var row = ListedCase.Of(after, papers[0]);
         var signer = new PaperSigner(papers[0], row.State, context.Organisations).Holder;
         if (signer is null || signer.Person == viewer.Person || !await CanApproveAsync(signer.Person, ready, context))
             return null;
@@ -56,7 +56,7 @@ public sealed class PaperDrafts(
     public Task<List<string>> PrintAsync(Viewer viewer, IReadOnlyList<PaperDraft> drafts)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        var rows = drafts.Select(draft => RowOf(draft.Case, draft.Papers[0]));
+        var rows = drafts.Select(draft => ListedCase.Of(draft.Case, draft.Papers[0]));
         return PrintAsync(
             viewer,
             drafts[0].Case,
@@ -83,7 +83,7 @@ public sealed class PaperDrafts(
     {
         var context = views.Context(viewer, Language.Vietnamese);
         var issued = ofCases.Select(ready => AsIssued(ready, context)).ToList();
-        var rows = issued.Select(row => RowOf(row.After, row.Papers[0]));
+        var rows = issued.Select(row => ListedCase.Of(row.After, row.Papers[0]));
         var (after, papers) = issued[0];
         return printer.PrintDraftAsync(papers[0], after, viewer, ListedCases.InOrder(rows, papers[0].Date, context));
     }
@@ -93,7 +93,7 @@ public sealed class PaperDrafts(
     {
         var context = views.Context(viewer, Language.Vietnamese);
         var (after, papers) = AsIssued(ready, context);
-        var signer = new PaperSigner(papers[0], RowOf(after, papers[0]).State, context.Organisations).Holder;
+        var signer = new PaperSigner(papers[0], ListedCase.Of(after, papers[0]).State, context.Organisations).Holder;
         return signer is not null && await CanApproveAsync(signer.Person, ready, context)
             ? signer.Person
             : viewer.Person;
@@ -156,7 +156,4 @@ public sealed class PaperDrafts(
         var tried = TriedStep.Of(ready.Case, ready.Command.By, [.. events], isSketch: false, context);
         return (tried.Case, [.. tried.Papers.Where(paper => paper.Number is not null)]);
     }
-
-    private static ListedCase RowOf(FoundCase after, CasePaper paper) =>
-        new(PaperPrinter.AsOf(after.Entries, paper.Entry), after.Definition, paper.Step);
 }

@@ -106,18 +106,8 @@ public sealed class SittingCommands(
         var by = Actors.For(viewer, sitting.Case, work, context);
         var plan = await PlanAsync(sitting, work, CompleteRequests.ToCommand(key, request, by), context);
         var items = await calls.TryAsync(plan.Calls ?? [], context);
-        return (
-            [
-                .. items.Select(
-                    (item, index) =>
-                        SittingItemView.Of(item, context).With(item.Result, context) with
-                        {
-                            Position = index + 1,
-                        }
-                ),
-            ],
-            plan.Refusal
-        );
+        var results = items.Select(item => SittingItemView.Of(item, context).With(item.Result, context));
+        return ([.. results.Select((item, index) => item with { Position = index + 1 })], plan.Refusal);
     }
 
     /// <summary>Adds ordinary items at the end of an agenda, and gives restricted ones a place in their own cases.</summary>
@@ -148,25 +138,20 @@ public sealed class SittingCommands(
 
         var commands = new List<(CaseId, Command)>();
         if (added.Length > 0)
-            commands.Add(
-                (
-                    id,
-                    new ChangeAgenda(sitting.Case.Version, [.. sitting.Items, .. added], request.Reason)
-                    {
-                        By = Actors.At(viewer, seat.Organisation, context),
-                    }
-                )
-            );
+        {
+            var by = Actors.At(viewer, seat.Organisation, context);
+            var change = new ChangeAgenda(sitting.Case.Version, [.. sitting.Items, .. added], request.Reason)
+            {
+                By = by,
+            };
+            commands.Add((id, change));
+        }
         foreach (var (state, item, _) in restricted)
-            commands.Add(
-                (
-                    state.Id,
-                    new PlaceAtSitting(item.Id, id, request.Before ?? int.MaxValue, request.Reason)
-                    {
-                        By = Actors.For(viewer, state, item, context),
-                    }
-                )
-            );
+        {
+            var by = Actors.For(viewer, state, item, context);
+            var before = request.Before ?? int.MaxValue;
+            commands.Add((state.Id, new PlaceAtSitting(item.Id, id, before, request.Reason) { By = by }));
+        }
         return await runner.RunUnlessAnyRefusedAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
     }
 

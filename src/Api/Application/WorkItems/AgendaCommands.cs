@@ -95,14 +95,11 @@ public sealed class AgendaCommands(
                 && await commands.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note))
                     is { } refusal
             )
-                errors.AddRange(
-                    refusal.Errors.Count == 0
-                        ? [(PathOf(row), refusal.Sentence)]
-                        : refusal
-                            .Errors.SelectMany(error => error.Value)
-                            .Distinct()
-                            .Select(sentence => (PathOf(row), sentence))
-                );
+            {
+                var sentences =
+                    refusal.Errors.Count == 0 ? [refusal.Sentence] : refusal.Errors.SelectMany(error => error.Value);
+                errors.AddRange(sentences.Distinct().Select(sentence => (PathOf(row), sentence)));
+            }
         return errors;
     }
 
@@ -155,10 +152,7 @@ public sealed class AgendaCommands(
 
     private static string PathOf(int row) => $"{MeetingFields.Lines}[{row}].{MeetingFields.Note}";
 
-    private static WorkItemKey KeyOf(AgendaLineView line) =>
-        WorkItemKey.TryParse(line.Id, out var key)
-            ? key
-            : throw new InvalidOperationException($"{line.Id} is not a task.");
+    private static WorkItemKey KeyOf(AgendaLineView line) => WorkItemKey.Parse(line.Id, null);
 
     /// <summary>
     /// Returns the ticked lines with their completion requests, and separately the lines that are no longer the viewer's work.

@@ -68,21 +68,7 @@ internal static class AgendaLines
             : null;
         var papers = UncheckedPapers(work);
         // a meeting must not show restricted data
-        FieldView[] readOnlyFields = work.IsRestricted
-            ? []
-            :
-            [
-                .. work.Form.Fields.Where(field =>
-                    field
-                        is {
-                            ReadOnly: true,
-                            Shown: true,
-                            Private: false,
-                            Type: not FieldType.File,
-                            ValueWords.Length: > 0
-                        }
-                ),
-            ];
+        FieldView[] readOnlyFields = work.IsRestricted ? [] : [.. work.Form.Fields.Where(IsPresented)];
         // a line about the cell itself is named by its topic, because the cell's own name would add nothing
         var topic =
             work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own
@@ -147,6 +133,9 @@ internal static class AgendaLines
             OnSheet = true,
         };
     }
+
+    private static bool IsPresented(FieldView field) =>
+        field is { ReadOnly: true, Shown: true, Private: false, Type: not FieldType.File, ValueWords.Length: > 0 };
 
     private static bool IsFromMeeting(WorkItemView work, FieldView field) =>
         field.Id == work.EventDate || field.Id == MeetingFields.Combined || CopiedFields.Contains(field.Id);

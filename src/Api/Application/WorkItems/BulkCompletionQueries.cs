@@ -287,16 +287,10 @@ public sealed class BulkCompletionQueries(
                     row.Item.Together!.Quota!.Row.Ballot
                 )),
         ];
-        QuotaRow[] others =
-            voted.Length == 0
-                ? []
-                :
-                [
-                    .. (
-                        await lists.OtherRowsAsync(key, voted, Actors.At(viewer, key.Organisation, context), context)
-                    ).Values,
-                ];
-        return SheetQuota.Of(sheet, isDecided, others, language);
+        if (voted.Length == 0)
+            return SheetQuota.Of(sheet, isDecided, others: [], language);
+        var others = await lists.OtherRowsAsync(key, voted, Actors.At(viewer, key.Organisation, context), context);
+        return SheetQuota.Of(sheet, isDecided, [.. others.Values], language);
     }
 
     /// <summary>
@@ -311,24 +305,15 @@ public sealed class BulkCompletionQueries(
     {
         var context = views.Context(viewer, language);
         var gone = new Dictionary<WorkItemKey, BulkCompletionRowView>(items.Count);
-        foreach (
-            var (state, item, isDone, by) in await sheets.FormerRowsAsync(
-                viewer.ForReads(),
-                [.. items.Select(key => (key.Case, key.Item))]
-            )
-        )
-            if (isDone is not null || item.Pending is not null)
-                gone.Add(
-                    new(state.Id, item.Id),
-                    new(
-                        new(state.Id, item.Id),
-                        WorkItemViews.Gone(state, item, isDone, views.Definition(state), context),
-                        by
-                    )
-                    {
-                        DoneByName = by is { } person ? context.NameOf(person) : null,
-                    }
-                );
+        var former = await sheets.FormerRowsAsync(viewer.ForReads(), [.. items.Select(key => (key.Case, key.Item))]);
+        foreach (var (state, item, isDone, by) in former)
+        {
+            if (isDone is null && item.Pending is null)
+                continue;
+            var key = new WorkItemKey(state.Id, item.Id);
+            var view = WorkItemViews.Gone(state, item, isDone, views.Definition(state), context);
+            gone.Add(key, new(key, view, by) { DoneByName = by is { } person ? context.NameOf(person) : null });
+        }
         foreach (var row in await RowsAsync(viewer, [.. items.Where(key => !gone.ContainsKey(key))], language))
             gone.Add(row.Key, row);
         return gone;

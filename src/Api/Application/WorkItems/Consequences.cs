@@ -5,32 +5,19 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Describes what happens when an outcome is chosen. It uses the workflow's own sentence, or else derives one from the paths.</summary>
-internal static class Consequences
+/// <param name="hidden">the steps that the viewer may not know of</param>
+internal sealed class Consequences(Definition definition, IReadOnlySet<string> hidden, ViewContext context)
 {
-    public static string Of(
-        HumanStep step,
-        Outcome outcome,
-        Definition definition,
-        IReadOnlySet<string> hidden,
-        ViewContext context
-    )
+    public string Of(HumanStep step, Outcome outcome)
     {
-        var sentence = outcome.Consequence is { } text
-            ? context.Say(text)
-            : Derive(step, outcome, definition, hidden, context);
+        var sentence = outcome.Consequence is { } text ? context.Say(text) : Derive(step, outcome);
         if (outcome.Lapse.IsEmpty || outcome.Consequence is not null)
             return sentence;
         var codes = string.Join(", ", outcome.Lapse);
         return $"{sentence} {context.Say($"Hết hiệu lực: {codes}.", $"No longer valid: {codes}.")}";
     }
 
-    private static string Derive(
-        HumanStep step,
-        Outcome outcome,
-        Definition definition,
-        IReadOnlySet<string> hidden,
-        ViewContext context
-    )
+    private string Derive(HumanStep step, Outcome outcome)
     {
         var lines = definition.Map.From(step.Id, outcome.Id);
         if (outcome.Supplement)
@@ -46,7 +33,7 @@ internal static class Consequences
 
         var reached = new Destinations();
         foreach (var line in lines)
-            Follow(line.To, reached, [], definition, hidden, context);
+            Follow(line.To, reached, []);
         var parts = new List<string>();
         if (reached.Steps.Count > 0)
         {
@@ -95,14 +82,7 @@ internal static class Consequences
         public bool Sends { get; set; }
     }
 
-    private static void Follow(
-        string id,
-        Destinations reached,
-        HashSet<string> seen,
-        Definition definition,
-        IReadOnlySet<string> hidden,
-        ViewContext context
-    )
+    private void Follow(string id, Destinations reached, HashSet<string> seen)
     {
         if (!seen.Add(id) || hidden.Contains(id))
             return;
@@ -127,6 +107,6 @@ internal static class Consequences
                 break;
         }
         foreach (var line in definition.Lines.Where(line => line.From == id))
-            Follow(line.To, reached, seen, definition, hidden, context);
+            Follow(line.To, reached, seen);
     }
 }

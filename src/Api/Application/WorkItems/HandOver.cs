@@ -33,8 +33,7 @@ public sealed class HandOver(
     CaseDryRun dryRuns,
     InboxStore inbox,
     AccountStore accounts,
-    ViewContexts views,
-    DefinitionStore definitions
+    ViewContexts views
 )
 {
     /// <summary>
@@ -159,39 +158,20 @@ public sealed class HandOver(
         {
             if (!states.TryGetValue(key.Case, out var @case) || !@case.WorkItems.TryGetValue(key.Item, out var item))
             {
-                sorted.Add(
-                    (
-                        Fate.Cannot,
-                        new(
-                            key.ToString(),
-                            null,
-                            null,
-                            null,
-                            context.Say(
-                                "Có việc đã xong hoặc không còn của đồng chí.",
-                                "One of the tasks is already complete or is no longer assigned to you."
-                            )
-                        )
-                    )
+                var reason = context.Say(
+                    "Có việc đã xong hoặc không còn của đồng chí.",
+                    "One of the tasks is already complete or is no longer assigned to you."
                 );
+                sorted.Add((Fate.Cannot, new(key.ToString(), Subject: null, Step: null, Due: null, reason)));
                 continue;
             }
-            var definition = definitions.Get(@case.Procedure, @case.DefinitionVersion);
+            var definition = views.Definition(@case);
             var limit = WorkLimits.Of(item, @case, definition).Binding;
             var due = BindingDeadlines.OfRow(limit, @case.Organisation, definition, context)?.Words;
             var (fate, sentence) = await fateOf(@case, item, context);
-            sorted.Add(
-                (
-                    fate,
-                    new(
-                        key.ToString(),
-                        CaseViews.Subject(@case, context).Name,
-                        CaseLabels.Step(item.Step, definition, context).Name,
-                        due,
-                        sentence
-                    )
-                )
-            );
+            var subject = CaseViews.Subject(@case, context).Name;
+            var step = CaseLabels.Step(item.Step, definition, context).Name;
+            sorted.Add((fate, new(key.ToString(), subject, step, due, sentence)));
         }
         var byFate = sorted.ToLookup(pair => pair.Fate, pair => pair.Row);
         return new([.. byFate[Fate.Given]], [.. byFate[Fate.Will]], [.. byFate[Fate.Cannot]]);

@@ -84,7 +84,10 @@ internal sealed record InboxArrangement(
             _ => [],
         };
         var size = Cursor.Size(query.Size);
-        var page = ordered.Where(entry => after is not { } last || entry.Place > last).Take(size + 1).ToArray();
+        var page = ordered
+            .Where(entry => after is not { } last || entry.Place.CompareTo(last) > 0)
+            .Take(size + 1)
+            .ToArray();
         return new(
             [.. page.Take(size).Select(entry => entry.Row)],
             page.Length > size ? page[size - 1].Place.Write() : null,

@@ -8,11 +8,6 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Exports a person's work as a workbook: the current tab, in its order. Work on shared sheets is listed row by row.</summary>
 internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : IListExport
 {
-    private const string Late = "late",
-        Week = "week",
-        Returned = "returned",
-        Draft = "draft";
-
     public string Id => "work";
     public Text RowNoun { get; } = new("việc", "tasks");
 
@@ -31,9 +26,7 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
             filter["step"],
             filter.Number("organisation"),
             filter["sort"],
-            null,
-            null,
-            Paged.Size
+            Size: Paged.Size
         )
         {
             WithQueue = filter["withQueue"] == "true",
@@ -89,10 +82,10 @@ internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : ILis
                     },
                     .. query.Only switch
                     {
-                        Late => [new("quá hạn", "overdue")],
-                        Week => [new("đến hạn trong tuần", "due this week")],
-                        Returned => [new("bị trả lại", "returned")],
-                        Draft => [new("có bản nháp", "with a draft")],
+                        "late" => [new("quá hạn", "overdue")],
+                        "week" => [new("đến hạn trong tuần", "due this week")],
+                        "returned" => [new("bị trả lại", "returned")],
+                        "draft" => [new("có bản nháp", "with a draft")],
                         _ => Array.Empty<Text>(),
                     },
                     .. filter.SearchLabels,

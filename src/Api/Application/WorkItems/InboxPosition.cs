@@ -30,23 +30,11 @@ internal readonly record struct InboxPosition(long First, long Second, string Na
 
     public int CompareTo(InboxPosition other)
     {
-        var order = First.CompareTo(other.First);
-        if (order == 0)
-            order = Second.CompareTo(other.Second);
+        var order = (First, Second).CompareTo((other.First, other.Second));
         if (order == 0)
             order = string.CompareOrdinal(Name, other.Name);
-        if (order == 0)
-            order = Case.CompareTo(other.Case);
-        return order == 0 ? Item.CompareTo(other.Item) : order;
+        return order == 0 ? (Case, Item).CompareTo((other.Case, other.Item)) : order;
     }
-
-    public static bool operator <(InboxPosition a, InboxPosition b) => a.CompareTo(b) < 0;
-
-    public static bool operator >(InboxPosition a, InboxPosition b) => a.CompareTo(b) > 0;
-
-    public static bool operator <=(InboxPosition a, InboxPosition b) => a.CompareTo(b) <= 0;
-
-    public static bool operator >=(InboxPosition a, InboxPosition b) => a.CompareTo(b) >= 0;
 
     /// <summary>Writes the cursor without the name, because names must not appear in URLs. The name is looked up again from the case.</summary>
     public string Write() => Cursor.Write(First, Second, Case, Item);

@@ -70,7 +70,7 @@ internal sealed class OpenWorkItem(
             Basis = CaseLabels.Basis(step.Basis, offer.BasisOn ?? context.Today, context),
             Trouble = Translate(offer.Trouble),
             EmptyBody = offer.EmptyBody,
-            Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
+            Warnings = [.. offer.Warnings.Select(context.Say)],
             Obstacles = MayDoWork && !context.Viewer.IsOfflineCopy ? offer.Obstacles : [],
             NeedsFacts = step.NeedsFacts,
             InPlace = assignment?.How is not (null or Holder.AsHolder),
@@ -79,7 +79,7 @@ internal sealed class OpenWorkItem(
             Form = Form(sources),
             Dossier = [.. Dossier()],
             Outcomes = [.. Outcomes(hidden)],
-            Deadline = OwnDeadline() ?? SpanThatEndsHere(),
+            Deadline = DeadlineViews.OfTask(item, @case, definition, context) ?? SpanThatEndsHere(),
             BindingDeadline = BindingDeadlines.Of(item, @case, definition, context),
             DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
             Vote = offer.Vote is { } vote ? VoteViews.Of(vote, context) : null,
@@ -278,7 +278,7 @@ internal sealed class OpenWorkItem(
     private string ConsequenceOf(Outcome outcome, IReadOnlySet<string> hidden)
     {
         if (!AwaitsConfirmation || outcome.Consequence is not null)
-            return Consequences.Of(step, outcome, definition, hidden, context);
+            return new Consequences(definition, hidden, context).Of(step, outcome);
         return outcome.Id == "dispute"
             ? context.Say(
                 "Phiếu kiểm trở lại người đã nhập, kèm lý do.",
@@ -289,11 +289,6 @@ internal sealed class OpenWorkItem(
                 "The result is calculated from the vote counts and recorded in the case."
             );
     }
-
-    private DeadlineView? OwnDeadline() =>
-        item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
-            ? DeadlineViews.Of(deadline, @case, definition, context)
-            : null;
 
     /// <summary>Returns the statutory deadline over several steps that ends with this step.</summary>
     private DeadlineView? SpanThatEndsHere() =>

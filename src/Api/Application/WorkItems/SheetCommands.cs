@@ -102,15 +102,10 @@ public sealed class SheetCommands(
             )
                 continue;
             var by = Actors.For(viewer, found.State, found.Item, context);
-            commands.Add(
-                (
-                    at,
-                    found.State,
-                    row.PutOff is { } putOff
-                        ? WorkItemCommands.PutOffCommand(row.Key, putOff, by)
-                        : SavedPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found)
-                )
-            );
+            Command command = row.PutOff is { } putOff
+                ? WorkItemCommands.PutOffCommand(row.Key, putOff, by)
+                : SavedPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found);
+            commands.Add((at, found.State, command));
         }
         return (refusals, commands);
     }

@@ -22,28 +22,26 @@ public sealed record SheetView(
         if (offer.Sheet is null && offer.Part is null)
             return null;
         var step = offer.Step!;
+        var finished = (@case.Parts?.GetValueOrDefault(step.Id)?.Finished ?? [])
+            .Where(done => done.Voided is null)
+            .Select(done => new FinishedPartView(
+                done.Part,
+                context.Say(step.Outcome(done.Part)?.Label ?? new(done.Part)),
+                done.EventDate,
+                done.By == default ? context.Say("Hệ thống", "System") : context.NameOf(done.By),
+                done.Number,
+                done.Words is { } words ? context.Say(words) : null,
+                step.Parts.All(defined => defined.Id != done.Part || !defined.Stands)
+            ));
+        var numbers = (offer.Sheet?.Numbers ?? []).Select(number => new SheetNumberView(
+            number.Id,
+            context.Say(number.Label),
+            number.Value
+        ));
         return new(
             offer.Part is { } part ? new PartView(part.Id, context.Say(part.Label)) : null,
-            [
-                .. (@case.Parts?.GetValueOrDefault(step.Id)?.Finished ?? [])
-                    .Where(done => done.Voided is null)
-                    .Select(done => new FinishedPartView(
-                        done.Part,
-                        context.Say(step.Outcome(done.Part)?.Label ?? new(done.Part)),
-                        done.EventDate,
-                        done.By == default ? context.Say("Hệ thống", "System") : context.NameOf(done.By),
-                        done.Number,
-                        done.Words is { } words ? context.Say(words) : null,
-                        step.Parts.All(defined => defined.Id != done.Part || !defined.Stands)
-                    )),
-            ],
-            [
-                .. (offer.Sheet?.Numbers ?? []).Select(number => new SheetNumberView(
-                    number.Id,
-                    context.Say(number.Label),
-                    number.Value
-                )),
-            ],
+            [.. finished],
+            [.. numbers],
             [
                 .. (offer.Sheet?.Rows ?? []).Select(list => new SheetRowsView(
                     list.Id,
@@ -53,13 +51,13 @@ public sealed record SheetView(
                             .Rows.OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)
                             .Select(row => new SheetRowView(
                                 row.Name,
-                                row.Note is { } note ? context.Say(note) : null,
+                                row.Note?.In(context.Language),
                                 row.Person?.Value
                             )),
                     ]
                 )),
             ],
-            offer.Sheet?.Result is { } result ? context.Say(result) : null
+            offer.Sheet?.Result?.In(context.Language)
         );
     }
 }

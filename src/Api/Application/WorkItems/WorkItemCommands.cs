@@ -66,18 +66,17 @@ public sealed class WorkItemCommands(
         foreach (var (index, other) in others.Index())
         {
             if (await cases.WorkItemAsync(viewer.ForReads(), other.Key.Case, other.Key.Item) is { } open)
-                companions.Add((index, open.State, CompletionOf(open, other.Request)));
+                companions.Add(
+                    (index, open.State, CompleteRequests.ToCommandWithPassages(open, other.Request, context))
+                );
             else
                 refusals[index] = Refusal.AlreadyDone;
         }
 
-        var command = CompletionOf(first, request);
+        var command = CompleteRequests.ToCommandWithPassages(first, request, context);
         var ofCompanions = companions.Select(companion => (companion.Case, companion.Command));
         var result = await guards.WriteAsync([(first.State, command), .. ofCompanions], context, WriteAsync);
         return (result, refusals);
-
-        CompleteWorkItem CompletionOf(FoundWorkItem open, CompleteRequest typed) =>
-            CompleteRequests.ToCommandWithPassages(open, typed, Actors.For(viewer, open.State, open.Item, context));
 
         async Task<CommandResult> WriteAsync(IReadOnlyList<Refusal?> ofGuards)
         {
@@ -117,11 +116,7 @@ public sealed class WorkItemCommands(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
-        var command = CompleteRequests.ToCommandWithPassages(
-            open,
-            request,
-            Actors.For(viewer, open.State, open.Item, context)
-        );
+        var command = CompleteRequests.ToCommandWithPassages(open, request, context);
         var decision = await DryRunCache.GetAsync((key, viewer.Person, request, open.Draft), async () =>
             await guards.CheckBeforeApprovalAsync(open.State, command, context) is { } refusal
                 ? Decision.Refuse(refusal)
@@ -143,14 +138,7 @@ public sealed class WorkItemCommands(
             || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
         )
             return [];
-        return EndedWorkView.Of(
-            accepted,
-            open.State,
-            key.Item,
-            open.Case.Definition,
-            viewer,
-            views.Context(viewer, language)
-        );
+        return EndedWorkView.Of(accepted, open.Case, views.Context(viewer, language), key.Item);
     }
 
     /// <summary>Builds the completion request from the saved draft; null if there is no draft.</summary>

@@ -282,19 +282,17 @@ public sealed class WorkItemQueries(
         var shown = await dryRuns.RowsAsync([
             .. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By)),
         ]);
-        items.AddRange(
-            others.Select(
-                (row, at) =>
-                    WorkItemViews.FromFirstRow(
-                        first[row.FormKey],
-                        row.Work.State,
-                        row.Work.Item,
-                        row.Definition,
-                        shown[at],
-                        context
-                    )
-            )
-        );
+        foreach (var (row, line) in others.Zip(shown))
+            items.Add(
+                WorkItemViews.FromFirstRow(
+                    first[row.FormKey],
+                    row.Work.State,
+                    row.Work.Item,
+                    row.Definition,
+                    line,
+                    context
+                )
+            );
         return items;
     }
 
@@ -353,12 +351,12 @@ public sealed class WorkItemQueries(
         if (typed.Count == 0)
             return [];
         var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
-        var lines = await dryRuns.RowsAsync([.. rows.Select(row => row.DryRun)]);
+        var lines = await dryRuns.RowsAsync(rows);
         return rows.Zip(lines)
             .Where(pair => pair.Second.Warnings.Length > 0)
             .ToDictionary(
-                pair => pair.First.Key,
-                pair => (IReadOnlyList<string>)[.. pair.Second.Warnings.Select(warning => context.Say(warning))]
+                pair => new WorkItemKey(pair.First.Case.Id, pair.First.Item.Id),
+                pair => (IReadOnlyList<string>)[.. pair.Second.Warnings.Select(context.Say)]
             );
     }
 
@@ -376,10 +374,10 @@ public sealed class WorkItemQueries(
         if (typed.Count == 0)
             return [];
         var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
-        var offers = await dryRuns.OfferManyAsync([.. rows.Select(row => row.DryRun)], withExamples: false);
+        var offers = await dryRuns.OfferManyAsync(rows, withExamples: false);
         return rows.Zip(offers)
             .ToDictionary(
-                pair => pair.First.Key,
+                pair => new WorkItemKey(pair.First.Case.Id, pair.First.Item.Id),
                 pair =>
                     pair.Second.Scores.ToDictionary(
                         field => field.Key,
@@ -389,7 +387,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>Returns a dry run with the typed values for each typed row.</summary>
-    private async Task<((WorkItemKey Key, SheetDryRun DryRun)[] Rows, ViewContext Context)> DryRunsAsync(
+    private async Task<(SheetDryRun[] Rows, ViewContext Context)> DryRunsAsync(
         Viewer viewer,
         SheetKey sheet,
         IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
@@ -397,27 +395,15 @@ public sealed class WorkItemQueries(
     )
     {
         var rows = (await sheets.ReadAsync(viewer.ForReads(), sheet))
-            .Select(row => (Key: new WorkItemKey(row.State.Id, row.Item.Id), Work: row))
-            .Where(row => typed.ContainsKey(row.Key))
+            .Where(row => typed.ContainsKey(new(row.State.Id, row.Item.Id)))
             .ToArray();
-        var context = await views.ContextAsync(viewer, language, rows.Select(row => row.Work.State));
-        return (
-            [
-                .. rows.Select(row =>
-                    (
-                        row.Key,
-                        new SheetDryRun(
-                            row.Work.State,
-                            row.Work.Item,
-                            Actors.For(viewer, row.Work.State, row.Work.Item, context),
-                            typed[row.Key],
-                            SharesExamples: true
-                        )
-                    )
-                ),
-            ],
-            context
-        );
+        var context = await views.ContextAsync(viewer, language, rows.Select(row => row.State));
+        var runs =
+            from row in rows
+            let actor = Actors.For(viewer, row.State, row.Item, context)
+            let values = typed[new(row.State.Id, row.Item.Id)]
+            select new SheetDryRun(row.State, row.Item, actor, values, SharesExamples: true);
+        return ([.. runs], context);
     }
 
     private sealed class LoadedRow(SheetWork work, Definition definition, Actor by)

@@ -112,7 +112,7 @@ public static class WorkItemViews
             DevicePermit = @case.Class.IsNeedToKnow() ? null : first.DevicePermit,
             Draft = null,
             DraftVersion = null,
-            Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
+            Warnings = [.. offer.Warnings.Select(context.Say)],
         };
     }
 

@@ -37,7 +37,7 @@ internal static class Attention
             )
             .Select(field => context.Say(field.Label))
             .ToArray();
-        var name = CaseLabels.Step(last.Step, last.Definition, context).Name;
+        var name = last.StepName(context);
         return changed.Length == 0
             ? null
             : new AttentionView(

@@ -31,10 +31,7 @@ internal sealed class ContentViews(
             [
                 .. byContent[false]
                     .Reverse()
-                    .Select(step => new BareStepView(
-                        CaseLabels.Step(step.Last.Step, step.Last.Definition, context).Name,
-                        step.Last.Entry.At.Day
-                    )),
+                    .Select(step => new BareStepView(step.Last.StepName(context), step.Last.Entry.At.Day)),
             ]
         );
     }
@@ -61,9 +58,7 @@ internal sealed class ContentViews(
             .ToArray();
         var last = recorded
             .Steps.TakeLast(MaxRecentSteps)
-            .Select(step =>
-                $"{CaseLabels.Step(step.Last.Step, step.Last.Definition, context).Name} {step.Last.Entry.At.Day.Print()}"
-            );
+            .Select(step => $"{step.Last.StepName(context)} {step.Last.Entry.At.Day.Print()}");
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(field => field is { Type: FieldType.File, Private: false })
                 .SelectMany(field => Describe(field, step.Last.Data, step.Last, []).Files)
@@ -250,9 +245,7 @@ internal sealed class ContentViews(
             return new(text, old is { Length: > 0 } ? old : null, []);
         if (words.IsHidden(field, round))
             return new(text, null, []);
-        var ids = FieldViews.At(data, field.Id) is { ValueKind: JsonValueKind.Array } value
-            ? value.EnumerateArray().Select(id => id.ToString())
-            : [];
+        var ids = FieldViews.RowsAt(data, field.Id).Select(id => id.ToString());
         return new(
             "",
             null,
@@ -263,20 +256,13 @@ internal sealed class ContentViews(
     /// <summary>Returns the rows of a repeat. Each row is compared with the earlier row that has the most cells in common with it.</summary>
     private List<ContentRowView> Rows(Field repeat, StepSubmission last, StepSubmission? earlier)
     {
-        var old = RowsAt(repeat, earlier)
-            .Select(
-                (row, index) =>
-                    (
-                        Row: row,
-                        Index: index,
-                        Cells: repeat.Fields.Select(column => words.Of(column, row, earlier!)).ToArray()
-                    )
-            )
+        var old = (earlier?.RowsOf(repeat) ?? [])
+            .Select((row, index) => (Row: row, Index: index, Cells: CellsOf(row, earlier!)))
             .ToList();
         var views = new List<ContentRowView>();
-        foreach (var (row, index) in RowsAt(repeat, last).Select((row, index) => (row, index)))
+        foreach (var (index, row) in last.RowsOf(repeat).Index())
         {
-            var cells = repeat.Fields.Select(column => words.Of(column, row, last)).ToArray();
+            var cells = CellsOf(row, last);
             var closest = old.Select(entry =>
                     (
                         OldRow: entry,
@@ -290,29 +276,18 @@ internal sealed class ContentViews(
                 .FirstOrDefault();
             if (closest.Cells is not null)
                 old.Remove(closest);
-            views.Add(
-                new ContentRowView(
-                    [
-                        .. repeat.Fields.Select(
-                            (column, at) =>
-                                Describe(column, row, last, closest.Cells is null ? [] : [closest.Cells[at]])
-                        ),
-                    ],
-                    false
-                )
+            var values = repeat.Fields.Select(
+                (column, at) => Describe(column, row, last, closest.Cells is null ? [] : [closest.Cells[at]])
             );
+            views.Add(new([.. values], LeftOut: false));
         }
-        views.AddRange(
-            old.Select(entry => new ContentRowView(
-                [.. repeat.Fields.Select(column => Describe(column, entry.Row, earlier!, []))],
-                true
-            ))
-        );
+        foreach (var (row, _, _) in old)
+            views.Add(new([.. repeat.Fields.Select(column => Describe(column, row, earlier!, []))], LeftOut: true));
         return views;
-    }
 
-    private static JsonElement[] RowsAt(Field repeat, StepSubmission? round) =>
-        round?.At(repeat.Id) is { ValueKind: JsonValueKind.Array } rows ? [.. rows.EnumerateArray()] : [];
+        string[] CellsOf(JsonElement row, StepSubmission round) =>
+            [.. repeat.Fields.Select(column => words.Of(column, row, round))];
+    }
 
     private string Heading() =>
         @case.Subject.Kind switch

@@ -71,11 +71,7 @@ internal sealed class FieldWords(
             .Steps.SelectMany(recordedStep => recordedStep.Submissions)
             .Where(earlier => earlier.Step == step && earlier.Entry.Number < round.Entry.Number)
             .MaxBy(earlier => earlier.Entry.Number);
-        if (
-            source?.At(repeat) is not { ValueKind: JsonValueKind.Array } rows
-            || number < 1
-            || number > rows.GetArrayLength()
-        )
+        if (source is null || FieldViews.RowAt(source.Data, repeat, number - 1) is not { } row)
             return null;
         var list = source.Fields.FirstOrDefault(field => field.Id == repeat);
         if (list is not null && IsHidden(list, source))
@@ -83,7 +79,7 @@ internal sealed class FieldWords(
         var columns = list?.Fields ?? [];
         return string.Join(
             " – ",
-            columns.Select(column => Of(column, rows[number - 1], source)).Where(words => words.Length > 0).Take(2)
+            columns.Select(column => Of(column, row, source)).Where(words => words.Length > 0).Take(2)
         );
     }
 }

@@ -33,16 +33,10 @@ internal static class KeyFacts
                 .DistinctBy(step => step.Last.Step),
         ];
         KeyFactView[] marked = [.. steps.SelectMany(step => MarkedFacts(step.Last, words, context)).Take(MaxFacts)];
-        return marked.Length > 0
-            ? marked
-            :
-            [
-                .. steps
-                    .Where(step => step.Last.Node is { Opens: false })
-                    .Select(step => Result(step.Last, context))
-                    .OfType<KeyFactView>()
-                    .Take(MaxFacts),
-            ];
+        var results = steps
+            .Where(step => step.Last.Node is { Opens: false })
+            .Select(step => Result(step.Last, context));
+        return marked.Length > 0 ? marked : [.. results.OfType<KeyFactView>().Take(MaxFacts)];
     }
 
     private static IEnumerable<KeyFactView> MarkedFacts(StepSubmission round, FieldWords words, ViewContext context)
@@ -50,15 +44,12 @@ internal static class KeyFacts
         if (round.Node is { Key: true } && Result(round, context) is { } result)
             yield return result;
         foreach (var keyField in round.Fields.Where(field => field is { Key: true, Private: false, Identity: false }))
-            if (
-                (
-                    keyField.Type == FieldType.Repeat
-                        ? SummariseRows(keyField, round, words)
-                        : words.Of(keyField, round.Data, round)
-                ) is
-                { Length: > 0 } text
-            )
-                yield return new(context.Say(keyField.Label), text, Name(round, context));
+        {
+            var isRepeat = keyField.Type == FieldType.Repeat;
+            var text = isRepeat ? SummariseRows(keyField, round, words) : words.Of(keyField, round.Data, round);
+            if (text.Length > 0)
+                yield return new(context.Say(keyField.Label), text, round.StepName(context));
+        }
     }
 
     private static KeyFactView? Result(StepSubmission round, ViewContext context)
@@ -71,7 +62,7 @@ internal static class KeyFacts
             { Explanation: { } explanation } when outcome.Computed => WithoutCalculation(context.Say(explanation)),
             _ => context.Say(outcome.Label),
         };
-        return new(Name(round, context), result, DayOf(round).Print());
+        return new(round.StepName(context), result, DayOf(round).Print());
     }
 
     /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>
@@ -90,25 +81,21 @@ internal static class KeyFacts
     /// </summary>
     private static string SummariseRows(Field repeat, StepSubmission round, FieldWords words)
     {
-        if (round.At(repeat.Id) is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() == 0)
+        if (round.RowsOf(repeat) is not { Length: > 0 } rows)
             return "";
         if (
             repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false })
             is not { } answer
         )
             return repeat.Fields is [{ Type: FieldType.Member } member]
-                ? string.Join(", ", rows.EnumerateArray().Select(row => words.Of(member, row, round)))
-                : $"{rows.GetArrayLength()}";
-        var answers = rows.EnumerateArray()
-            .CountBy(row => words.Of(answer, row, round))
+                ? string.Join(", ", rows.Select(row => words.Of(member, row, round)))
+                : $"{rows.Length}";
+        var answers = rows.CountBy(row => words.Of(answer, row, round))
             .Where(pair => pair.Key.Length > 0)
             .OrderByDescending(pair => pair.Value)
             .ToArray();
         return answers is [var all]
-            ? $"{all.Value}/{rows.GetArrayLength()} {all.Key}"
+            ? $"{all.Value}/{rows.Length} {all.Key}"
             : string.Join(", ", answers.Select(pair => $"{pair.Value} {pair.Key}"));
     }
-
-    private static string Name(StepSubmission round, ViewContext context) =>
-        CaseLabels.Step(round.Step, round.Definition, context).Name;
 }

@@ -43,41 +43,24 @@ internal sealed record Opinion(
         {
             var verdict = round.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null;
             if (round.Comment is { Length: > 0 } comment)
-                yield return new(
-                    step,
-                    round.Entry,
-                    Author(round.Commenter, context),
-                    verdict,
-                    round.IsOnMainPath,
-                    comment,
-                    true
-                );
+                yield return OpinionOf(Author(round.Commenter, context), comment, isComment: true);
             if (round != step.Last)
                 continue;
             foreach (var answer in Answers(step, words, context))
                 yield return answer;
             foreach (var field in round.Fields.Where(field => field is { Private: false, Identity: false }))
                 if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } text)
-                    yield return new(
-                        step,
-                        round.Entry,
-                        SpeakerOf(field, round, context),
-                        verdict,
-                        round.IsOnMainPath,
-                        text,
-                        false
-                    );
+                    yield return OpinionOf(SpeakerOf(field, round, context), text, isComment: false);
                 else if (
                     field.Type == FieldType.Repeat
                     && OpinionColumns(field.Fields) is var (choiceColumn, textColumn)
                 )
-                    foreach (
-                        var row in round.At(field.Id) is { ValueKind: JsonValueKind.Array } rows
-                            ? rows.EnumerateArray()
-                            : []
-                    )
+                    foreach (var row in round.RowsOf(field))
                         if (OfRow(field.Fields, choiceColumn, textColumn, row, step, words) is { } opinion)
                             yield return opinion;
+
+            Opinion OpinionOf(string by, string quote, bool isComment) =>
+                new(step, round.Entry, by, verdict, round.IsOnMainPath, quote, isComment);
         }
     }
 
@@ -117,12 +100,11 @@ internal sealed record Opinion(
     private static (int ChoiceColumn, int TextColumn)? OpinionColumns(ImmutableArray<Field> columns)
     {
         var textColumn = columns.ToList().FindIndex(column => column is { Type: FieldType.LongText, Private: false });
-        var choiceColumn =
-            textColumn < 0
-                ? -1
-                : columns
-                    .ToList()
-                    .FindLastIndex(textColumn, column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
+        if (textColumn < 0)
+            return null;
+        var choiceColumn = columns
+            .ToList()
+            .FindLastIndex(textColumn, column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
         return choiceColumn < 0 ? null : (choiceColumn, textColumn);
     }
 

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -53,6 +54,10 @@ internal sealed record StepSubmission(
     public bool IsOnMainPath => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
     public JsonElement? At(string field) => FieldViews.At(Data, field);
+
+    public JsonElement[] RowsOf(Field repeat) => FieldViews.RowsAt(Data, repeat.Id);
+
+    public string StepName(ViewContext context) => CaseLabels.Step(Step, Definition, context).Name;
 }
 
 /// <summary>

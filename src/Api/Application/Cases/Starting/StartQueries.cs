@@ -107,18 +107,11 @@ public sealed class StartQueries(
             : await choices.OrganisationsAsync(viewer, places, words, language);
         var checkedChoices = new List<Choice>();
         foreach (var choice in found.Items)
-            checkedChoices.Add(
-                choice with
-                {
-                    Hindrance = await HindranceAsync(
-                        definition,
-                        choice.Place,
-                        form.ChoosesMember ? choice.Id : null,
-                        context,
-                        form.Period
-                    ),
-                }
-            );
+        {
+            int? member = form.ChoosesMember ? choice.Id : null;
+            var hindrance = await HindranceAsync(definition, choice.Place, member, context, form.Period);
+            checkedChoices.Add(choice with { Hindrance = hindrance });
+        }
         return form with
         {
             Choices = found with { Items = [.. checkedChoices.OrderBy(choice => choice.Hindrance is not null)] },

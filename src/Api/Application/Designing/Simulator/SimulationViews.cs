@@ -125,17 +125,9 @@ public sealed class SimulationViews(
 
     /// <summary>Creates the view context of this viewer inside the simulation.</summary>
     private ViewContext ContextOf(Viewer viewer) =>
-        new(
-            viewer,
-            language,
-            Province.Now,
-            Province.Organisations,
-            Province.Competence,
-            Province.Rules,
-            Calendars.Of(Province.Calendar),
-            userNames
-        )
+        SimulatedPapers.ContextIn(Province, viewer, language) with
         {
+            UserNames = userNames,
             Members = memberNames,
         };
 
@@ -168,13 +160,7 @@ public sealed class SimulationViews(
             state.Outcome,
             CaseLabels.Outcome(state, @case.Definition, context),
             [.. waiting.Select(step => CaseLabels.Step(step, @case.Definition, context))],
-            [
-                .. state.Faults.Select(token => new FaultView(
-                    token.Id,
-                    CaseLabels.Step(token.Node, @case.Definition, context),
-                    token.Fault!
-                )),
-            ]
+            CaseViews.Faults(state, @case.Definition, context)
         );
     }
 

@@ -58,10 +58,8 @@ internal sealed class PaperBookEdit(
     }
 
     /// <summary>The book into which a paper of a day goes.</summary>
-    public async Task<PaperBook> BookOnAsync(DateOnly day) =>
-        (
-            await PaperBookStore.CurrentBookAsync(session.ReadAsync, ledger.Book.Issuer, ledger.Book.Series, day, term)
-        ).Book;
+    public async Task<PaperBook> BookOnAsync(string series, DateOnly day) =>
+        (await PaperBookStore.CurrentBookAsync(session.ReadAsync, ledger.Book.Issuer, series, day, term)).Book;
 
     /// <summary>Finds a line of the book. Restricted lines are not found.</summary>
     public async Task<PaperRow?> FindAsync(string number) =>
@@ -77,12 +75,7 @@ internal sealed class PaperBookEdit(
             is { Length: > 0 } rest
             ? new string(rest)
             : ledger.Book.Series;
-        var book =
-            series == ledger.Book.Series
-                ? ledger.Book
-                : (
-                    await PaperBookStore.CurrentBookAsync(session.ReadAsync, ledger.Book.Issuer, series, today, term)
-                ).Book;
+        var book = series == ledger.Book.Series ? ledger.Book : await BookOnAsync(series, today);
         var otherLedger = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
         return
             BookNumber.Read(written, series) is [var number]

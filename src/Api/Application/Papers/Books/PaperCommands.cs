@@ -89,7 +89,10 @@ public sealed partial class PaperCommands(
         if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal)
             return refusal;
         var day = note.State == PaperStates.Outside ? note.Date!.Value : book.Today;
-        if (note.State == PaperStates.Outside && await book.BookOnAsync(day) != book.Ledger.Book)
+        if (
+            note.State == PaperStates.Outside
+            && await book.BookOnAsync(book.Ledger.Book.Series, day) != book.Ledger.Book
+        )
             return Refusal.At(
                 "date",
                 "invalid",
@@ -100,15 +103,8 @@ public sealed partial class PaperCommands(
             );
         foreach (var number in numbers)
         {
-            var row = new PaperRow
+            var row = NewRow(book, place, number) with
             {
-                Issuer = place.Issuer,
-                Series = place.Series,
-                Book = book.Ledger.Book.Begins,
-                Number = number.In(place.Series),
-                Serial = number.Serial,
-                Code = "",
-                Step = "",
                 PaperDate = day,
                 State = note.State,
                 Kind = Tidy(note.Kind),
@@ -117,7 +113,6 @@ public sealed partial class PaperCommands(
                 Recipients = Tidy(note.Recipients),
                 KeptAt = Tidy(note.KeptAt),
                 Remark = Tidy(note.Remark),
-                Entry = book.Entry,
             };
             book.Add(PaperLedgerStore.Recording(row));
             var booked = new BookedNumber(row.Number, row.Serial, note.State, day, new(""));
@@ -143,10 +138,8 @@ public sealed partial class PaperCommands(
         {
             if (await signing.IssuesNationallyAsync(place.Issuer))
                 return NumberedNationally;
-            if (Remarks.TooLong(reason) is { } tooLong)
-                return tooLong;
-            if (string.IsNullOrWhiteSpace(reason))
-                return ReasonMissing;
+            if (ValidateReason(reason) is { } invalid)
+                return invalid;
             if (book.Ledger.Shut is { } bookClosed)
                 return bookClosed;
             var current = referenceData.Current;
@@ -156,25 +149,14 @@ public sealed partial class PaperCommands(
                 ((DurationRule)current.Rules.At(HoldRule, book.Today, current.Province).Content).Duration,
                 current.CalendarOf(place.Issuer, book.Today)
             );
-            book.Add(
-                PaperLedgerStore.Recording(
-                    new PaperRow
-                    {
-                        Issuer = place.Issuer,
-                        Series = place.Series,
-                        Book = book.Ledger.Book.Begins,
-                        Number = number.In(place.Series),
-                        Serial = number.Serial,
-                        Code = "",
-                        Step = "",
-                        PaperDate = book.Today,
-                        State = PaperStates.Held,
-                        Remark = Tidy(reason),
-                        HeldUntil = until,
-                        Entry = book.Entry,
-                    }
-                )
-            );
+            var row = NewRow(book, place, number) with
+            {
+                PaperDate = book.Today,
+                State = PaperStates.Held,
+                Remark = Tidy(reason),
+                HeldUntil = until,
+            };
+            book.Add(PaperLedgerStore.Recording(row));
             book.Audit(PaperAuditActs.Held, [number], $"Đến hết ngày {until.Print()}", reason);
             return null;
         });
@@ -190,10 +172,8 @@ public sealed partial class PaperCommands(
     {
         if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
-        if (Remarks.TooLong(reason) is { } tooLong)
-            return (null, tooLong);
-        if (string.IsNullOrWhiteSpace(reason))
-            return (null, ReasonMissing);
+        if (ValidateReason(reason) is { } invalid)
+            return (null, invalid);
         var query = new PaperQuery(place.Issuer.Value, place.Series, place.Book);
         if (
             await queries.FindLineAsync(viewer, query, number, Language.Vietnamese) is not var (line, _)
@@ -209,7 +189,7 @@ public sealed partial class PaperCommands(
             var result = await cases.RunAsync(
                 viewer,
                 @case,
-                by => new CancelPaper(issued.Code, issued.Number, reason) { By = by, Date = issued.PaperDate },
+                by => new CancelPaper(issued.Code, issued.Number, reason!) { By = by, Date = issued.PaperDate },
                 _ => true
             );
             if (result.Refusal is { } refusal && refusal.Code != Refusal.AlreadyDone.Code)
@@ -332,10 +312,8 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     ) => WriteAsync(viewer, place, number, idempotency, async book =>
         {
-            if (Remarks.TooLong(reason) is { } tooLong)
-                return tooLong;
-            if (string.IsNullOrWhiteSpace(reason))
-                return ReasonMissing;
+            if (ValidateReason(reason) is { } invalid)
+                return invalid;
             if (await book.FindAsync(number) is not { } row)
                 return NoSuchNumber;
             if (
@@ -399,6 +377,22 @@ public sealed partial class PaperCommands(
             book.Audit(PaperAuditActs.BookClosed, name, book.Ledger.InAll().Vi, null);
             return null;
         });
+
+    private static PaperRow NewRow(PaperBookEdit book, PaperPlace place, BookNumber number) =>
+        new()
+        {
+            Issuer = place.Issuer,
+            Series = place.Series,
+            Book = book.Ledger.Book.Begins,
+            Number = number.In(place.Series),
+            Serial = number.Serial,
+            Code = "",
+            Step = "",
+            Entry = book.Entry,
+        };
+
+    private static Refusal? ValidateReason(string? reason) =>
+        Remarks.TooLong(reason) ?? (string.IsNullOrWhiteSpace(reason) ? ReasonMissing : null);
 
     private static Refusal? SetStartingNumber(PaperBookEdit book, ImmutableArray<BookNumber> numbers)
     {

@@ -34,7 +34,8 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         )
         {
             var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
-            var listed = ListedCases.InOrder(list.Select(row => row.AsListed()), first.Paper.Date, context);
+            var listedCases = list.Select(row => ListedCase.Of(row.Step.Case, row.Paper));
+            var listed = ListedCases.InOrder(listedCases, first.Paper.Date, context);
             previewed.Add(await previews.PrintAsync(first.Step, first.Paper, context, listed));
         }
         foreach (var row in papers.Where(row => !row.Paper.Definition.List))
@@ -88,9 +89,5 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         };
     }
 
-    private sealed record PaperOfRow(WorkItemKey Key, TriedStep Step, CasePaper Paper)
-    {
-        public ListedCase AsListed() =>
-            new(PaperPrinter.AsOf(Step.Case.Entries, Paper.Entry), Step.Case.Definition, Paper.Step);
-    }
+    private sealed record PaperOfRow(WorkItemKey Key, TriedStep Step, CasePaper Paper);
 }

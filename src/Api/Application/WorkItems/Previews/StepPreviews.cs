@@ -96,8 +96,10 @@ public sealed class StepPreviews(
     {
         if (await cases.WorkItemAsync(context.Viewer.ForReads(), key.Case, key.Item) is not { } open)
             return null;
-        var by = Actors.For(context.Viewer, open.State, open.Item, context);
-        var decision = await dryRuns.TryAsync(open.State, CompleteRequests.ToCommandWithPassages(open, request, by));
+        var decision = await dryRuns.TryAsync(
+            open.State,
+            CompleteRequests.ToCommandWithPassages(open, request, context)
+        );
         var sent = decision is Accepted accepted ? await AsSentAsync(open, accepted, context) : null;
         return sent ?? await SketchAsync(open, request, context);
     }
@@ -110,9 +112,7 @@ public sealed class StepPreviews(
         ImmutableArray<ListedCase>? rows = null
     )
     {
-        var content = rows is { } listed
-            ? await printer.PrintListAsync(paper, step.Case, context.Viewer, listed)
-            : await printer.PrintAsync(paper, step.Case, context.Viewer);
+        var content = await printer.PrintAsync(paper, step.Case, context.Viewer, rows: rows);
         var printed = papers.View(paper, content, step.Case, context) with
         {
             DeferredMissingSigns = new(() => PrintedLetters.MissingIn(content.Html)),
