@@ -35,7 +35,7 @@ public sealed class Calendars
     /// <summary>One calendar for everybody.</summary>
     public static Calendars Of(WorkingCalendar calendar) => new(calendar, []);
 
-    /// <summary>What came with the program, before anybody entered a day.</summary>
+    /// <summary>The calendar from the shipped files, without edits.</summary>
     public WorkingCalendar Files { get; }
 
     /// <summary>Every entered day, by day.</summary>

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Deadlines;
 
-/// <summary>All limits over one work item. Every page, list and email asks this type "by when, and why".</summary>
+/// <summary>All deadlines that apply to one task, for pages, lists and emails.</summary>
 /// <param name="All">the earliest first; on one day, a statutory limit comes first</param>
 public sealed record WorkLimits(ImmutableArray<TimeLimit> All)
 {

@@ -15,24 +15,24 @@ public sealed class WorkingCalendar
 
     // the days that differ from the Monday-to-Friday week, and the running total of the working days that they add or remove
     private readonly int[] exceptionDays,
-        changeUntil;
+        cumulativeChange;
 
     private WorkingCalendar(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
     {
         Rows = [.. rows.OrderBy(row => row.Day)];
         byDay = Rows.ToFrozenDictionary(row => row.Day);
-        var others = Rows.Where(row => row.Kind == DayKind.Working != IsWeekday(row.Day)).ToArray();
-        exceptionDays = [.. others.Select(row => row.Day.DayNumber)];
-        changeUntil = new int[others.Length];
-        for (var (i, change) = (0, 0); i < others.Length; i++)
-            changeUntil[i] = change += others[i].Kind == DayKind.Working ? 1 : -1;
+        var exceptions = Rows.Where(row => row.Kind == DayKind.Working != IsWeekday(row.Day)).ToArray();
+        exceptionDays = [.. exceptions.Select(row => row.Day.DayNumber)];
+        cumulativeChange = new int[exceptions.Length];
+        for (var (i, change) = (0, 0); i < exceptions.Length; i++)
+            cumulativeChange[i] = change += exceptions[i].Kind == DayKind.Working ? 1 : -1;
         this.settledYears = settledYears.ToFrozenSet();
     }
 
     /// <summary>Every row, by day.</summary>
     public ImmutableArray<CalendarRow> Rows { get; }
 
-    /// <summary>A fingerprint of the rows: two calendars that count alike have the same version, and any changed row changes it.</summary>
+    /// <summary>A hash of each row's date, kind and provisional flag, and of the confirmed years. Names and sources are not in it.</summary>
     public string Version => field ??= Fingerprint();
 
     /// <summary>Reads calendar files, one year each: <c>{year, provisional, rows: [{day, kind, vi, en, source, state, provisional?}]}</c>.</summary>
@@ -40,7 +40,7 @@ public sealed class WorkingCalendar
     /// <exception cref="FormatException">A year given twice, two rows for a day, a row outside its year, an unknown property.</exception>
     public static WorkingCalendar Load(IEnumerable<string> jsonTexts) => CalendarFiles.Read(jsonTexts);
 
-    /// <summary>A calendar from rows kept elsewhere.</summary>
+    /// <summary>Creates a calendar from rows.</summary>
     /// <param name="settledYears">years whose official notice is out; a day of any other year is provisional</param>
     /// <exception cref="FormatException">Two rows for a day.</exception>
     public static WorkingCalendar Of(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
@@ -90,8 +90,8 @@ public sealed class WorkingCalendar
     private int WorkingDaysUntil(int day)
     {
         var at = Array.BinarySearch(exceptionDays, day);
-        var others = at >= 0 ? at : ~at - 1;
-        return (day / 7 * 5) + Math.Min((day % 7) + 1, 5) + (others < 0 ? 0 : changeUntil[others]);
+        var lastException = at >= 0 ? at : ~at - 1;
+        return (day / 7 * 5) + Math.Min((day % 7) + 1, 5) + (lastException < 0 ? 0 : cumulativeChange[lastException]);
     }
 
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day)

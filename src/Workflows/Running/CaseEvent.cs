@@ -2,10 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Running;
 
-/// <summary>
-/// Something that happened in a case. It holds every fact that decided, so that a replay needs nothing else. The stored
-/// names never change.
-/// </summary>
+/// <summary>Something that happened in a case. It holds all the data that a replay needs. The stored names never change.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(CaseOpened), "case-opened")]
 [JsonDerivedType(typeof(TokenPlaced), "token-placed")]

@@ -77,7 +77,7 @@ public sealed record TokenConsumed(int Token) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case with { Tokens = @case.Tokens.Remove(Token) };
 }
 
-/// <summary>A fork opened; scopes without tokens are forgotten when the case settles.</summary>
+/// <summary>A fork has started its branches. Scopes without tokens are removed at the end of each entry.</summary>
 public sealed record ScopeOpened(Scope Scope) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -269,7 +269,7 @@ public sealed record SheetEntered(
     }
 }
 
-/// <summary>The second person found other figures: the sheet goes back to the first.</summary>
+/// <summary>The form goes back to the first person: it was disputed, taken back, or can no longer be confirmed.</summary>
 public sealed record SheetDisputed(
     int WorkItem,
     PersonId By,
@@ -363,7 +363,7 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
 }
 
 /// <summary>A deadline was started, paused, resumed, extended, restarted or recounted.</summary>
-/// <param name="Change">started, rested, resumed, extended, restarted, recounted, moved.</param>
+/// <param name="Change">such as started, rested (paused), resumed, extended, restarted, recounted, migrated, passed or kept</param>
 public sealed record DeadlineChanged(Deadline Deadline, string Change, string? Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>

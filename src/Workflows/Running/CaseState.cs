@@ -6,9 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>
-/// Everything the engine knows of a case: the fold of its events, nothing else. Stored as JSON text beside the events; a replay must give the same text.
-/// </summary>
+/// <summary>The state of a case, derived only from its events. It is stored as JSON, and a replay must give the same text.</summary>
 public sealed record CaseState
 {
     /// <summary>Version of this shape on disk; old shapes stay readable.</summary>
@@ -47,7 +45,7 @@ public sealed record CaseState
     /// <summary>The latest event date of a completed step: the day on which competence is looked up.</summary>
     public required DateOnly EventDate { get; init; }
 
-    /// <summary>Number of the last event folded in.</summary>
+    /// <summary>The number of the case's last entry. One entry holds all events of a command.</summary>
     public int Version { get; init; }
 
     /// <summary>Counter for tokens, scopes, work items and deadlines: ids are small numbers, unique in the case.</summary>
@@ -91,7 +89,7 @@ public sealed record CaseState
             )
             .FirstOrDefault(day => day is not null);
 
-    /// <summary>Issued papers by code, latest last.</summary>
+    /// <summary>The issued papers, the latest last.</summary>
     public ImmutableList<IssuedPaper> Papers { get; init; } = [];
 
     /// <summary>Rule values the case has used, by "id@version".</summary>
@@ -231,8 +229,8 @@ public sealed record SubjectFacts
 }
 
 /// <summary>A place in the flowchart where the case is. <c>Scope</c> 0 is the case itself.</summary>
-/// <param name="From">The human step it last left.</param>
-/// <param name="Via">The node whose line brought it here.</param>
+/// <param name="From">The last step on its path that a person did.</param>
+/// <param name="Via">The node directly before this one, of any kind.</param>
 /// <param name="Host">The work item whose missed deadline started this side token; null on the main paths.</param>
 public sealed record Token(int Id, string Node, int Scope, string? From, string? Via = null, int? Host = null)
 {
@@ -240,7 +238,7 @@ public sealed record Token(int Id, string Node, int Scope, string? From, string?
     public string? Fault { get; init; }
 }
 
-/// <summary>What a fork (or a port with several lines) opened.</summary>
+/// <summary>The parallel branches of one fork, or of one port with several lines.</summary>
 public sealed record Scope(int Id, int Parent, string Fork);
 
 /// <summary>A task: something that a person has to do.</summary>
@@ -250,7 +248,7 @@ public sealed record WorkItem
     public required string Step { get; init; }
     public required int Token { get; init; }
 
-    /// <summary>Grows with every change of this work item; the form posts it back.</summary>
+    /// <summary>The form posts it back, to detect a stale page. A claim or a reassignment does not raise it.</summary>
     public int Version { get; init; } = 1;
     public required ImmutableArray<Assignee> Assignees { get; init; }
     public PersonId? ClaimedBy { get; init; }
@@ -259,14 +257,14 @@ public sealed record WorkItem
     public PersonId? DelegatedBy { get; init; }
     public required Instant OpenedAt { get; init; }
 
-    /// <summary>The day on which the step opened, in the case's own time.</summary>
+    /// <summary>The date on which the task was created.</summary>
     public required DateOnly OpenedOn { get; init; }
     public int? Deadline { get; init; }
 
-    /// <summary>The part of the step that it is about; null: the step is done in one go, or this is its first part.</summary>
+    /// <summary>The id of the step's part that is due; null: the step has no parts, or the first one is due.</summary>
     public string? Part { get; init; }
 
-    /// <summary>What was given at the opening, for the first form.</summary>
+    /// <summary>Initial values of the form: from the opening of the case, or from an earlier attempt at the step.</summary>
     public JsonElement? Prefill { get; init; }
 
     /// <summary>Set when the case was returned to this step: from which step, by whom and why.</summary>
@@ -284,10 +282,10 @@ public sealed record WorkItem
     /// <summary>The day to which a sitting has put the vote off.</summary>
     public DateOnly? PutOffTo { get; init; }
 
-    /// <summary>Null: nobody is being asked in writing.</summary>
+    /// <summary>The written vote in progress; null: there is none.</summary>
     public WrittenRound? InWriting { get; init; }
 
-    /// <summary>A member who was asked in writing wants a discussion, so nobody asks again.</summary>
+    /// <summary>A member has asked for a discussion, so no further written vote may start.</summary>
     public bool MustBeDiscussed { get; init; }
 
     /// <summary>The bodies as the competence table named them when the item opened.</summary>
@@ -395,7 +393,7 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
     /// <summary>The day it was opened.</summary>
     public DateOnly? OpenedOn { get; init; }
 
-    /// <summary>Whether the papers that it relied on have lapsed. A later round replaces it.</summary>
+    /// <summary>Whether it no longer counts as done, because the case was returned or its papers have lapsed.</summary>
     public bool Lapsed { get; init; }
 }
 
@@ -496,7 +494,7 @@ public sealed record Deadline
     public required DateOnly Due { get; init; }
     public DateOnly OriginalDue { get; init; }
 
-    /// <summary>What is counted from the start; null for a fixed date.</summary>
+    /// <summary>The length of the deadline; null for a fixed date.</summary>
     public Duration? Length { get; init; }
     public int Extensions { get; init; }
 
@@ -576,5 +574,5 @@ public sealed record Rest(DateOnly From, DateOnly To)
 /// <param name="From">the version before</param>
 public sealed record Migration(int Entry, string From);
 
-/// <summary>The completion that can still be taken back: event <c>Event</c> did it.</summary>
+/// <summary>The completion that can still be undone. <c>Event</c> is the number of its entry.</summary>
 public sealed record LastCompletion(int Event, int WorkItem, string Step, PersonId By);

@@ -113,7 +113,10 @@ internal sealed class CaseValues(
         using var lookup = run.Lookups.Begin(path);
         if (
             !rows.IsEmpty
-            && Value.At(rows.Peek().Json, path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path)
+            && Value.At(
+                rows.Peek().Json,
+                path.StartsWith("row.", StringComparison.Ordinal) ? path["row.".Length..] : path
+            )
                 is { IsEmpty: false } inRow
         )
             return inRow;
@@ -168,15 +171,15 @@ internal sealed class CaseValues(
             "previous" => run.RegisterValues.Previous(rest),
             "campaign" => Campaign(rest),
             "related" => run.Related.ValueAt(rest),
-            _ when run.Definition.Nodes.ContainsKey(head) => Step(head, rest),
-            _ => Step(head, rest) is { IsEmpty: false } value ? value : ValueFromParent(path),
+            _ when run.Definition.Nodes.ContainsKey(head) => ValueOfStep(head, rest),
+            _ => ValueOfStep(head, rest) is { IsEmpty: false } value ? value : ValueFromParent(path),
         };
     }
 
-    /// <summary>Returns a value that the parent case gave to this one.</summary>
+    /// <summary>Returns a value that the parent case passed to this sub-case.</summary>
     private Value ValueFromParent(string path) => Campaigns.GivenValues.At(State.Parent?.Given, path) ?? Value.Empty;
 
-    private Value Step(string id, string rest)
+    private Value ValueOfStep(string id, string rest)
     {
         if (id == step && data is { } form && rest is not ("outcome" or "eventDate" or "handler"))
             return FormValue(form, rest);
@@ -238,7 +241,9 @@ internal sealed class CaseValues(
         rest.EndsWith(".due", StringComparison.Ordinal)
             ? Value.Of(
                 State
-                    .Deadlines.Values.LastOrDefault(deadline => deadline.Of == rest[..^4] && deadline.Reminder is null)
+                    .Deadlines.Values.LastOrDefault(deadline =>
+                        deadline.Of == rest[..^".due".Length] && deadline.Reminder is null
+                    )
                     ?.Due
             )
             : Value.Empty;
@@ -308,7 +313,7 @@ internal sealed class CaseValues(
                 : Value.Empty;
         // A name that is not a step id means a field of the step from which the token came.
         if (!run.Definition.Nodes.ContainsKey(id))
-            return step is not null && PreviousStep(step) is { } previous ? Step(previous, id) : Value.Empty;
+            return step is not null && PreviousStep(step) is { } previous ? ValueOfStep(previous, id) : Value.Empty;
         return Value.Of(PreviousStep(id));
     }
 

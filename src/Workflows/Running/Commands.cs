@@ -3,7 +3,7 @@ using Procedures.Papers;
 
 namespace Procedures.Running;
 
-/// <summary>Who gives a command: a person through a post; null person for the clock.</summary>
+/// <summary>The person who gives a command, and their post. <c>Person</c> is null for the system.</summary>
 public sealed record Actor(
     PersonId? Person,
     string Name,
@@ -21,7 +21,7 @@ public abstract record Command
 {
     private protected Command() { }
 
-    /// <summary>Who asks.</summary>
+    /// <summary>The person who gives the command.</summary>
     public required Actor By { get; init; }
 
     /// <summary>
@@ -121,7 +121,7 @@ public sealed record Reassign(int WorkItem, PersonId To, string Reason) : WorkIt
 /// <param name="Entry">the entry that finished it</param>
 public sealed record VoidPart(int WorkItem, int Entry, string Reason) : WorkItemCommand(WorkItem);
 
-/// <summary>Undoes the actor's own last completion, if nobody has acted since. The person who completed the item already knows of it.</summary>
+/// <summary>Undoes the actor's last completion, if nobody has acted since. <c>WorkItem</c> is the completed task.</summary>
 public sealed record TakeBack(int WorkItem) : CaseCommand;
 
 public sealed record TickDossier(string Code, DossierTick Tick) : Command
@@ -229,7 +229,7 @@ public sealed record EndAsking(bool Withdrawn) : CaseCommand
 public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
     : CaseCommand;
 
-/// <summary>Posts have changed, so the assignees of the work items are found again.</summary>
+/// <summary>Posts, absences or organisations have changed, so the assignees of open tasks are found again.</summary>
 public sealed record RerouteWork(string Reason) : CaseCommand
 {
     /// <summary>The subject has moved to another cell, so the case may have to move there too.</summary>

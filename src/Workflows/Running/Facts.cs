@@ -7,7 +7,7 @@ using Procedures.Votes;
 
 namespace Procedures.Running;
 
-/// <summary>Something the engine has to know from the register before it can decide.</summary>
+/// <summary>The key of stored data that the host must load before the engine can decide.</summary>
 public abstract record FactKey
 {
     private protected FactKey() { }
@@ -63,9 +63,9 @@ public sealed record SharedMeetingFact(OrganisationId Organisation, string Body,
     public bool OrEarlier { get; init; }
 }
 
-/// <summary>What the sheet of a vote says of its meeting.</summary>
+/// <summary>The details of a meeting, as they were entered in one of its cases.</summary>
 /// <param name="CaseNumber">the case in which it was typed</param>
-/// <param name="Sheet">the fields of <see cref="Steps.VoteSheetFields.OfMeeting"/> and no others</param>
+/// <param name="Sheet">the values that <see cref="Steps.VoteSheetFields.MeetingOf"/> extracts</param>
 public sealed record SharedMeeting(string CaseNumber, JsonElement Sheet);
 
 /// <summary>The subject's cases of a procedure before one, the latest first: array of <see cref="EarlierCase"/>, two dozen at most.</summary>
@@ -156,7 +156,7 @@ public sealed record RelatedFact(
 /// <summary>All entries of the case so far: an array of <see cref="CaseEntry"/>.</summary>
 public sealed record HistoryFact : FactKey;
 
-/// <summary>The case as it was before an event: the host folds the events up to it. A <see cref="CaseState"/>.</summary>
+/// <summary>The <see cref="CaseState"/> before an entry. <c>Event</c> is the number of that entry.</summary>
 public sealed record StateBeforeFact(int Event) : FactKey;
 
 /// <summary>

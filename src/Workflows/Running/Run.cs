@@ -10,7 +10,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
 {
     private readonly ImmutableArray<CaseEvent>.Builder events = ImmutableArray.CreateBuilder<CaseEvent>();
     private readonly SortedSet<string> rulesUsed = [];
-    private readonly RecursionGuard dayOfRule = new();
+    private readonly RecursionGuard ruleDateGuard = new();
     private int lastId = @case?.LastId ?? 0;
 
     /// <summary>The case before this decision; null while it is being opened.</summary>
@@ -95,7 +95,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     {
         var bound = definition.RulesOn.FirstOrDefault(binding => binding.Names(rule));
         // the day itself may be counted by a rule
-        return bound is null || dayOfRule.IsEntered ? null : dayOfRule.Enter(() => bound.On.Of(Values()).Day);
+        return bound is null || ruleDateGuard.IsEntered ? null : ruleDateGuard.Enter(() => bound.On.Of(Values()).Day);
     }
 
     /// <summary>The working calendar of the case's organisation, by its place in the tree today.</summary>

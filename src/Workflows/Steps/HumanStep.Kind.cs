@@ -20,7 +20,7 @@ public abstract partial record HumanStep
     /// <summary>The parts of the kind in their usual order, each with the kind's own fields. Empty: the step has no parts.</summary>
     internal virtual ImmutableArray<Part> OwnParts => [];
 
-    /// <summary>The part with which it begins when the case comes to it.</summary>
+    /// <summary>Returns the part that is due first when the case reaches the step.</summary>
     internal virtual Part? FirstPart(StepContext context) => Parts.FirstOrDefault();
 
     /// <summary>
@@ -35,7 +35,7 @@ public abstract partial record HumanStep
     internal static Definitions.IValues InitialValues(StepContext context) =>
         context.Item?.Prefill is { } given ? (context with { Typed = given }).Values : context.StoredValues;
 
-    /// <summary>The fields as they are asked now: those of the part now due.</summary>
+    /// <summary>Returns the fields that the form shows now. By default they are those of the part that is due.</summary>
     internal virtual ImmutableArray<Field> CurrentFields(StepContext context) => context.Step.Fields;
 
     /// <summary>The day whose people and organisations the form offers.</summary>
@@ -58,7 +58,7 @@ public abstract partial record HumanStep
     /// </summary>
     internal virtual JsonObject Example(StepContext context) => [];
 
-    /// <summary>What was typed, with what the kind puts into fields that were left empty: the next number of a register.</summary>
+    /// <summary>Returns the typed form as the kind completes it, for example with the next paper number.</summary>
     internal virtual JsonElement Fill(StepContext context) => context.Typed;
 
     /// <summary>Returns the information beside the form: numbers, rows and the result so far. Null: there is none.</summary>
@@ -101,7 +101,7 @@ public abstract partial record HumanStep
     /// </summary>
     public bool IsComputed => !Outcomes.IsEmpty && Outcomes.All(outcome => outcome.Computed);
 
-    /// <summary>The step is nobody's work. The system does it and ends it.</summary>
+    /// <summary>The step has no assignee. The system starts and completes it.</summary>
     public virtual bool IsUnattended => false;
 
     /// <summary>A second person, named in the field <c>secondPerson</c>, confirms what was entered.</summary>
@@ -166,7 +166,7 @@ public abstract partial record HumanStep
     /// <summary>The rule with the grades among which a body votes here; null: nobody is graded.</summary>
     public virtual string? RuleOfGrades => null;
 
-    /// <summary>Only so many of a group may get the best grade here.</summary>
+    /// <summary>A quota limits how many of a group may get a grade here.</summary>
     public virtual bool HasQuota => false;
 
     /// <summary>One count may apply to many cases.</summary>
@@ -239,7 +239,7 @@ public abstract partial record HumanStep
             example[name] = value?.DeepClone();
     }
 
-    /// <summary>Fills its form with what another case of the same meeting has typed.</summary>
+    /// <summary>Prefills the form with the details of the same meeting from another case.</summary>
     internal virtual void TakeOver(JsonObject start, JsonElement meeting)
     {
         foreach (var field in meeting.EnumerateObject().Where(field => field.Name != MeetingFields.Roll))

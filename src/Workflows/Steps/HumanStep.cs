@@ -53,7 +53,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     public string? EventDate { get; init; }
     public StepDeadline? Deadline { get; init; }
 
-    /// <summary>It is done on one sheet with the same work of other cases; null: on a page of its own.</summary>
+    /// <summary>The shared sheet on which the step is done for many cases; null: each task has a separate page.</summary>
     public SharedSheet? Together { get; init; }
     public ImmutableArray<Effect> Effects { get; init; } = [];
     public ImmutableArray<RowReminder> Reminders { get; init; } = [];
@@ -79,7 +79,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
             ?? new Outcome(Steps.Outcome.Veiled, words);
     }
 
-    /// <summary>The port, or the outcome, as people without access see it.</summary>
+    /// <summary>Returns the id of an outcome or port as people without access see it.</summary>
     public string Told(string outcome) =>
         Outcome(outcome) is { } found && found.Class.IsNeedToKnow() ? InPlaceOf(found).Id : outcome;
 

@@ -58,7 +58,7 @@ internal sealed record StepContext
     /// <summary>The organisations, the register and the meetings of other cases.</summary>
     public Facts Facts => run.Facts;
 
-    /// <summary>The person whom the case is about. This person counts in no base and handles nothing.</summary>
+    /// <summary>The subject of the case, if it is a person. With few exceptions, the subject neither votes nor gets tasks.</summary>
     public PersonId? Concerned => run.Concerned;
 
     /// <summary>The parts finished since the case came to the step, in their order.</summary>
@@ -89,7 +89,7 @@ internal sealed record StepContext
         return DeadlineArithmetic.Due(day, length with { Amount = sign * Math.Abs(length.Amount) }, run.Calendar);
     }
 
-    /// <summary>The organisation that a place word means for this case; null where there is none.</summary>
+    /// <summary>Resolves a place of the workflow, such as "cell" or "decider", to an organisation; null if there is none.</summary>
     public OrganisationId? Place(string of) => run.Routing.PlaceOf(of);
 
     /// <summary>Where a body sits on <see cref="On"/>; "proposer" and "decider" by the competence table.</summary>
@@ -160,8 +160,7 @@ internal sealed record StepContext
     public Competence CompetenceBefore => run.Competence.On(run.State.EventDate);
 
     /// <summary>
-    /// Returns the answer, or null and a message when a rule has no value for the day. A failure in the information beside a form must not
-    /// hide the form.
+    /// Returns the result, or null and a message when a rule or value cannot be evaluated. Such a failure must not hide the form.
     /// </summary>
     public static T? Try<T>(Func<T?> compute, out Text? error)
         where T : class
@@ -181,6 +180,6 @@ internal sealed record StepContext
     public ImmutableArray<FieldOption> OptionsOf(Field field) =>
         FormReader.Options(field, StoredValues, new RunDirectory(run, On));
 
-    /// <summary>The last time that another step was done: data, record, day; null: not yet.</summary>
+    /// <summary>Returns the last completion of a step; null if there is none.</summary>
     public Visit? Visit(string step) => run.State.Visits.GetValueOrDefault(step);
 }

@@ -3,8 +3,8 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>
-/// The single description of a kind of step, which the designer, Elsa Studio, the portal and the checks all read.
-/// <see cref="StepKinds.All"/> lists every kind. A new kind needs one file and one line in that list.
+/// The description of a kind of step, which the designer, Elsa Studio, the portal and the checks all read. <see cref="StepKinds.All"/>
+/// lists every kind.
 /// </summary>
 public sealed record StepKind
 {
@@ -16,7 +16,7 @@ public sealed record StepKind
     public Text Name { get; }
     public Text Description { get; }
 
-    /// <summary>Makes the typed view of an activity of the kind.</summary>
+    /// <summary>Reads an activity's JSON into a <see cref="Node"/>.</summary>
     internal Func<Source, string, Text, Node> Read { get; }
     public const string OurCategory = "Thủ tục",
         FlowCategory = "Luồng";

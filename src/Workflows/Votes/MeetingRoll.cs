@@ -59,7 +59,7 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
     public int Excused => Count(RollStates.Excused);
     public int Absent => Count(RollStates.Absent);
 
-    /// <summary>Of those expected, how many came; compared without rounding.</summary>
+    /// <summary>The attendance rate, from 0 to 1. It is not rounded.</summary>
     public decimal Share => Due == 0 ? 0 : (decimal)Attended / Due;
 
     /// <summary>The most meetings in a row that one member has missed.</summary>

@@ -22,7 +22,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             Campaigns.Related.Count => Value.Of(cases.Length),
             Campaigns.Related.Open => Value.Of(cases.Count(@case => @case.IsOpen)),
             Campaigns.Related.Names => Value.Of([.. cases.Select(@case => Value.Of(@case.Name))]),
-            Campaigns.Related.Without => Value.Of(CountShortOf(related, cases, query[1])),
+            Campaigns.Related.Without => Value.Of(CountNotReached(related, cases, query[1])),
             Campaigns.Related.On => cases.Select(@case => DoneOn(@case, query[1])).ToArray() is { Length: > 0 } days
             && days.All(day => day is not null)
                 ? Value.Of(days.Max())
@@ -107,7 +107,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     /// Counts the cases that have not reached a milestone. A cell rates everybody in one table, so there a case has
     /// reached it as soon as its counts are entered.
     /// </summary>
-    private int CountShortOf(Related related, RelatedCase[] cases, string milestone)
+    private int CountNotReached(Related related, RelatedCase[] cases, string milestone)
     {
         HashSet<long> unfinished =
         [

@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Finds what the day of a finished step has decided outside the workflow's own terms: limits, competence and the order
-/// of events. An internal deadline decides nothing, so it keeps its day.
+/// Checks that a corrected date changes no legal time limit, lateness, competent body or order of steps. Internal deadlines are not
+/// moved by a correction.
 /// </summary>
 internal sealed class CorrectedDates(Run run) : RunPart(run)
 {
@@ -14,7 +14,7 @@ internal sealed class CorrectedDates(Run run) : RunPart(run)
     {
         var visit = State.Visits[sent.Done.Step];
         return visit.Sitting is null
-            && !HoldsOtherSteps(Definition.Step(sent.Done.Step))
+            && !SharesDateWithOtherSteps(Definition.Step(sent.Done.Step))
             && !HasStartedLimit(sent.Entry, visit.EventDate)
             && KeepsLateness(sent.Entry, visit.EventDate, day)
             && KeepsOrder(visit, day)
@@ -22,7 +22,7 @@ internal sealed class CorrectedDates(Run run) : RunPart(run)
     }
 
     /// <summary>Elections and the items of a sitting take their day and their voters from their meeting.</summary>
-    private bool HoldsOtherSteps(HumanStep step) =>
+    private bool SharesDateWithOtherSteps(HumanStep step) =>
         step is Election or Meeting { IsSitting: true }
         || (step is Meeting && Definition.Nodes.Values.OfType<Election>().Any());
 

@@ -63,7 +63,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var subject = State.Subject with { Facts = SubjectCorrections.Apply(State.Subject, ofSubject).Facts };
         var newCheck = AsWhenSent(corrected with { Subject = subject }, entry).CorrectionCheck;
         RefuseUnless(
-            EvaluatedSince(sent).All(mention => oldCheck.AnswerTo(mention) == newCheck.AnswerTo(mention)),
+            EvaluatedSince(sent).All(mention => oldCheck.Evaluate(mention) == newCheck.Evaluate(mention)),
             ChangesOutcome
         );
         var records = CorrectRecords(
@@ -103,7 +103,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         Dictionary<string, RegisterEffect> from
     ) => [.. effects.ExceptBy(from.Keys, effect => effect.Key).Select(effect => effect.Value)];
 
-    /// <summary>Returns the effects that put the subject's own row right. Refuses if a later step has written the same.</summary>
+    /// <summary>Returns the effects that correct the subject's register entry. Refuses if a later step made the same kind of change.</summary>
     private ImmutableArray<RegisterEffect> CorrectSubject(SentForm sent, MemberEffect[] removed, MemberEffect[] added)
     {
         RefuseUnless(removed.Length == added.Length, ChangesOutcome);
@@ -207,7 +207,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         );
 
     /// <summary>Evaluates a term or condition to a text that can be compared.</summary>
-    private string AnswerTo(Mention mention)
+    private string Evaluate(Mention mention)
     {
         var values =
             mention.Node is { } node
@@ -235,7 +235,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Who was elected decides what follows. Their votes do so only where the workflow names them.</summary>
+    /// <summary>Formats a value for comparison. Elected people are compared by id and by the columns that the workflow reads.</summary>
     private string? ComparableText(Value value, string path, Mention mention)
     {
         var isOfElection = Definition.Nodes.GetValueOrDefault(path.Split('.')[0]) is Election;

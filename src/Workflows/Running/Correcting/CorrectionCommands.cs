@@ -21,7 +21,7 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     /// </summary>
     public bool NeedsConsent { get; init; }
 
-    /// <summary>For a dry run only: the event has the form as the step reads it, and nothing asks what would follow.</summary>
+    /// <summary>For a dry run only: the form is read and checked, but its effects on later steps are not.</summary>
     public bool IsPreview { get; init; }
 
     public override bool FitsIn(CaseState seen) => seen.Visits.ContainsKey(Step);

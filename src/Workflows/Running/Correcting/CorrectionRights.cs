@@ -174,13 +174,13 @@ public sealed class CorrectionRights(
     public bool MayCorrect(IssuedPaper paper)
     {
         var hasIssuedIt = @case.Visits.GetValueOrDefault(paper.Step)?.By == person;
-        var keepsBooks = directory
+        var managesPaperRegister = directory
             .PostsOf(person, today)
             .Any(post =>
                 post.Organisation == paper.Issuer
                 && (post.Role == Roles.Clerk || directory.Roles.May(post.Role, PostRight.Lead))
             );
-        return !paper.Lapsed && person != @case.Subject.Person && (hasIssuedIt || keepsBooks);
+        return !paper.Lapsed && person != @case.Subject.Person && (hasIssuedIt || managesPaperRegister);
     }
 
     private bool IsOfficerAbove(string step, PersonId officer)
@@ -223,7 +223,9 @@ public sealed class CorrectionRights(
         var hasForm = sent.Data.ValueKind == JsonValueKind.Object && FieldsOf(step, sent).Any();
         var endedOpenly =
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
-        var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasChanged(step.Id));
+        var wasChangedByMigration = Migrations
+            .After(sent.Entry.Number, history)
+            .Any(migrated => migrated.HasChanged(step.Id));
         var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
         // an outsider reads a secret outcome as an open one whose form is empty
         var isConcealed =
@@ -231,7 +233,7 @@ public sealed class CorrectionRights(
         return hasForm
             && endedOpenly
             && !isConcealed
-            && !wasRedrawn
+            && !wasChangedByMigration
             && !isDueAgain
             && sent.Entry.Number > 1
             && step is { Issues: not { List: true }, Campaign: null };

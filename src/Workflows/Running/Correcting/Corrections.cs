@@ -50,8 +50,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
         var concernsOthers = !effects.All(IsAboutApplicant) || Definition.Step(correct.Step).IsConfirmed;
         var concerned = PeopleOf(effects);
-        var decidesAlone = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(By.Person!.Value);
-        return decidesAlone || (isAuthorInTime && !concernsOthers && !correct.NeedsConsent)
+        var needsNoApproval = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(By.Person!.Value);
+        return needsNoApproval || (isAuthorInTime && !concernsOthers && !correct.NeedsConsent)
             ? Write(correction, effects)
             : Propose(new(correction, effects, rights.OfficersAbove(correct.Step, concerned)));
     }

@@ -1,9 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>
-/// The corrections that outlive a return of the case to its state before an entry. They were made after that entry,
-/// but they correct a step or a paper from before it.
-/// </summary>
+/// <summary>The corrections that stay valid when a case is reopened from an entry: later corrections of earlier steps and papers.</summary>
 public sealed class KeptCorrections
 {
     private readonly List<CaseEntry> entries = [];

@@ -9,7 +9,9 @@ public static class SubjectCorrections
     public static Subject Apply(Subject subject, IEnumerable<RegisterEffect> effects) =>
         effects.Where(effect => effect.Of is null).Aggregate(subject, Apply);
 
-    /// <summary>Returns the effect that puts a wrong effect right; null if they differ in something that decides.</summary>
+    /// <summary>
+    /// Returns the effect that corrects a wrong one; null if more than personal details, the helper or the member record differ.
+    /// </summary>
     internal static MemberEffect? Replacing(MemberEffect wrong, MemberEffect right) =>
         (wrong, right) switch
         {

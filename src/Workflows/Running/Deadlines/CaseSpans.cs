@@ -50,7 +50,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
         // a span that is only watched marks a date in the person's life, such as the end of probation, so it is not moved
         if (!span.ComesByItself)
             deadline = Run.Counting.ExtendIfOverdueAtOpening(deadline);
-        // with the same day, what was sent stays sent and what is due stays due
+        // if the due date and the schedule are unchanged, no reminder is sent twice or skipped
         deadline =
             running is { RestingWith: null } && running.Due == deadline.Due && running.Plan.IsSameAs(deadline.Plan)
                 ? Run.Counting.Schedule(deadline with { Sent = running.Sent })

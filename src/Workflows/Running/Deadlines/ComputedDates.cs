@@ -52,7 +52,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Goes through the timers in the order of their start, because a formula may read an earlier one.</summary>
+    /// <summary>Recomputes the timers in the order of their creation, because a formula may read an earlier one.</summary>
     internal void FollowCalendar(string reason)
     {
         foreach (var timer in State.Deadlines.Values.Where(timer => timer.Length is null).OrderBy(timer => timer.Id))
@@ -69,7 +69,7 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
     private void Recount(Deadline deadline, string reason)
     {
         var formula = FormulaOf(deadline);
-        if (HasGrantedDay(deadline) || !DayFormulas.ReadsCalendar(Definition, formula))
+        if (WasExtended(deadline) || !DayFormulas.ReadsCalendar(Definition, formula))
             return;
         if (DayOf(formula!, deadline) is not { } counted)
             return;
@@ -84,8 +84,8 @@ internal sealed class ComputedDates(Run run) : RunPart(run)
         Emit(new DeadlineChanged(Run.Counting.Schedule(recounted), "recounted", reason));
     }
 
-    /// <summary>Somebody has allowed another day, or the formula's day had passed before the work came.</summary>
-    private static bool HasGrantedDay(Deadline deadline) =>
+    /// <summary>Whether the deadline was extended, by a person or because it had passed before the task was assigned.</summary>
+    private static bool WasExtended(Deadline deadline) =>
         deadline.Extensions > 0 || deadline.Due != deadline.OriginalDue && deadline.Start > deadline.OriginalDue;
 
     /// <summary>A timer that completes work automatically is brought forward to tomorrow at most.</summary>

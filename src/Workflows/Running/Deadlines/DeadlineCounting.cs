@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Works out the day of a deadline and the moment of its next timer. It writes no event.</summary>
+/// <summary>Computes a deadline's due date and its next timer. It emits no event.</summary>
 internal sealed class DeadlineCounting(Run run) : RunPart(run)
 {
     private const string CatchUpRule = "opening.catch-up";

@@ -71,7 +71,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         var responsible = (Run.Spans.SpanOf(deadline)?.Who ?? [])
             .SelectMany(who => OrNobody(() => Run.Routing.Addressees(who, null, IsRestricted(deadline))))
             .ToArray();
-        // a span escalates from the unit that answers for it, wherever its work is today
+        // a span escalates from the unit that is responsible for it, not from the current assignee's
         var units = (responsible.Length > 0 ? responsible : assignees)
             .Select(handler => handler.Organisation)
             .Distinct()

@@ -69,7 +69,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         && Facts.Organisations.Find(organisation)?.Dissolved < period.End
         && !HasEntry();
 
-    /// <summary>Returns an error if the case's first step with an event date is dated outside the period.</summary>
+    /// <summary>Returns an error if the case has a planned date, and its first dated step is outside the period.</summary>
     internal Text? PeriodError(HumanStep step, JsonElement data)
     {
         if (step.EventDate is not { } field || Value.At(data, field).Day is not { } on)

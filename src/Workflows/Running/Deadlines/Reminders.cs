@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Timed emails that are not about a deadline, such as for an unanswered letter or for the review of a suspended case.</summary>
+/// <summary>Timers that are not deadlines: reminders of rows and suspended cases, automatic completion, and closing dates.</summary>
 internal sealed class Reminders(Run run) : RunPart(run)
 {
     /// <summary>

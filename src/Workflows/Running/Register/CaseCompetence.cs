@@ -7,7 +7,7 @@ namespace Procedures.Running;
 /// <summary>Finds the competent bodies from the competence table on a day and from the ballots so far.</summary>
 internal sealed class CaseCompetence(Run run) : RunPart(run)
 {
-    private readonly RecursionGuard termOfTable = new();
+    private readonly RecursionGuard termGuard = new();
 
     /// <summary>What the competence table says on that day for the case, after the ballots so far.</summary>
     internal Competence On(DateOnly day)
@@ -68,9 +68,9 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// </summary>
     private OrganisationId PlaceOfMatter()
     {
-        if (Definition.MatterAt is not { } path || termOfTable.IsEntered)
+        if (Definition.MatterAt is not { } path || termGuard.IsEntered)
             return State.Organisation;
-        var named = OutsideTable(new PathTerm(path)).Whole ?? Run.Opening.GivenAtOpening(path).Whole;
+        var named = EvaluateGuarded(new PathTerm(path)).Whole ?? Run.Opening.GivenAtOpening(path).Whole;
         return named is { } id && Facts.Organisations.Find(new OrganisationId(id)) is { } place
             ? place.Id
             : State.Organisation;
@@ -78,9 +78,9 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
 
     /// <summary>Evaluates a term that a row of the table needs. A term that reads the table itself is empty here.</summary>
     private Value TermOf(string name) =>
-        !termOfTable.IsEntered && Definition.Terms.TryGetValue(name, out var term) ? OutsideTable(term) : Value.Empty;
+        !termGuard.IsEntered && Definition.Terms.TryGetValue(name, out var term) ? EvaluateGuarded(term) : Value.Empty;
 
-    private Value OutsideTable(Term term) => termOfTable.Enter(() => term.Of(Values()));
+    private Value EvaluateGuarded(Term term) => termGuard.Enter(() => term.Of(Values()));
 
     /// <summary>The last ballot that still counts, or the organisation that has taken over the case since; null: nobody has voted.</summary>
     internal LastBallot? LastVoted =>

@@ -32,7 +32,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
                 when person is { } honoured
                     && (
                         IsUnderReview(honoured)
-                        || honour.Record == RecordKinds.Badge && MayHaveNoBadge(honoured, honour.From)
+                        || honour.Record == RecordKinds.Badge && IsBarredFromBadge(honoured, honour.From)
                     ) => honoured,
             _ => null,
         };
@@ -45,14 +45,14 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         on <= Sanctions.NoPostUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
 
     /// <summary>
-    /// Whether a sanction, also a lapsed one, or an open review keeps somebody from a higher post. It answers only for
-    /// today: by trying other days an officer could work out the sanction.
+    /// Whether a sanction, even a lapsed one, or an open review bars a promotion. It takes no date, because by trying other dates an
+    /// officer could work out the sanction.
     /// </summary>
     internal bool IsBarredFromPromotion(PersonId person) =>
         IsUnderReview(person)
         || Today <= Sanctions.NoPromotionUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
 
-    private bool MayHaveNoBadge(PersonId person, DateOnly on) =>
+    private bool IsBarredFromBadge(PersonId person, DateOnly on) =>
         on <= Sanctions.NoBadgeUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
 
     private int Months(string rule, DateOnly on) => Facts.Rules.At(rule, on, Facts.Province).Duration.Duration.Amount;

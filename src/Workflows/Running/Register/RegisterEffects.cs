@@ -8,8 +8,8 @@ namespace Procedures.Running;
 internal sealed class RegisterEffects(Run run) : RunPart(run)
 {
     /// <summary>
-    /// Applies the effects. If the register refuses, parks the token with the reason and returns false. Input that was
-    /// just typed is refused instead, so that the person can still correct it.
+    /// Applies the effects. If the register rejects one, parks the token and returns false. The whole command is refused instead for a
+    /// barred person, a mistyped arrival date, or a task's effect on anything but the subject's membership.
     /// </summary>
     internal bool ChangeRegister(Token token, string step, IEnumerable<Effect> stepEffects, IValues values)
     {

@@ -325,7 +325,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         return [.. records.Select(record => KeptRecord.EndedBy(record, ending))];
     }
 
-    /// <summary>The organisation of the case keeps a new record, unless the workflow names another.</summary>
+    /// <summary>Sets the organisation that maintains a custom record: the case's, unless the workflow names another.</summary>
     internal RecordEffect WithKeeper(RecordEffect effect)
     {
         if (effect is not Recorded recorded || Facts.Rules.OfficeKind(recorded.Record, Today) is null)

@@ -5,7 +5,7 @@ using Procedures.Votes;
 
 namespace Procedures.Running;
 
-/// <summary>What the forms of a case may name: members, organisations and files of the register.</summary>
+/// <summary>Supplies the members, organisations, files and other options that a case's forms may refer to.</summary>
 /// <param name="on">the day of the event; the people offered are those of that day, not of the day of typing</param>
 internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
 {

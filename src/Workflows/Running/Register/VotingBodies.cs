@@ -64,11 +64,11 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
                         seat.Person,
                         seat.Name,
                         MemberStates.Official,
-                        null,
-                        false,
-                        false,
-                        false,
-                        false
+                        VotingFrom: null,
+                        TemporaryElsewhere: false,
+                        Exempt: false,
+                        Suspended: false,
+                        AwayOnBusiness: false
                     )
                     {
                         HasMail = true,

@@ -122,7 +122,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     private IEnumerable<Knower> PeopleWithWork()
     {
         // a person whom the case names works for the inspection commission that named that person
-        var commission = IsPersonnel ? Boards().First() : CommissionOf(State.Organisation);
+        var commission = IsPersonnel ? OrganisationBoards().First() : CommissionOf(State.Organisation);
         foreach (var item in State.WorkItems.Values)
         {
             foreach (var assignee in item.Assignees)
@@ -177,7 +177,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             .Select(id => new PersonId(id));
     }
 
-    /// <summary>Whether a person may know of the case at all. Always true for a case without a circle.</summary>
+    /// <summary>Whether a person has access to the case. Always true for the system, and for a case without an access list.</summary>
     internal bool HasAccess(PersonId? person) =>
         State.Circle is not { } circle
         || person is not { } id
@@ -240,19 +240,19 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
 
     internal bool IsReview => State.Class.IsNeedToKnow() && !IsPersonnel;
 
-    /// <summary>The rows of the circle by which the boards know the case.</summary>
+    /// <summary>The rows that give the organisation boards (personnel departments) access to a personnel case.</summary>
     private IEnumerable<Knower> BoardRows() =>
-        from board in IsPersonnel ? Boards() : []
+        from board in IsPersonnel ? OrganisationBoards() : []
         let row = new Knower(0, null, "", Roles.OrganisationOfficer, board, Knower.Keeps, null, Now)
         select State.Circle!.Values.FirstOrDefault(row.IsSameAs) ?? row;
 
     /// <summary>The proposer and the decider; without a row of the competence table, the grassroots committee.</summary>
-    private IEnumerable<OrganisationId> Boards() =>
+    private IEnumerable<OrganisationId> OrganisationBoards() =>
         Run.Competence.OfPaper(State.EventDate) is { } table
             ? new[] { table.Proposer ?? table.Decider, table.Decider }.Distinct()
             : [Run.Routing.PlaceOf(Places.Grassroots)!.Value];
 
-    /// <summary>Discloses the steps that were configured as secret until this step is done, or done with this outcome.</summary>
+    /// <summary>Discloses the steps that were secret until this step or outcome, and lowers the case's class if that ends here too.</summary>
     internal void Disclose(string step, string outcome)
     {
         ImmutableArray<string> open =

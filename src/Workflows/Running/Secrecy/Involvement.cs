@@ -78,10 +78,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
             .SelectMany(who => Run.Routing.Assignees(who, null))
             .FirstOrDefault(assignee => assignee.Person == person);
 
-    /// <summary>
-    /// Whether the actor may know of the case at all. An interrupt may also come from outside the circle, from a post
-    /// that the workflow names.
-    /// </summary>
+    /// <summary>Whether the actor has access to the case. A post that the workflow names for interrupts may raise one without access.</summary>
     internal bool Admits(Command command) =>
         Run.Circle.HasAccess(command.By.Person)
         || command is InterruptCommand { By.Person: { } person }

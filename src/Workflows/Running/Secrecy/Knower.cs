@@ -13,7 +13,7 @@ namespace Procedures.Running;
 /// the person's part: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/> or <see cref="Inspects"/>; with
 /// <see cref="Involved"/> the person learns nothing
 /// </param>
-/// <param name="Step">the step for which the person knows the case; null: the whole case</param>
+/// <param name="Step">the step for which the person has access; null: the whole case</param>
 public sealed record Knower(
     int Id,
     PersonId? Person,
@@ -43,7 +43,7 @@ public sealed record Knower(
 
     public bool KnowsAt(Instant at) => As != Involved && Since <= at && (Until is not { } end || end > at);
 
-    /// <summary>Whether a post heads the body for which this person knows the case.</summary>
+    /// <summary>Whether a post heads the body through which this person has access.</summary>
     public bool IsHeadedBy(string role, OrganisationId at, Roles roles) =>
         As is not (Asked or Involved) && at == Organisation && roles.Heads(role, Role);
 

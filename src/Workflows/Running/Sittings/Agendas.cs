@@ -18,7 +18,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     {
         var sitting = Sitting.Of(State, Definition) ?? throw new RefusedException(Sitting.AgendaClosed);
         RefuseUnless(change.Seen == State.Version, Refusal.StaleVersion);
-        RefuseUnless(KeepsAgendaOf(sitting), Refusal.NotAllowed);
+        RefuseUnless(MayEditAgenda(sitting), Refusal.NotAllowed);
         RefuseUnless(change.Items.Length <= AgendaItem.Most, AgendaFull);
 
         var known = sitting.Items.Select(item => (item.Case, item.WorkItem)).ToHashSet();
@@ -62,7 +62,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     }
 
     /// <summary>Whether the actor has work in the sitting, or convenes or holds it.</summary>
-    private bool KeepsAgendaOf(Sitting sitting) =>
+    private bool MayEditAgenda(Sitting sitting) =>
         State.WorkItems.Values.Any(item =>
             item.Assignees.Any(assignee => assignee.Person == By.Person)
             || Run.Rights.IsOnBehalf(Definition.Step(item.Step))

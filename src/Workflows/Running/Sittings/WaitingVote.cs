@@ -23,7 +23,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
         || step.Class.IsNeedToKnow()
         || step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
 
-    /// <summary>Whether members may show their hands, or answer by name.</summary>
+    /// <summary>Whether a committee may use this open voting method: a show of hands, or a written vote.</summary>
     public static bool MayBeOpen(CaseState @case, HumanStep step, string form) =>
         IsAt(step) && step.PermitsForm(form) && !IsRestricted(@case, step);
 

@@ -156,7 +156,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         var step = Definition.Step(item.Step);
         var seated = Run.Bodies.BaseOf(step.Voters!, Today).Counted.Select(member => member.Member).ToHashSet();
         var leavers = round.Members.RemoveAll(member => seated.Contains(member.Person));
-        var holders = HoldersOf(item);
+        var holders = CurrentAssigneesOf(item);
         if (leavers.IsEmpty && holders.SequenceEqual(round.Holders))
             return;
 
@@ -196,7 +196,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         }
     }
 
-    /// <summary>Counts the last day for answers again. If it comes earlier, the members keep at least the next working day.</summary>
+    /// <summary>Recomputes the last date for answers. It is never brought forward to before the next working day.</summary>
     private void Recount(string reason)
     {
         var lastRunningDay = State.Suspension?.At.Day ?? Today;
@@ -225,11 +225,11 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             Run.Reminders.Move(closing, round.Until.AddDays(1));
         if (State.Status != CaseStatus.Running)
             return;
-        var silent = round.Members.Where(member => member.Answer is null);
+        var unanswered = round.Members.Where(member => member.Answer is null);
         Emit(
             new NoticeSent(
                 item.Step,
-                [.. silent.Select(member => new Recipient(member.Person, member.Name, AsMember))],
+                [.. unanswered.Select(member => new Recipient(member.Person, member.Name, AsMember))],
                 new(
                     $"Đổi hạn cho ý kiến về hồ sơ {State.Number}",
                     $"New deadline for your vote on case {State.Number}"
@@ -302,13 +302,13 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     private void ChangeRound(WorkItem item, WrittenRound round, Text words)
     {
         var committee = Run.SittingVotes.SeatOfVote(item)!.Value.Organisation;
-        var silent = round
+        var unanswered = round
             .Members.Where(member => member.Answer is null)
             .Select(member => new Assignee(member.Person, member.Name, AsMember, committee, Routing.AsPerson));
         var waiting = item with
         {
             InWriting = round,
-            Assignees = [.. round.Holders.UnionBy(silent, holder => holder.Person)],
+            Assignees = [.. round.Holders.UnionBy(unanswered, holder => holder.Person)],
             ClaimedBy = null,
             DelegatedBy = null,
             Together = null,
@@ -318,7 +318,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     }
 
     /// <summary>Today's assignees of the vote. Where the rules name nobody, as after a merger, the round keeps its assignees.</summary>
-    private ImmutableArray<Assignee> HoldersOf(WorkItem item) =>
+    private ImmutableArray<Assignee> CurrentAssigneesOf(WorkItem item) =>
         Run.Routing.AssigneesToday(item with { Assignees = item.InWriting!.Holders });
 
     private void EndRound(WorkItem item, Text words, string? reason = null)
@@ -327,7 +327,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         var ordinary = item with
         {
             InWriting = null,
-            Assignees = HoldersOf(item),
+            Assignees = CurrentAssigneesOf(item),
             Together = Run.SharedSheets.RowToday(item),
             Version = item.Version + 1,
         };

@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Decides questions to colleagues and their answers. They move no work, no deadline and nobody's access.</summary>
+/// <summary>Handles questions to colleagues and their answers. They change no task, deadline or access.</summary>
 internal sealed class Talk(Run run) : RunPart(run)
 {
     /// <summary>For this long, the same words are a form that was sent again, even if they have been answered.</summary>

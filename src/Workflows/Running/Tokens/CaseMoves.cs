@@ -122,7 +122,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
             return false;
         if (Run.Periods.EndedWithItsOrganisation())
             Run.Finish(PeriodEnds.OutOfScope, withdrawn: false);
-        else if (IsOwedToCampaign)
+        else if (IsAwaitedByCampaign)
             Run.Campaigns.EndOutOfScope(reason);
         else
             Relocate(successor, Today, new(reason, IsByHand: false));
@@ -130,6 +130,6 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
     }
 
     /// <summary>Whether a campaign still waits for this organisation. After a merger it waits only for the successor's own case.</summary>
-    private bool IsOwedToCampaign =>
+    private bool IsAwaitedByCampaign =>
         State is { Subject.Kind: Subject.OrganisationKind, Parent: { Progress.Done: null } or { Progress: null } };
 }

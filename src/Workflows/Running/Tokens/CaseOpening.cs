@@ -29,7 +29,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             Refusal.At(
                 "organisation",
                 "not-a-cell",
-                new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that opens the case.")
+                new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that is opening the case.")
             )
         );
         if (
@@ -61,7 +61,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             return new Accepted(State, [], Nothing);
         foreach (var span in Definition.Spans.Where(span => span.StartsAt is null))
             Run.Spans.Start(span, Values());
-        Run.Place(Definition.First, 0, null);
+        Run.Place(Definition.First, scope: 0, from: null);
         Run.Settle();
         Run.Names.NameAfterFirstForm();
         Run.Periods.AwaitClosing();

@@ -102,7 +102,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         return JsonSerializer.SerializeToElement(data);
     }
 
-    /// <summary>Checks who raises it and what was filled in; gives the data to keep.</summary>
+    /// <summary>Checks the actor's permission and the form, and returns the data to store.</summary>
     internal JsonElement Read(Interrupt interrupt, InterruptCommand command)
     {
         RequireReason(command.Reason);

@@ -65,9 +65,7 @@ public static class Openings
         }
     }
 
-    /// <summary>
-    /// Whether a condition can hold in a case about an organisation. It can where the answer needs facts that are not loaded.
-    /// </summary>
+    /// <summary>Whether a condition is true today for an organisation. Also true if it needs facts that are not loaded.</summary>
     public static bool CanHold(
         Condition condition,
         Definition definition,

@@ -2,7 +2,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Joins the branches of a fork, and handles returns out of them. See docs/developers/decisions/tokens.md.</summary>
+/// <summary>
+/// Joins the branches of a fork, and handles returns out of them. A scope holds the tokens of one fork; scope 0 is the whole case. The
+/// tokens of an overdue side path (<see cref="Token.Host"/>) join only each other. See docs/developers/decisions/tokens.md.
+/// </summary>
 internal sealed partial class Run
 {
     /// <summary>
@@ -11,43 +14,39 @@ internal sealed partial class Run
     private bool Join()
     {
         foreach (
-            var gathered in State
+            var atJoin in State
                 .Tokens.Values.Where(token => definition[token.Node] is FlowJoin && token.Fault is null)
-                .GroupBy(token => (token.Node, Scope: GatheringScope(token), token.Host))
+                .GroupBy(token => (token.Node, Scope: JoiningScope(token), token.Host))
         )
         {
-            var (node, scope, host) = gathered.Key;
+            var (node, scope, overdueTask) = atJoin.Key;
             var join = (FlowJoin)definition[node];
-            var arrived = gathered.ToArray();
+            var arrived = atJoin.ToArray();
             var others = State
                 .Tokens.Values.Where(token =>
-                    token.Host == host && !arrived.Contains(token) && IsWithin(token.Scope, scope)
+                    token.Host == overdueTask && !arrived.Contains(token) && IsWithin(token.Scope, scope)
                 )
                 .ToArray();
             var coming = others.Where(token => token.Node == node || CanComeTo(node, token.Node, scope)).ToArray();
             var isComplete = join.Mode switch
             {
                 JoinMode.WaitAllActive => coming.Length == 0,
-                // A token that came back alone into a closed scope finds no branches to wait for.
+                // After a return into one branch, the fork is no longer open, so no other branch will come.
                 JoinMode.WaitAll => arrived.Select(token => token.Via).Distinct().Count()
                     >= definition.Map.Incoming(node)
-                    || (!Gathers(scope, node) && coming.Length == 0),
+                    || (!BranchesMeetAt(scope, node) && coming.Length == 0),
                 JoinMode.WaitAny => true,
             };
             var isStuck = !isComplete && coming.Length == 0;
             if (!isComplete && !isStuck)
                 continue;
             if (join.Mode == JoinMode.WaitAny)
-                foreach (
-                    var other in Ends(scope, node) ? others
-                    : Gathers(scope, node) ? coming
-                    : []
-                )
+                foreach (var other in LosingTokens())
                     if (State.Tokens.ContainsKey(other.Id))
                         Close(other, $"Nhánh khác đã đến “{join.Label.Vi}” trước.");
             foreach (var token in arrived.Skip(1))
                 Emit(new TokenConsumed(token.Id));
-            var onward = arrived[0] with { Scope = Ends(scope, node) ? State.Scopes[scope].Parent : scope };
+            var onward = arrived[0] with { Scope = ScopeEndsAt(scope, node) ? State.Scopes[scope].Parent : scope };
             Emit(new TokenPlaced(onward));
             if (isComplete)
                 Leave(onward, "Done", onward.From);
@@ -60,27 +59,32 @@ internal sealed partial class Run
                     )
                 );
             return true;
+
+            Token[] LosingTokens()
+            {
+                if (ScopeEndsAt(scope, node))
+                    return others;
+                return BranchesMeetAt(scope, node) ? coming : [];
+            }
         }
         return false;
     }
 
-    /// <summary>
-    /// Returns the scope in which the join gathers this token: the outermost scope whose branches meet there, or else the token's own.
-    /// </summary>
-    private int GatheringScope(Token token)
+    /// <summary>Returns the outermost scope whose branches meet at the token's join, or else the token's scope.</summary>
+    private int JoiningScope(Token token)
     {
-        var gathering = token.Scope;
+        var joining = token.Scope;
         for (var scope = token.Scope; scope != 0; scope = State.Scopes[scope].Parent)
-            if (Gathers(scope, token.Node))
-                gathering = scope;
-        return gathering;
+            if (BranchesMeetAt(scope, token.Node))
+                joining = scope;
+        return joining;
     }
 
     private string ForkOf(int scope) => State.Scopes[scope].Fork;
 
-    private bool Gathers(int scope, string join) => scope != 0 && definition.Forks.Gathers(ForkOf(scope), join);
+    private bool BranchesMeetAt(int scope, string join) => scope != 0 && definition.Forks.Gathers(ForkOf(scope), join);
 
-    private bool Ends(int scope, string join) => scope != 0 && definition.Forks.Ends(ForkOf(scope), join);
+    private bool ScopeEndsAt(int scope, string join) => scope != 0 && definition.Forks.Ends(ForkOf(scope), join);
 
     /// <summary>Whether a token of the scope can come to the join, by lines and returns, without leaving the scope on the way.</summary>
     private bool CanComeTo(string join, string from, int scope) =>
@@ -96,9 +100,9 @@ internal sealed partial class Run
     }
 
     /// <summary>
-    /// Takes a token back to a step. If the target is before the fork, or is the forking step itself, the sibling
-    /// branches are closed, and the fork opens them again later. Branches that no join has gathered are closed too, if
-    /// the target leads to their fork. What was done from the target on counts as not done.
+    /// Takes a token back to a step. If the target is before the fork, or is the forking step itself, the sibling branches are closed,
+    /// and the fork opens them again later. Branches that have not joined yet are closed too, if the target leads to their fork. It
+    /// changes no completed step: see <see cref="Lapse"/>.
     /// </summary>
     internal void GoBack(Token token, string target, string? from, Returned? returned)
     {
@@ -123,8 +127,8 @@ internal sealed partial class Run
         arrivals.Enqueue((token.Id, returned));
     }
 
-    private bool IsBefore(string target, int scope, int around = 0) =>
-        definition.Forks.IsBefore(target, ForkOf(scope), around == 0 ? null : ForkOf(around));
+    private bool IsBefore(string target, int scope, int enclosingScope = 0) =>
+        definition.Forks.IsBefore(target, ForkOf(scope), enclosingScope == 0 ? null : ForkOf(enclosingScope));
 
     private void CloseAllBut(Token token, int scope, string target)
     {

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Closes a case as one of many, and brings it back. Closing does only what the undo can take back.</summary>
+/// <summary>Closes a case as one of many, and undoes that. Closing does nothing that cannot be undone.</summary>
 internal sealed class BulkClosing(Run run) : RunPart(run)
 {
     private const string Closed = "Hồ sơ đã đóng.";
@@ -30,7 +30,7 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
         if (close.Reason == ClosingReasons.OpenedByMistake)
         {
             RefuseUnless(Definition.AllowsDiscarding, ClosingRefusals.MustCount);
-            RefuseUnless(!HasLeftTraces(), ClosingRefusals.HasTraces);
+            RefuseUnless(!HasPapersOrRegisterChanges(), ClosingRefusals.HasTraces);
         }
 
         Emit(new ClosedInBulk(close.Closing, close.Reason, TrimOrNull(close.Note)));
@@ -65,13 +65,13 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
         return Run.Rerouting.RerouteWork(new RerouteWork(Undone) { By = By, Moved = true });
     }
 
-    /// <summary>Whether people would have to be told that the work ends. No undo could take that email back.</summary>
+    /// <summary>Whether closing the task would cancel an invitation. That email could not be undone.</summary>
     private bool HasInvitedPeople(WorkItem item) =>
         Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step
         && !step.Abandon(new StepContext(Run, step, item), Closed).IsEmpty;
 
     /// <summary>Whether the case has a paper in force or has written into the register. What secret steps did is not looked at.</summary>
-    private bool HasLeftTraces()
+    private bool HasPapersOrRegisterChanges()
     {
         var issuing = State
             .Papers.Where(paper => !paper.Lapsed && !Run.Undoing.Rights.IsSecret(paper))

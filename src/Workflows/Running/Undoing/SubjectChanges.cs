@@ -21,7 +21,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Whether the register says that the subject has died, and the case does not know it.</summary>
+    /// <summary>Whether the register has the subject's death, and the case has not recorded it.</summary>
     internal bool HasMissedDeath() => IsDead && NoteOfDeath() is null && !HasNotedDeathItself;
 
     private bool IsDead => Concerned is { } person && Facts.Member(person, Today)?.State == MemberStates.Deceased;

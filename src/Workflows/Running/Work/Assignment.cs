@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Who has a work item: claim, release, delegate, reassign.</summary>
+/// <summary>Claims, releases, delegates and reassigns tasks. It also adds comments to the case.</summary>
 internal sealed class Assignment(Run run) : RunPart(run)
 {
     internal Decision Claim(Claim claim)

@@ -11,7 +11,7 @@ namespace Procedures.Running;
 internal sealed class BirthDates(Run run) : RunPart(run)
 {
     internal const string MinAgeRule = "age.open-min";
-    private const string Oldest = "age.open-max";
+    private const string MaxAgeRule = "age.open-max";
 
     /// <summary>Returns why a person born on that day cannot be an applicant today; null if the date is acceptable.</summary>
     internal Text? BirthDateError(DateOnly born)
@@ -28,7 +28,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 $"A person born on {born.Print()} is only {Plural.Of(months / 12, "year")} old. The minimum "
                     + $"age for opening a case is {minAge.Short.En}."
             );
-        if (Facts.Rules.TryAt(Oldest, Today, out var maxAge, Facts.Province) && months > maxAge.Count)
+        if (Facts.Rules.TryAt(MaxAgeRule, Today, out var maxAge, Facts.Province) && months > maxAge.Count)
             return new(
                 $"Ngày sinh {born.Print()}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
                 $"A person born on {born.Print()} would be {months / 12} years old. Check the year."

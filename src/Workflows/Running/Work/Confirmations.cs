@@ -26,7 +26,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 "Người xác nhận phải là người khác với người nhập kết quả.",
                 "The result must be confirmed by someone other than the person entering it."
             );
-            // alone, this refusal has its own code
+            // if this is the only error, it is refused with a specific code
             RefuseUnless(!errors.IsEmpty, Refusal.At(SecondPerson, "second-person", notOneself));
             errors.Add(SecondPerson, notOneself);
         }

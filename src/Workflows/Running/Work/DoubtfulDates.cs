@@ -6,7 +6,7 @@ namespace Procedures.Running;
 /// <summary>Questions the dates of any form that are probably typing mistakes, such as 2072 for 2027. It refuses nothing.</summary>
 internal sealed class DoubtfulDates(Facts facts, DateOnly today)
 {
-    private const string FarAhead = "date.far-ahead";
+    private const string FarAheadRule = "date.far-ahead";
     private const int MaxWarnings = 5;
 
     public IEnumerable<Text> In(HumanStep step, JsonElement form, IValues values)
@@ -46,7 +46,7 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
     /// <summary>A field with a latest day of its own needs no warning, because the form refuses a later one.</summary>
     private Text? TooFarAhead(Field field, DateOnly day)
     {
-        if (field is not { Future: true, NotAfter.IsEmpty: true } || MonthsOf(FarAhead) is not { } months)
+        if (field is not { Future: true, NotAfter.IsEmpty: true } || MonthsOf(FarAheadRule) is not { } months)
             return null;
         if (day <= today.AddMonths(months))
             return null;

@@ -7,8 +7,8 @@ using Procedures.Votes;
 namespace Procedures.Running;
 
 /// <summary>
-/// What a work item offers now: outcomes, prefilled values, options, examples, the vote's base. Computed by the engine, so that pages and
-/// API clients see what it will accept.
+/// Everything that a page or an API client needs for a task's form: outcomes, initial values, options, examples and the eligible
+/// voters. The engine computes it without changing the case.
 /// </summary>
 /// <param name="Prefill">Values to start with: what was typed at an earlier visit, else configured prefills.</param>
 /// <param name="Examples">A value for every field that passes the checks, as far as the configured examples say.</param>
@@ -59,9 +59,7 @@ public sealed record Offer(
     /// <summary>Fields that refuse the case's own organisation, such as the destination of a transfer. A search leaves it out.</summary>
     public ImmutableSortedSet<string> RefusesOwnOrganisation { get; init; } = [];
 
-    /// <summary>
-    /// Optional fields that the main path through the step asks for: its first outcome requires them, or the step is late.
-    /// </summary>
+    /// <summary>Optional fields that the user will probably need: for the first outcome, for a paper, or to explain a delay.</summary>
     public ImmutableSortedSet<string> Expected { get; init; } = [];
 
     /// <summary>Codes of the step's papers that this case does not need.</summary>

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Says what the form of a work item shows and asks for.</summary>
+/// <summary>Builds the <see cref="Running.Offer"/> of a task: what its form shows and asks for.</summary>
 internal sealed class Offers(Run run) : RunPart(run)
 {
     internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false)

@@ -6,8 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Finds who gets the work of a step: holders of posts, or people named in the case. It excludes the subject
-/// and always finds somebody.
+/// Finds the assignees of a step: holders of posts, or people named in the case. The subject is excluded, unless the step is meant for
+/// them. If the workflow names nobody, a fallback post gets the task.
 /// </summary>
 internal sealed class Routing(Run run) : RunPart(run)
 {
@@ -180,7 +180,7 @@ internal sealed class Routing(Run run) : RunPart(run)
             : null;
     }
 
-    /// <summary>The organisation a place word means for this case today; null where there is none (no sectional committee).</summary>
+    /// <summary>Resolves a place of the workflow, such as "cell" or "decider", to an organisation; null if there is none.</summary>
     /// <param name="before">the organisation that handled the previous step</param>
     internal OrganisationId? PlaceOf(string of, OrganisationId? acting = null, OrganisationId? before = null) =>
         of switch
@@ -190,7 +190,7 @@ internal sealed class Routing(Run run) : RunPart(run)
             && Facts.Organisations.Find(new OrganisationId(named)) is { } organisation
                 ? organisation.Id
                 : null,
-            "decider" => DeciderToday(),
+            "decider" => CurrentDecider(),
             "proposer" => Run.Competence.On(State.EventDate).Proposer,
             Places.Former => Run.RegisterValues.FormerCell(State.EventDate),
             _ => Facts.Organisations.Place(of, State.Organisation, Today, acting),
@@ -201,7 +201,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         organisation == Facts.Organisations.Root ? null : Facts.Organisations.Place(Places.Above, organisation, Today);
 
     /// <summary>The body that is competent on the case's latest event date. The date on paper counts, not the day of typing.</summary>
-    private OrganisationId DeciderToday() => Run.Competence.On(State.EventDate).Decider;
+    private OrganisationId CurrentDecider() => Run.Competence.On(State.EventDate).Decider;
 
     /// <summary>Returns the organisation whose step the token came from (or whose step is overdue). "Above" is counted from it.</summary>
     internal OrganisationId? ActingBody(Token token)

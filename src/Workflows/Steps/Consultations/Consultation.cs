@@ -61,9 +61,9 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         {
             Period = null,
             Given = launched
-                .Given.SetItem(AnswerWorkflow.Until, JsonSerializer.SerializeToElement(After(today, values)))
+                .Given.SetItem(AnswerWorkflow.Until, JsonSerializer.SerializeToElement(LastDayFrom(today, values)))
                 .SetItem(AnswerWorkflow.Number, JsonSerializer.SerializeToElement(NumberOfRound(@case)))
-                .SetItem(AskedBy, JsonSerializer.SerializeToElement(Asker(@case, facts))),
+                .SetItem(AskedBy, JsonSerializer.SerializeToElement(AskingOrganisation(@case, facts))),
         };
     }
 
@@ -83,7 +83,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     /// <summary>
     /// Returns the name of the organisation that did the last step. So a commune is the asker, even in a case about one of its cells.
     /// </summary>
-    private static string Asker(CaseState @case, Facts facts) =>
+    private static string AskingOrganisation(CaseState @case, Facts facts) =>
         facts.Organisations.NameOf(@case.Visits.Values.MaxBy(visit => visit.Number)?.Handler ?? @case.Organisation);
 
     internal override Settled? End(StepContext context, CampaignCounts counts)
@@ -143,7 +143,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             ? Value.From(until).Day
             : null;
 
-    private DateOnly After(DateOnly from, IValues values) =>
+    private DateOnly LastDayFrom(DateOnly from, IValues values) =>
         values.AddWorkingDays(from, values.Rule(AnswerWithin).Whole ?? 0);
 
     /// <summary>Writes the counts as "12/30", never "12 + 11", because silence does not count as agreement.</summary>
@@ -202,7 +202,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
                     ),
                 ]
                 : Array.Empty<RecordPath>(),
-            new("answers", RecordPath.Rows, new("Từng ý kiến", "Individual answers"))
+            new("answers", RecordPath.Rows, new("Từng ý kiến", "Individual responses"))
             {
                 Columns =
                 [

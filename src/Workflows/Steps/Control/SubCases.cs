@@ -29,7 +29,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     public required Campaign Opened { get; init; }
     public override Campaign Campaign => Opened;
 
-    /// <summary>Launched as soon as the case comes here.</summary>
+    /// <summary>Without an assignee, the campaign is launched as soon as the case reaches the step.</summary>
     public override bool IsUnattended => AtOnce;
     public bool AtOnce { get; init; }
 

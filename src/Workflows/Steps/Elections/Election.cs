@@ -130,10 +130,10 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     }
 }
 
-/// <summary>One of the two sheets as it is being filled in.</summary>
+/// <summary>One of an election's two forms while it is filled in: the list of candidates, or a vote count.</summary>
 internal interface IElectionWork
 {
-    /// <summary>Of the fields of the sheet, those that are asked for now.</summary>
+    /// <summary>Returns the fields that the form shows now.</summary>
     ImmutableArray<Field> Sheet(ImmutableArray<Field> fields);
     JsonObject Prefill();
     JsonObject Example();

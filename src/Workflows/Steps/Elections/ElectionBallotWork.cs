@@ -138,7 +138,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 new("seats", new("Cần bầu", "Seats"), CurrentRound.Seats),
                 new("base", new("Được tính", "Eligible voters"), @base.Size),
                 new("present", new("Có mặt", "Present"), present),
-                .. IsTie
+                .. IsRunOffByMostVotes
                     ? ImmutableArray<OfferedNumber>.Empty
                     : [new("needed", new("Số phiếu cần", "Votes needed"), needed)],
             ],
@@ -167,7 +167,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         if (Counts(context.Typed)?.FirstOrDefault(candidate => candidate.Member == member) is not { } count)
             return null;
         if (after is null)
-            return count.For < needed && !IsTie
+            return count.For < needed && !IsRunOffByMostVotes
                 ? new($"thiếu {needed - count.For} phiếu", $"{needed - count.For} short")
                 : null;
         var result = after.Rounds[^1].Result!;
@@ -182,7 +182,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             : new("ít phiếu hơn", "fewer votes");
     }
 
-    private bool IsTie => CurrentRound.Kind == RoundKind.Tie && MostVotesWin;
+    private bool IsRunOffByMostVotes => CurrentRound.Kind == RoundKind.Tie && MostVotesWin;
 
     private Text RoundWords => ElectionWords.Of(CurrentRound.Kind);
 
@@ -371,7 +371,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                                     name.For,
                                     name.Against,
                                     Share(name.For),
-                                    Note(name.Member, course, 0)?.Vi ?? ""
+                                    Note(name.Member, course, needed: 0)?.Vi ?? ""
                                 )
                         ),
                 ],

@@ -64,7 +64,7 @@ internal sealed record ElectionRecord
     /// <summary>How many present had to agree to a name from the floor.</summary>
     public int? Support { get; init; }
 
-    /// <summary>Who stands on the ballots of the upcoming round, and for how many seats.</summary>
+    /// <summary>The candidates of the next round. <see cref="AheadSeats"/> is its number of seats.</summary>
     public ImmutableArray<CandidateRow> Ahead { get; init; } = [];
     public int? AheadSeats { get; init; }
 

@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 internal sealed class FieldChecks(
     DateOnly today,
     IFormDirectory directory,
-    bool demands,
+    bool requiresCompleteForm,
     ImmutableArray<FieldError>.Builder errors
 )
 {
@@ -17,7 +17,7 @@ internal sealed class FieldChecks(
     public IFormDirectory Directory => directory;
 
     /// <summary>The chosen outcome asks for a whole form.</summary>
-    public bool RequiresCompleteForm => demands;
+    public bool RequiresCompleteForm => requiresCompleteForm;
 
     public void CheckGroup(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)
     {

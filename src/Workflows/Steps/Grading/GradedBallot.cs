@@ -52,7 +52,7 @@ internal sealed class GradedBallot
 
     private int NeededBy(RuleValue rule) => rule.Threshold.Threshold.VotesNeeded(Math.Max(1, BaseSize));
 
-    /// <summary>The grades that may be marked.</summary>
+    /// <summary>The grades that voters may choose: those on the ballot that are not barred.</summary>
     public ImmutableArray<BallotGrade> OpenGrades =>
         [.. ListedGrades.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
 
@@ -64,8 +64,8 @@ internal sealed class GradedBallot
 
     private BallotGrade OnBallot(Grade grade) =>
         powerOf(grade.Id) == Power.Decide
-            ? new(grade, Needed, true)
-            : new(grade, grade.ToPropose is { } rule ? NeededBy(context.Rule(rule)) : Needed, false);
+            ? new(grade, Needed, Decides: true)
+            : new(grade, grade.ToPropose is { } rule ? NeededBy(context.Rule(rule)) : Needed, Decides: false);
 
     /// <summary>Returns the result of the votes; null: no votes were entered.</summary>
     public GradedResult? Count()
@@ -187,7 +187,7 @@ internal sealed class GradedBallot
             return new(GradedVote.NoMeeting, noQuorum)
             {
                 TookPlace = false,
-                Record = Record(null, null, 0, noQuorum, context.LastVoted),
+                Record = Record(result: null, how: null, sum: 0, noQuorum, context.LastVoted),
             };
 
         if (step.Asked is { } question && CountQuestion(question) is var motion)
@@ -200,7 +200,10 @@ internal sealed class GradedBallot
                     $"{question.Label.Vi}: tán thành {motion.For}/{motion.Base}, cần {motion.Needed}: không thông qua.",
                     $"{question.Label.En}: {motion.For} of {motion.Base} in favour, {motion.Needed} needed: not adopted."
                 );
-                return new(GradedVote.None, rejection) { Record = Record(null, null, motion.For, rejection) };
+                return new(GradedVote.None, rejection)
+                {
+                    Record = Record(result: null, how: null, motion.For, rejection),
+                };
             }
         }
         if (Value.TextAt(context.Typed, GradedFields.Listed) is { } listed)

@@ -44,7 +44,7 @@ public static class GradedFields
                 ? []
                 : (Field[])
                     [
-                        new(Listed, FieldType.Choice, new("Mức theo danh sách", "Grade on the list"))
+                        new(Listed, FieldType.Choice, new("Mức theo danh sách", "Listed grade"))
                         {
                             OptionsFrom = RuleChoices.From(step.Grades),
                             Help = new("Để trống: bỏ phiếu riêng", "Leave empty for a separate ballot"),

@@ -15,13 +15,13 @@ internal static class TypedScores
     {
         var given = new JsonObject();
         if (sent.ValueKind != JsonValueKind.Object)
-            Take(Scores.Total, sent);
+            ReadLine(Scores.Total, sent);
         else
             foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FormReader.MostRows))
-                Take(line.Name, line.Value);
+                ReadLine(line.Name, line.Value);
         return given.Count == 0 ? null : new JsonObject { [Scores.Given] = given };
 
-        void Take(string line, JsonElement value)
+        void ReadLine(string line, JsonElement value)
         {
             if (FieldConversion.IsNothing(value))
                 return;

@@ -87,7 +87,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                         : field
                 ) with
                 {
-                    Required = field.Required || IsAsked(field.Id, context.Chosen?.Id ?? Heard),
+                    Required = field.Required || IsRequired(field.Id, context.Chosen?.Id ?? Heard),
                 }
             ),
         ];
@@ -96,7 +96,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>With more people than this, the form offers a search by name instead of a list.</summary>
     private const int MaxListedHearers = 60;
 
-    private static bool IsAsked(string field, string outcome) =>
+    private static bool IsRequired(string field, string outcome) =>
         IsFinal(outcome) && field is HearingFields.HeardOn or HearingFields.HeardBy or HearingFields.MinutesKeptAt
         || outcome is Heard or Written && field is HearingFields.Statement or HearingFields.SignedByPerson;
 
@@ -214,9 +214,9 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 "xin hoãn có lý do, không tính là vắng mặt",
                 "postponement requested with a reason; not counted as an absence"
             ),
-            { HoldsFrom: null } => new("chưa có ngày đến tay", "delivery not confirmed"),
-            _ when invitation.Holds(invitation.For) => new("đến tay đúng hạn", "delivered on time"),
-            { HoldsFrom: { } first } => new(
+            { EarliestHearing: null } => new("chưa có ngày đến tay", "delivery not confirmed"),
+            _ when invitation.IsInTimeFor(invitation.For) => new("đến tay đúng hạn", "delivered on time"),
+            { EarliestHearing: { } first } => new(
                 $"đến tay muộn, nghe sớm nhất ngày {first.Print()}",
                 $"delivered late; the earliest hearing date is {first.Print()}"
             ),
@@ -264,9 +264,9 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 )
             );
         var late = invited.Where(invitation =>
-            isTooFew && invitation.For <= context.On && invitation.HoldsFrom > invitation.For
+            isTooFew && invitation.For <= context.On && invitation.EarliestHearing > invitation.For
         );
-        if (outcome == Heard && !invited.Any(invitation => invitation.Holds(context.On)))
+        if (outcome == Heard && !invited.Any(invitation => invitation.IsInTimeFor(context.On)))
             late = invited.TakeLast(1);
         RefuseShortNotice(context, late, errors);
         if (!errors.IsEmpty)
@@ -306,10 +306,10 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>An invitation as it was typed.</summary>
     /// <param name="Row">its number in the form, from 0</param>
-    /// <param name="HoldsFrom">the first day for which this invitation is valid; null: it is not known to have arrived</param>
-    private sealed record Invitation(int Row, DateOnly For, DateOnly? HoldsFrom, bool IsExcused)
+    /// <param name="EarliestHearing">the first day for which this invitation is valid; null: it is not known to have arrived</param>
+    private sealed record Invitation(int Row, DateOnly For, DateOnly? EarliestHearing, bool IsExcused)
     {
-        public bool Holds(DateOnly day) => HoldsFrom <= day;
+        public bool IsInTimeFor(DateOnly day) => EarliestHearing <= day;
     }
 
     private ImmutableArray<Invitation> InvitationsIn(StepContext context, JsonElement data) =>
@@ -328,13 +328,13 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     /// <summary>
-    /// Counts the days, up to the event date, for which the person was invited in time and with proof, and did not ask for another day with
-    /// a reason. Two letters for the same day count as one invitation.
+    /// Counts the dates, up to the event date, for which the person was invited in time and with proof, and gave no reason to postpone.
+    /// Two letters for one date count once.
     /// </summary>
     private int CountMissed(StepContext context, JsonElement data) =>
         InvitationsIn(context, data)
             .Where(invitation =>
-                invitation.For <= context.On && invitation.Holds(invitation.For) && !invitation.IsExcused
+                invitation.For <= context.On && invitation.IsInTimeFor(invitation.For) && !invitation.IsExcused
             )
             .DistinctBy(invitation => invitation.For)
             .Count();

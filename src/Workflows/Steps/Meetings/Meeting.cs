@@ -50,7 +50,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public Convening? Convening { get; init; }
     public ImmutableArray<Motion> Motions { get; init; } = [];
 
-    /// <summary>Name of the shared sheet whose open work is the agenda.</summary>
+    /// <summary>The name of the shared sheet whose open tasks form the agenda.</summary>
     public string? Lines { get; init; }
     public bool Confirmed { get; init; }
 

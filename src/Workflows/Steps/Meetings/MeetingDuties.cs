@@ -4,7 +4,7 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>The chair, the minutes taker and the second person of a meeting were present at it.</summary>
+/// <summary>Ensures that the chair, the minute-taker and the confirmer attended the meeting.</summary>
 internal static class MeetingDuties
 {
     private static readonly string[] Duties =
@@ -34,7 +34,7 @@ internal static class MeetingDuties
         }
     }
 
-    /// <summary>A scenario names the absent and leaves the duties to the example. Those go to people who came.</summary>
+    /// <summary>In a scenario's example, moves the duties of absent people to the first member who is present.</summary>
     public static void GiveToPresent(JsonObject example, JsonObject shortForm, IReadOnlyCollection<int> members)
     {
         var form = JsonSerializer.SerializeToElement(example);

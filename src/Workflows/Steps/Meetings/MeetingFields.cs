@@ -42,7 +42,7 @@ public static class MeetingFields
         Against = VoteSheetFields.Against,
         NoOpinion = VoteSheetFields.NoOpinion;
 
-    /// <summary>Columns of the lines.</summary>
+    /// <summary>Columns of the agenda items (<see cref="Lines"/>).</summary>
     public const string Item = "item",
         Done = "done";
 

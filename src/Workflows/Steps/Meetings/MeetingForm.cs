@@ -29,7 +29,7 @@ internal static class MeetingForm
         return prefill;
     }
 
-    /// <summary>Returns the invitation's initial values. If the planned date has passed, it uses the last day of the period.</summary>
+    /// <summary>Returns an example invitation. If the planned date has passed, it uses the last day of the period.</summary>
     public static JsonObject InvitationExample(Meeting meeting, StepContext context)
     {
         var prefill = InvitationPrefill(meeting, context);
@@ -42,7 +42,7 @@ internal static class MeetingForm
     private static DateOnly LastDay(StepContext context) =>
         context.Case.Occasion is { Planned: not null, Period.End: var end } ? end : context.Today;
 
-    /// <summary>The last invitation that went out in this case and does not hold any more.</summary>
+    /// <summary>Returns the form of the last voided invitation, or else of the step's last completion.</summary>
     internal static JsonElement EarlierInvitation(Meeting meeting, StepContext context) =>
         context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Data
         ?? context.Visit(meeting.Id)?.Data
@@ -64,7 +64,7 @@ internal static class MeetingForm
                 .. members.Select(member => Row(member, KnownState(member, day, context))),
             ]),
         };
-        if (Before(MeetingFields.Place) is { IsEmpty: false } usualPlace)
+        if (FromPreviousCase(MeetingFields.Place) is { IsEmpty: false } usualPlace)
             prefill[MeetingFields.Place] = usualPlace.ToJson();
         if (context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
         {
@@ -91,14 +91,14 @@ internal static class MeetingForm
             prefill[MeetingFields.Chair] = leaders[0].Value;
         // Keep the last minutes taker. In a cell without one, take the second leader, or else another member.
         if (
-            Before(MeetingFields.MinutesTaker).Whole is { } minutesTaker
+            FromPreviousCase(MeetingFields.MinutesTaker).Whole is { } minutesTaker
             && minutesTaker != leaders.FirstOrDefault().Value
             && (!meeting.IsOfCell || members.Any(member => member.Person.Value == minutesTaker))
         )
             prefill[MeetingFields.MinutesTaker] = minutesTaker;
         else if (meeting.IsOfCell && !leaders.IsEmpty)
             prefill[MeetingFields.MinutesTaker] = DefaultMinutesTaker(leaders, members, day, context).Value;
-        if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } keptAt)
+        if (FromPreviousCase(MeetingFields.MinutesKeptAt) is { IsEmpty: false } keptAt)
             prefill[MeetingFields.MinutesKeptAt] = keptAt.ToJson();
         // a class keeps the people and places of its last session
         if (meeting.Rows is not null && context.Visit(meeting.Id)?.Data is { } earlier)
@@ -110,7 +110,7 @@ internal static class MeetingForm
                     prefill[field] = value.ToJson();
         return prefill;
 
-        Value Before(string field) => context.Values.At($"previous.{meeting.Id}.{field}");
+        Value FromPreviousCase(string field) => context.Values.At($"previous.{meeting.Id}.{field}");
     }
 
     /// <summary>Returns the leader of the body, then the deputies. It includes only those who belong to the body and are not away.</summary>

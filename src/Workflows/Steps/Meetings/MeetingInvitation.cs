@@ -37,7 +37,7 @@ internal static class MeetingInvitation
         Value.At(data, MeetingFields.NewDate).Day is { } day
             ? Of(meeting, context, MeetingNews.Postponed, day, invitation) with
             {
-                Changed = Day(invitedFor, day),
+                Changed = DateChange(invitedFor, day),
             }
             : Of(meeting, context, MeetingNews.CalledOff, invitedFor, invitation);
 
@@ -106,9 +106,9 @@ internal static class MeetingInvitation
     ) =>
         new(meeting.Id, news, on, Invitees(meeting, context))
         {
-            Time = Words(invitation, MeetingFields.Time),
-            Place = Words(invitation, MeetingFields.Place),
-            Agenda = Words(invitation, MeetingFields.Agenda),
+            Time = TextOf(invitation, MeetingFields.Time),
+            Place = TextOf(invitation, MeetingFields.Place),
+            Agenda = TextOf(invitation, MeetingFields.Agenda),
         };
 
     private static ImmutableArray<Recipient> Invitees(Meeting meeting, StepContext context)
@@ -152,7 +152,7 @@ internal static class MeetingInvitation
             );
     }
 
-    private static Text Day(DateOnly before, DateOnly now) =>
+    private static Text DateChange(DateOnly before, DateOnly now) =>
         Change(MeetingFields.OfConvening[0].Label, Value.Of(before), Value.Of(now));
 
     /// <summary>"ngày họp 03/01/2027 → 05/01/2027".</summary>
@@ -161,6 +161,6 @@ internal static class MeetingInvitation
             ? new($"{name.Vi} {now.Print()}", $"{name.En} {now.Print()}")
             : new($"{name.Vi} {before.Print()} → {now.Print()}", $"{name.En} {before.Print()} → {now.Print()}");
 
-    private static string? Words(JsonElement invitation, string field) =>
+    private static string? TextOf(JsonElement invitation, string field) =>
         Value.At(invitation, field) is { IsEmpty: false } text ? text.Print() : null;
 }

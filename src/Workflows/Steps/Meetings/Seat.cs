@@ -1,4 +1,4 @@
 namespace Procedures.Steps;
 
-/// <summary>A body where it sits: the organisation, and which body of it (<see cref="VotingBody.CellMeeting"/>, <see cref="VotingBody.StandingCommittee"/> …).</summary>
+/// <summary>Identifies a body, such as the standing committee of a commune. It is not a person's seat in that body.</summary>
 public readonly record struct Seat(OrganisationId Organisation, string Body);

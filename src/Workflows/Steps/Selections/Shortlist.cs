@@ -14,7 +14,7 @@ internal sealed record Contender(int Row, string Name, FieldOption Group)
     public string Label => Group.Id == "" ? $"{Code}. {Name}" : $"{Code}. {Name} – {Group.Label.Vi}";
 }
 
-/// <summary>Who gets the places of one group, as far as the numbers say.</summary>
+/// <summary>The contenders who get the places of one group, before any tie is broken.</summary>
 /// <param name="Tied">the tied contenders, when there are more of them than places left</param>
 internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArray<Contender> Tied, int PlacesLeft)
 {

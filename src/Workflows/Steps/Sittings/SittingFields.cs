@@ -43,7 +43,7 @@ public static class SittingFields
     internal static readonly RecordPath Agenda = new(
         Items,
         RecordPath.Rows,
-        new("Hồ sơ trong chương trình", "Agenda items")
+        new("Hồ sơ trong chương trình", "Cases on the agenda")
     )
     {
         Columns =

@@ -9,8 +9,8 @@ public sealed record Candidate(PersonId Member, string Name);
 public sealed record TurnedAway(PersonId Member, string Name, string Vi, string En);
 
 /// <summary>
-/// Who may stand: an full member of the organisation whose right to vote has begun by the day of the election and who is not suspended.
-/// Age and health are judged by people.
+/// Who is eligible for election: a full member of the organisation who may vote on that date and is not suspended. Age and health are
+/// not checked.
 /// </summary>
 public static class Standing
 {

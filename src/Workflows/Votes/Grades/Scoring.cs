@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Votes.Grades;
 
-/// <summary>Arithmetic of points: exact decimals, cut off and never rounded.</summary>
+/// <summary>Arithmetic of points, in exact decimals. Results are truncated.</summary>
 public static class Scoring
 {
     /// <summary>The points of a computed criterion; null: the value it follows from is not there.</summary>
