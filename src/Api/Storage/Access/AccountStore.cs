@@ -29,10 +29,10 @@ public sealed record Account(
     /// <summary>The email address or phone number that gets the code for a forgotten password. The owner has confirmed it.</summary>
     public string? RecoveryAddress { get; init; }
 
-    /// <summary>While this is set, the account opens no restricted content.</summary>
+    /// <summary>While this is set, the account has no access to restricted content.</summary>
     public Unconfirmed? Unconfirmed { get; init; }
 
-    /// <summary>A new password also ends a link that somebody else may have made with the earlier one.</summary>
+    /// <summary>Removes a link to the identity provider that was made while the account was unconfirmed. Somebody else may have made it.</summary>
     public Account WithoutDoubtfulLink() =>
         Unconfirmed is { HasNewLink: true }
             ? this with
@@ -43,7 +43,7 @@ public sealed record Account(
             }
             : this;
 
-    /// <summary>Sets a password that somebody else gives out. This ends every session and every other way in with a password.</summary>
+    /// <summary>Sets a password that somebody else gives out. This ends every session, and removes the second factor and the recovery address.</summary>
     public Account WithOneTime(string? hash, Instant until) =>
         WithoutDoubtfulLink() with
         {
@@ -153,7 +153,7 @@ public sealed class AccountStore(IDatabase database)
 
     public Task<List<Account>> UnconfirmedAsync() => database.ListAsync(AllUnconfirmed.With(), Read);
 
-    /// <summary>The accounts of the demo, in the order in which a visitor wants them.</summary>
+    /// <summary>The accounts of the demo, in their display order.</summary>
     public async Task<ImmutableArray<Account>> DemoAsync(int limit = 200, CancellationToken cancel = default) =>
         [.. await database.ListAsync(DemoAccounts.With(limit), Read, cancel)];
 
@@ -213,7 +213,7 @@ public sealed class AccountStore(IDatabase database)
     internal static Query Reading(string issuer, string sub, Action<Account> onAccount) =>
         new(BySubject.With(issuer, sub), row => onAccount(Read(row)));
 
-    /// <summary>For reads that know only the person: calls back if their account opens no restricted content.</summary>
+    /// <summary>For reads that know only the person: calls back if their account has no access to restricted content.</summary>
     internal static Query IfUnconfirmed(PersonId person, Action then) => new(ReadUnconfirmed.With(person), _ => then());
 
     internal static Query ReadingAll(Action<Account> onAccount) => new(All.With(), row => onAccount(Read(row)));

@@ -21,7 +21,7 @@ public sealed record SignInOrigin(string Device, string Address);
 /// <summary>One sign-in, as the server keeps it. A cookie or token works only while its session exists. All times are real times.</summary>
 public sealed record Session
 {
-    /// <summary>No account has this user name, so a session with it opens nothing.</summary>
+    /// <summary>No account has this user name, so a session with it gives no access.</summary>
     public const string Nobody = "";
 
     public required string Id { get; init; }

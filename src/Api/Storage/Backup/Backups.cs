@@ -356,7 +356,8 @@ public sealed class Backups
         {
             return await backup.ExistsAsync(cancel);
         }
-        catch (SqliteException unreadable) when (unreadable.SqliteErrorCode is 11 or 26)
+        catch (SqliteException unreadable)
+            when (unreadable.SqliteErrorCode is SQLitePCL.raw.SQLITE_CORRUPT or SQLitePCL.raw.SQLITE_NOTADB)
         {
             return false;
         }

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Backup;
 /// </summary>
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
-    /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <c>SubjectKey</c> changes.</summary>
+    /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <see cref="SubjectKeys"/> changes.</summary>
     private const string RulesVersion = "5";
     private const string Setting = "spelling";
     private const int BlockSize = 2000;

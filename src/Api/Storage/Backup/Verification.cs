@@ -33,7 +33,7 @@ public sealed record VerifyReport(
 /// <summary>
 /// Replays every case and compares the result with the tables: chain, daily anchors, state, tasks, assignees, deadlines, emails,
 /// papers, register rows, search index. The tables are a pure function of the entries, so a difference means that somebody changed the database directly.
-/// The operator is outside the circle of a restricted case. Such a case is checked but not counted, and a faulty one is reported only by
+/// The operator has no access to a restricted case. Such a case is checked but not counted, and a faulty one is reported only by
 /// a mark.
 /// </summary>
 public sealed class Verification(
@@ -81,10 +81,10 @@ public sealed class Verification(
         await index.BeginAsync(cancel);
         // one thread checks the sums and seals, while the others check the cases
         var tallies = await Task.WhenAll(CheckCasesAsync(cancel), Task.Run(() => CheckTotalsAsync(cancel), cancel));
-        var count = new VerifyTally();
+        var findings = new VerifyTally();
         foreach (var tally in tallies)
-            count.Add(tally, mark: null);
-        var report = count.Report();
+            findings.Add(tally, mark: null);
+        var report = findings.Report();
         if (log is not null)
             await WriteAsync(report, log);
         return report;
@@ -92,7 +92,7 @@ public sealed class Verification(
 
     private async Task<VerifyTally> CheckCasesAsync(CancellationToken cancel)
     {
-        var count = new VerifyTally();
+        var findings = new VerifyTally();
         var last = new CaseId(Guid.Empty);
         progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
         while (true)
@@ -108,35 +108,35 @@ public sealed class Verification(
                     progress.Advance(found[at].Count(@case => !@case.IsRestricted));
             });
             foreach (var @case in found.SelectMany(batch => batch))
-                count.Add(@case.Found, @case.IsRestricted ? new CaseMarks(settings).Of(@case.Id) : null);
+                findings.Add(@case.Found, @case.IsRestricted ? new CaseMarks(settings).Of(@case.Id) : null);
             if (ids.Count < BlockSize)
                 break;
             last = ids[^1];
         }
         progress.Begin("Đang kiểm tra số tổng, nhật ký và dấu niêm phong", "Verifying totals, logs and anchors");
-        return count;
+        return findings;
     }
 
     /// <summary>Checks what belongs to no single case.</summary>
     private async Task<VerifyTally> CheckTotalsAsync(CancellationToken cancel)
     {
-        var count = new VerifyTally();
+        var findings = new VerifyTally();
         foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel))
-            count.Add(fault);
+            findings.Add(fault);
         foreach (var fault in await index.OtherFaultsAsync(cancel))
-            count.Add(fault);
+            findings.Add(fault);
         if (await AuditLog.Chain.FindBreakAsync(database, cancel) is { } entry)
-            count.Add($"the audit log breaks at entry {entry}");
+            findings.Add($"the audit log breaks at entry {entry}");
         // a row number in the message would reveal how often restricted cases were read
         if (await AccessLog.Chain.FindBreakAsync(database, cancel) is not null)
-            count.Add("the access log was changed");
+            findings.Add("the access log was changed");
         var sealedEntries = await anchors.CheckAsync(cancel);
-        count.Anchors = sealedEntries.Anchors;
+        findings.Anchors = sealedEntries.Anchors;
         foreach (var broken in sealedEntries.Broken)
-            count.Add(
+            findings.Add(
                 $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry or paper up to that date was changed, added or removed"
             );
-        return count;
+        return findings;
     }
 
     private static async Task WriteAsync(VerifyReport report, TextWriter log)
@@ -188,12 +188,12 @@ public sealed class Verification(
         var subCases = new List<CaseState>();
         foreach (var stored in await CaseBatch.ReadAsync(database, first, last, cancel))
         {
-            var count = new VerifyTally { Cases = 1, Entries = stored.History.Count };
-            found[stored.Id] = new(stored.Id, stored.IsRestricted, count);
-            VerifySeals(stored, count);
+            var findings = new VerifyTally { Cases = 1, Entries = stored.History.Count };
+            found[stored.Id] = new(stored.Id, stored.IsRestricted, findings);
+            VerifySeals(stored, findings);
             if (stored.IsDestroyed || stored.History.Count == 0)
                 continue;
-            if (await ReplayAsync(stored, count, cancel) is { Parent: not null } subCase)
+            if (await ReplayAsync(stored, findings, cancel) is { Parent: not null } subCase)
                 subCases.Add(subCase);
         }
         foreach (var (id, fault) in await SubCaseVerification.RowsAsync(database, subCases, cancel))
@@ -201,18 +201,18 @@ public sealed class Verification(
         return [.. found.Values];
     }
 
-    private static void VerifySeals(CaseAsStored stored, VerifyTally count)
+    private static void VerifySeals(CaseAsStored stored, VerifyTally findings)
     {
         foreach (var paper in stored.AlteredPapers)
-            count.Add(stored.Id, $"the stored paper {paper} does not match its seal");
+            findings.Add(stored.Id, $"the stored paper {paper} does not match its seal");
         if (stored.BrokenAt is { } at)
-            count.Add(stored.Id, $"the chain breaks at entry {at}");
+            findings.Add(stored.Id, $"the chain breaks at entry {at}");
         if (!stored.EndOfChain.AsSpan().SequenceEqual(stored.Head))
-            count.Add(stored.Id, "the end of the chain does not match the case");
+            findings.Add(stored.Id, "the end of the chain does not match the case");
     }
 
     /// <summary>Compares the rows with a replay of the entries, and returns the replayed state.</summary>
-    private async Task<CaseState> ReplayAsync(CaseAsStored stored, VerifyTally count, CancellationToken cancel)
+    private async Task<CaseState> ReplayAsync(CaseAsStored stored, VerifyTally findings, CancellationToken cancel)
     {
         var id = stored.Id;
         var replayed = new CaseTables();
@@ -233,17 +233,17 @@ public sealed class Verification(
                 )
             );
             if (entry.Events.Any(@event => @event is RegisterChanged))
-                await VerifyRegisterAsync(id, entry, count, cancel);
+                await VerifyRegisterAsync(id, entry, findings, cancel);
         }
         if (!HasState(stored, state!))
-            count.Add(id, "the state does not match the entries");
+            findings.Add(id, "the state does not match the entries");
         if (!HasOpening(stored, state!))
-            count.Add(id, "its subject or period does not match its first entry");
+            findings.Add(id, "its subject or period does not match its first entry");
         if (state!.Version != stored.Version || CaseStatusNames.NameOf(state.Status) != stored.Status)
-            count.Add(id, "the version or status does not match the state");
-        stored.Tables.Compare(replayed, id, count);
-        if (!count.HasFaults && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
-            count.Add(id, $"the search index does not match the case; {IndexVerification.Advice}");
+            findings.Add(id, "the version or status does not match the state");
+        stored.Tables.Compare(replayed, id, findings);
+        if (!findings.HasFaults && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
+            findings.Add(id, $"the search index does not match the case; {IndexVerification.Advice}");
         return state;
     }
 
@@ -267,18 +267,18 @@ public sealed class Verification(
             && opening.Key.AsSpan().SequenceEqual(SubjectKeys.Of(subject, occasion, settings.SubjectKey));
     }
 
-    private async Task VerifyRegisterAsync(CaseId id, CaseEntry entry, VerifyTally count, CancellationToken cancel)
+    private async Task VerifyRegisterAsync(CaseId id, CaseEntry entry, VerifyTally findings, CancellationToken cancel)
     {
         var all = entry.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
-        await VerifyRecordsAsync(id, entry, [.. all.OfType<RecordEffect>()], count, cancel);
+        await VerifyRecordsAsync(id, entry, [.. all.OfType<RecordEffect>()], findings, cancel);
         var effects = all.OfType<MemberEffect>().Count();
         if (effects == 0)
             return;
         var cause = Concealed.Cause(MemberRow.CauseOf(id, entry.Number));
         var found = await database.SingleAsync(CountMemberRows.With(cause), row => row.Int(0), cancel);
-        count.MemberRows += found;
+        findings.MemberRows += found;
         if (found < effects)
-            count.Add(
+            findings.Add(
                 id,
                 $"entry {entry.Number} made {Plural.Of(effects, "register change")}, but the register has {found}"
             );
@@ -288,7 +288,7 @@ public sealed class Verification(
         CaseId id,
         CaseEntry entry,
         RecordEffect[] records,
-        VerifyTally count,
+        VerifyTally findings,
         CancellationToken cancel
     )
     {
@@ -304,7 +304,7 @@ public sealed class Verification(
                 : CountRecordsOf.With(ofSubject.Key.Person, cause, Concealed.Alias(ofSubject.Key.Person));
             var found = await database.SingleAsync(query, row => row.Int(0), cancel);
             if (found != ofSubject.Count())
-                count.Add(
+                findings.Add(
                     id,
                     $"entry {entry.Number} created {Plural.Of(ofSubject.Count(), "record")}, but the register has {found}"
                 );

@@ -75,7 +75,7 @@ public sealed class CampaignStore(IDatabase database)
     private const string Columns =
         "case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told";
 
-    private static readonly Statement ReadActive = new(
+    private static readonly Statement ReadUnfinished = new(
         $"select {Columns} from campaigns where state in ('preparing', 'opening') or (moves > told and state <> 'ended') order by launched_at, case_id"
     );
     private static readonly Statement ReadRunning = new(
@@ -131,7 +131,7 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement MarkScopeComplete = new(
         "update campaigns set state = 'opening', total = (select count(*) from sub_cases where parent = $1:case and step = $2:text and state = 'planned') where case_id = $1 and step = $2 and state = 'preparing'"
     );
-    private static readonly Statement Move = new(
+    private static readonly Statement ChangeState = new(
         "update campaigns set state = $4:text where case_id = $1:case and step = $2:text and state = $3:text"
     );
     private static readonly Statement MarkRunning = new(
@@ -181,9 +181,9 @@ public sealed class CampaignStore(IDatabase database)
     // skips rows that somebody is removing from the scope right now; they are read again later
     private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{database.SkipLocked}", ReadPlanned.Columns);
 
-    /// <summary>Returns the campaigns whose scope or cases are not complete yet.</summary>
+    /// <summary>Returns the campaigns that still have cases to open, or to notify of a moved milestone.</summary>
     public Task<ImmutableArray<StoredCampaign>> UnfinishedAsync(CancellationToken cancel = default) =>
-        ListAsync(ReadActive.With(), cancel);
+        ListAsync(ReadUnfinished.With(), cancel);
 
     public Task<ImmutableArray<StoredCampaign>> RunningAsync(CancellationToken cancel = default) =>
         ListAsync(ReadRunning.With(), cancel);
@@ -369,7 +369,7 @@ public sealed class CampaignStore(IDatabase database)
         string from,
         string to,
         CancellationToken cancel = default
-    ) => await database.TryWriteAsync(Move.With(campaign.Id, campaign.Step, from, to), cancel);
+    ) => await database.TryWriteAsync(ChangeState.With(campaign.Id, campaign.Step, from, to), cancel);
 
     public async Task<string?> StateAsync(StoredCampaign campaign, CancellationToken cancel) =>
         await database.OneAsync(ReadState.With(campaign.Id, campaign.Step), row => row.Text(0), cancel);

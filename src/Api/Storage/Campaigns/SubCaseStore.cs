@@ -209,7 +209,7 @@ public sealed class SubCaseStore(IDatabase database)
         return counts.ToLookup(count => count.Of, count => count.One);
     }
 
-    /// <summary>The open work of these cases that is due first.</summary>
+    /// <summary>Returns each case's open task that is due first. Other people's restricted tasks come last.</summary>
     public async Task<IReadOnlyDictionary<CaseId, OpenWork>> WorkAsync(
         IReadOnlyCollection<CaseId> cases,
         PersonId viewer,

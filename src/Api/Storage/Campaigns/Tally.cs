@@ -161,39 +161,39 @@ public sealed class Tally(DateOnly today, int? opens = null)
         if (dot < 0)
             return;
         var kind = countKey[..dot];
-        var rest = countKey.AsSpan(dot + 1);
+        var argument = countKey.AsSpan(dot + 1);
         switch (kind)
         {
             case "r":
-                var key = ResultKey.Read(rest.ToString());
+                var key = ResultKey.Read(argument.ToString());
                 Results[key.Result] = Results.GetValueOrDefault(key.Result) + amount;
                 Groups[key] = Groups.GetValueOrDefault(key) + amount;
                 break;
             case "x":
-                Reasons[rest.ToString()] = Reasons.GetValueOrDefault(rest.ToString()) + amount;
+                Reasons[argument.ToString()] = Reasons.GetValueOrDefault(argument.ToString()) + amount;
                 break;
             case "u":
-                Undone[rest.ToString()] = Undone.GetValueOrDefault(rest.ToString()) + amount;
+                Undone[argument.ToString()] = Undone.GetValueOrDefault(argument.ToString()) + amount;
                 break;
             case "s":
-                var mark = int.Parse(rest, CultureInfo.InvariantCulture);
+                var mark = int.Parse(argument, CultureInfo.InvariantCulture);
                 Marks[mark] = Marks.GetValueOrDefault(mark) + amount;
                 break;
             case "next":
-                if (IsPast(rest))
+                if (IsPast(argument))
                     Late += amount;
                 break;
             case "m":
-                Reached[MilestoneIndex(rest)] += amount;
+                Reached[MilestoneIndex(argument)] += amount;
                 break;
             case "l":
-                LateAt[MilestoneIndex(rest)] += amount;
+                LateAt[MilestoneIndex(argument)] += amount;
                 break;
             case "w":
-                if (!IsPast(rest[2..]))
+                if (!IsPast(argument[2..]))
                     break;
-                LateAt[MilestoneIndex(rest[..1])] += amount;
-                Missed[MilestoneIndex(rest[..1])] += amount;
+                LateAt[MilestoneIndex(argument[..1])] += amount;
+                Missed[MilestoneIndex(argument[..1])] += amount;
                 break;
         }
     }

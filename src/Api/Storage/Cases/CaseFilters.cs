@@ -77,7 +77,7 @@ internal static class CaseFilters
         return rows.At(search);
     }
 
-    /// <summary>The cases in whose stored words each of these begins a word.</summary>
+    /// <summary>Keeps the cases in which each search word is the start of a word in the search column.</summary>
     public static IQueryable<CaseRow> Beginning(
         this IQueryable<CaseRow> rows,
         string? words,

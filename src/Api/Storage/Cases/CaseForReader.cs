@@ -53,7 +53,7 @@ internal sealed class CaseForReader
     /// <summary>Null if the case is closed.</summary>
     public CaseState? State { get; private set; }
 
-    /// <summary>Null if there is no such case, or the reader is outside its circle.</summary>
+    /// <summary>Null if there is no such case, or the reader has no access to it.</summary>
     public string? UnitPath { get; private set; }
 
     public List<CaseEntry> Entries { get; } = [];
@@ -110,7 +110,7 @@ internal sealed class CaseForReader
 
     private void AddWork(Row row) => OwnWork.Add(AssignedWork.Read(row));
 
-    private sealed record Key(CaseId Case, PersonId Reader, string Posts, bool IsHost)
+    private sealed record Key(CaseId Case, PersonId Reader, string Posts, bool IsSystem)
     {
         public static Key Of(ReadScope scope, CaseId id) =>
             new(id, scope.Person, CircleStatements.PostsOf(scope), scope.IsSystem);

@@ -58,7 +58,7 @@ public sealed record CaseListRow(
     Confidentiality Class
 )
 {
-    /// <summary>The open step that is due first, of those that everybody who sees the case may see.</summary>
+    /// <summary>The open step that is due first. A restricted step is chosen only if no other is open.</summary>
     public OpenStep? Waits { get; init; }
 }
 
@@ -67,7 +67,7 @@ public sealed record OpenStep(string Step, DateOnly? Due, bool Statutory)
     /// <summary>The number of its task.</summary>
     public int Item { get; init; }
 
-    /// <summary>The earliest limit over it. Null while the case is suspended.</summary>
+    /// <summary>The earliest time limit that applies to it. Null while the case is suspended.</summary>
     public TimeLimit? Binding { get; init; }
 
     /// <summary>Whether only a secret step waits. It is then shown by its neutral name.</summary>
@@ -106,7 +106,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             work.GivesAccessIn(scope) && !(work.IsSecret && scope.HidesRestricted)
         );
         var hasWork = scope.IsSystem || ownWork.Count > 0;
-        var knowsSecret = scope.IsSystem || ownWork.Exists(work => work.IsSecret);
+        var seesRestrictedSteps = scope.IsSystem || ownWork.Exists(work => work.IsSecret);
         var entries = stored.Entries.ToImmutableArray();
         var state = stored.State
             ?? StoredCases.Fold(entries)
@@ -116,7 +116,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (!scope.IsSystem)
             entries = entries.RemoveAll(entry => IsQuestionOfOthers(entry, scope.Person));
         if (state.Circle is not null && !scope.IsSystem)
-            return await InCircleAsync(
+            return await ReadThroughAccessListAsync(
                 scope,
                 new FoundCase(
                     state,
@@ -132,9 +132,9 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             state,
             entries,
             unitPath,
-            new VisibleDefinitions(referenceData.Current.Definitions, knowsSecret, state.Disclosed)
+            new VisibleDefinitions(referenceData.Current.Definitions, seesRestrictedSteps, state.Disclosed)
         );
-        return knowsSecret ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
+        return seesRestrictedSteps ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
     }
 
     /// <summary>Returns who may see an existing case now, by the same rules as <see cref="FindAsync"/>.</summary>
@@ -161,7 +161,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
     private static bool IsQuestionOfOthers(CaseEntry entry, PersonId reader) =>
         entry.Events is [TalkEvent talk] && !talk.Question.IsReadBy(reader);
 
-    /// <summary>A whole case as those outside its circle see it; null: they do not know of it.</summary>
+    /// <summary>Returns a case without its restricted steps and its questions. Null if the whole case is restricted.</summary>
     public FoundCase? ForOutsiders(FoundCase whole) =>
         whole.State.Class.IsNeedToKnow() || whole.State.Circle is not null
             ? null
@@ -175,8 +175,12 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 reader: default
             );
 
-    /// <summary>Returns a case with its own list of people with access to one of those people. The access is logged before anything is returned.</summary>
-    private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
+    /// <summary>For a case with an access list: returns the part that the reader may see, or null. The access is logged before anything is returned.</summary>
+    private async Task<FoundCase?> ReadThroughAccessListAsync(
+        ReadScope scope,
+        FoundCase found,
+        CancellationToken cancel
+    )
     {
         if (Circles.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
             return null;

@@ -10,8 +10,8 @@ namespace Procedures.Api.Storage.Database;
 public interface IDatabase
 {
     /// <summary>
-    /// Runs a step. What it commits is durable when the task ends. A step that takes a number must run <paramref name="alone"/>. Other steps that take a
-    /// number wait until it has committed.
+    /// Runs a step. What it commits is durable when the task ends. A step that takes a number must be exclusive
+    /// (<paramref name="alone"/>). Other steps that take a number wait until it has committed.
     /// </summary>
     /// <exception cref="LostRaceException">Somebody else wrote first; read again and decide again.</exception>
     Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone = false, CancellationToken cancel = default);
@@ -102,6 +102,7 @@ public interface ITransaction
     Task ReadAsync(params Query[] queries);
 
     /// <summary>Reserves case numbers and returns the first. They are released if the step does not commit. Only for an exclusive step.</summary>
+    /// <param name="count">0 only locks the counter, and returns the next free number</param>
     Task<int> TakeNumbersAsync(string prefix, int year, int count);
 
     /// <summary>

@@ -59,7 +59,7 @@ public sealed class Lease<TKey> : IAsyncDisposable
             held = [.. held.Where((_, index) => moved[index] == 1)];
             Until = next;
         }
-        catch (Exception passing) when (database.IsTransient(passing))
+        catch (Exception outage) when (database.IsTransient(outage))
         {
             // the claim holds until its time is up
         }
@@ -72,7 +72,7 @@ public sealed class Lease<TKey> : IAsyncDisposable
 
 internal static class Lease
 {
-    /// <summary>How long other hosts leave the claim of a silent host alone.</summary>
+    /// <summary>How long a claim lasts if its host does not renew it.</summary>
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(30);
 
     public static readonly TimeSpan RenewedAfter = TimeSpan.FromSeconds(5);

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Database;
 /// </remarks>
 internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDisposable
 {
-    /// <summary>That is 20 to 25 seconds, so a waiting statement gets its lock before its own time is up.</summary>
+    /// <summary>A session is ended after this many checks without activity: 20 to 25 seconds, before a waiting statement times out.</summary>
     internal const int SilentCheckLimit = 5;
 
     private const string Ours = "activity.datname = current_database() and activity.usename = current_user";

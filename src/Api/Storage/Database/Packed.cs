@@ -21,7 +21,7 @@ internal static class Packed
 
     // one compressor per core, so that threads do not wait for each other; the bag keeps the spare ones of interrupted threads
     private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
-    private static readonly ConcurrentBag<Compressor> Packers = [];
+    private static readonly ConcurrentBag<Compressor> SparePackers = [];
 
     public static byte[] Of(string text) => Of(Encoding.UTF8.GetBytes(text));
 
@@ -29,7 +29,7 @@ internal static class Packed
     {
         var core = Thread.GetCurrentProcessorId() % OfCore.Length;
         var packer = Interlocked.Exchange(ref OfCore[core], null)
-            ?? (Packers.TryTake(out var idle) ? idle : NewPacker());
+            ?? (SparePackers.TryTake(out var idle) ? idle : NewPacker());
         var packed = ArrayPool<byte>.Shared.Rent(1 + Compressor.GetCompressBound(text.Length));
         try
         {
@@ -40,7 +40,7 @@ internal static class Packed
         {
             ArrayPool<byte>.Shared.Return(packed);
             if (Interlocked.CompareExchange(ref OfCore[core], packer, null) is not null)
-                Packers.Add(packer);
+                SparePackers.Add(packer);
         }
     }
 

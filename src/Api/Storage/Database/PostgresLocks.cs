@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 internal sealed class PostgresLocks(NpgsqlDataSource source)
 {
-    // Divides by zero if the holder's number is free.
+    // Fails the transaction, by a division by zero, if the lock of the holder $2 has been released.
     private static readonly Statement Check = new(
         """
         select 1 / cast(not pg_try_advisory_xact_lock_shared(hashtextextended($1:text, $2:long)) as integer)

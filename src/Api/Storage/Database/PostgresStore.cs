@@ -91,7 +91,7 @@ internal sealed class PostgresStore : IStore
         }
         finally
         {
-            await session.LeaveAsync();
+            await session.RollBackIfOpenAsync();
         }
         // The step may have found that an earlier try did its work. The server that showed it those rows must confirm them.
         if (!session.HasCommitted)
@@ -222,15 +222,15 @@ internal sealed class PostgresStore : IStore
 
     // PostgreSQL also analyses by itself, but a minute or more after rows arrive, and plans for a few rows until then. Empty tables are
     // skipped: a table known to be empty gets full scans, and prepared statements keep that plan when it is large.
-    public Task UpdateStatisticsAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0", cancel);
+    public Task UpdateStatisticsAsync(CancellationToken cancel) => AnalyseAsync("pg_relation_size(oid) > 0", cancel);
 
     public Task UpdateStaleStatisticsAsync(CancellationToken cancel) =>
-        MeasureAsync(
+        AnalyseAsync(
             "pg_relation_size(oid) > 0 and pg_relation_size(oid) >= 2 * relpages::bigint * current_setting('block_size')::bigint",
             cancel
         );
 
-    private async Task MeasureAsync(string condition, CancellationToken cancel)
+    private async Task AnalyseAsync(string condition, CancellationToken cancel)
     {
         var tables = new List<string>();
         await using (
@@ -430,7 +430,7 @@ internal sealed class PostgresStore : IStore
             failure is LostRaceException or PostgresException { InvariantSeverity: "ERROR" } or ArgumentException;
 
         /// <summary>Rolls back a step that took a number and then was refused or failed. This releases the number.</summary>
-        public async Task LeaveAsync()
+        public async Task RollBackIfOpenAsync()
         {
             if (!hasBegun || connection.State != System.Data.ConnectionState.Open)
                 return;

@@ -41,5 +41,6 @@ internal static class SchemaVersion
     }
 
     private static bool IsMissingTable(DbException fault) =>
-        fault is SqliteException { SqliteErrorCode: 1 } || fault.SqlState == PostgresErrorCodes.UndefinedTable;
+        fault is SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_ERROR }
+        || fault.SqlState == PostgresErrorCodes.UndefinedTable;
 }

@@ -260,5 +260,5 @@ internal sealed class SqliteSession : IDisposable
         };
 
     /// <param name="Bound">the values that were bound last; at first all are null, as in the statement</param>
-    private sealed record Prepared(sqlite3_stmt Statement, int[] Places, object?[] Bound);
+    private sealed record Prepared(sqlite3_stmt Statement, int[] ParameterIndexes, object?[] Bound);
 }

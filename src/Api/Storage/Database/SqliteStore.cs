@@ -15,7 +15,7 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class SqliteStore : IStore
 {
     private readonly string connectionString,
-        pooled;
+        pooledConnectionString;
     private readonly ICommandWatch? watch;
     private readonly Lazy<PooledDbContextFactory<SqliteDb>> contexts;
     private readonly ConcurrentBag<SqliteSession> readers = [];
@@ -41,9 +41,13 @@ internal sealed class SqliteStore : IStore
             DefaultTimeout = 10,
         };
         connectionString = builder.ConnectionString;
-        pooled = new SqliteConnectionStringBuilder { DataSource = file, DefaultTimeout = 10 }.ConnectionString;
+        pooledConnectionString = new SqliteConnectionStringBuilder
+        {
+            DataSource = file,
+            DefaultTimeout = 10,
+        }.ConnectionString;
         var options = new DbContextOptionsBuilder<SqliteDb>()
-            .UseSqlite(pooled)
+            .UseSqlite(pooledConnectionString)
             .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
             .Options;
         contexts = new(() => new(options));
@@ -117,7 +121,8 @@ internal sealed class SqliteStore : IStore
 
     public void SkipDiskFlush(bool on) => writer.Value.SkipsDiskFlush = on;
 
-    public bool IsTransient(Exception exception) => exception is SqliteException { SqliteErrorCode: 5 or 6 };
+    public bool IsTransient(Exception exception) =>
+        exception is SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_BUSY or SQLitePCL.raw.SQLITE_LOCKED };
 
     public async Task ClaimAsync(CancellationToken cancel) => hostLock ??= await HostLock.TakeAsync(File, cancel);
 
@@ -147,7 +152,7 @@ internal sealed class SqliteStore : IStore
         if (await IsCurrentAsync(cancel))
             return;
         // no other host may use the file during the migration
-        await using var alone = hostLock is null ? await HostLock.TakeAsync(File, cancel) : null;
+        await using var migrationLock = hostLock is null ? await HostLock.TakeAsync(File, cancel) : null;
         await using var connection = new SqliteConnection(connectionString);
         await connection.OpenAsync(cancel);
         await using var useLog = new SqliteCommand("pragma journal_mode = wal", connection);
@@ -159,7 +164,7 @@ internal sealed class SqliteStore : IStore
         writer.Value.ImportAsync(tables);
 
     // read every row of each index: with a limit, SQLite takes a state that half the people have for a rare one
-    public Task UpdateStatisticsAsync(CancellationToken cancel) => MeasureAsync("analyze");
+    public Task UpdateStatisticsAsync(CancellationToken cancel) => AnalyseAsync("analyze");
 
     public async Task UpdateStaleStatisticsAsync(CancellationToken cancel)
     {
@@ -198,7 +203,7 @@ internal sealed class SqliteStore : IStore
             ]
         );
         // one table at a time, so that writers wait only for one table
-        await MeasureAsync([.. grown.Select(table => $"analyze \"{table}\"")]);
+        await AnalyseAsync([.. grown.Select(table => $"analyze \"{table}\"")]);
     }
 
     public async ValueTask DisposeAsync()
@@ -215,9 +220,9 @@ internal sealed class SqliteStore : IStore
     }
 
     /// <summary>Updates the statistics of tables that have grown tenfold.</summary>
-    public Task MaintainAsync(CancellationToken cancel) => MeasureAsync("pragma optimize = 0x10002");
+    public Task MaintainAsync(CancellationToken cancel) => AnalyseAsync("pragma optimize = 0x10002");
 
-    private async Task MeasureAsync(params IEnumerable<string> statements)
+    private async Task AnalyseAsync(params IEnumerable<string> statements)
     {
         foreach (var statement in statements)
             await writer.Value.UpdateStatisticsAsync(statement);
@@ -230,7 +235,7 @@ internal sealed class SqliteStore : IStore
         while (readers.TryTake(out var reader))
             reader.Dispose();
         // a pool is identified by the exact connection string; a connection that stays open leaves the log beside the file
-        using var last = new SqliteConnection(pooled);
+        using var last = new SqliteConnection(pooledConnectionString);
         SqliteConnection.ClearPool(last);
     }
 

@@ -284,7 +284,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             {
                 (result, keep) = work(session);
             }
-            catch (SqliteException e) when (e.SqliteErrorCode == 19)
+            catch (SqliteException e) when (e.SqliteErrorCode == SQLitePCL.raw.SQLITE_CONSTRAINT)
             {
                 failure = new LostRaceException(e);
             }

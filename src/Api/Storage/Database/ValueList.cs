@@ -116,7 +116,7 @@ internal sealed class ValueList(Column column)
     private void WriteHead()
     {
         // the header: one dimension, whether any value is missing, PostgreSQL's type id, the count, the lower bound 1
-        ReadOnlySpan<int> head = [1, hasNulls ? 1 : 0, TypeOf(column), Count, 1];
+        ReadOnlySpan<int> head = [1, hasNulls ? 1 : 0, PostgresTypeIdOf(column), Count, 1];
         for (var i = 0; i < head.Length; i++)
             BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
     }
@@ -144,7 +144,7 @@ internal sealed class ValueList(Column column)
         return bytes.AsSpan(length - size, size);
     }
 
-    private static int TypeOf(Column column) =>
+    private static int PostgresTypeIdOf(Column column) =>
         column switch
         {
             Column.Case => 2950,

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Designing;
 
-/// <param name="Mine">the asking person has it</param>
+/// <param name="Mine">the person who asked holds the lock</param>
 public sealed record DefinitionLock(string Name, bool Mine, Instant Until);
 
 /// <summary>

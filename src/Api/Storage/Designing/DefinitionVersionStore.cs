@@ -218,7 +218,7 @@ public sealed class DefinitionVersionStore(
         );
 
     /// <summary>Writes nothing unless the first call touches a row.</summary>
-    private async Task<bool> ChangeInForceAsync(Func<ITransaction, Task> writeAudit, Call first, Call[] rest)
+    private async Task<bool> ChangeInForceAsync(Func<ITransaction, Task> writeAudit, Call first, Call[] otherCalls)
     {
         var changed = await database.RunAsync(
             async transaction =>
@@ -226,7 +226,7 @@ public sealed class DefinitionVersionStore(
                 await writeAudit(transaction);
                 if (await transaction.WriteAsync([first]) is [0])
                     return false;
-                await transaction.CommitAsync([.. rest, ReferenceDataCache.Invalidating()]);
+                await transaction.CommitAsync([.. otherCalls, ReferenceDataCache.Invalidating()]);
                 return true;
             },
             alone: true

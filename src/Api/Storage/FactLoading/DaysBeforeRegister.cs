@@ -27,14 +27,14 @@ internal static class DaysBeforeRegister
         KeepsPlan = true,
     };
 
-    /// <summary>Reads a row of <see cref="ReadRoll"/>. Null if the person was no member yet.</summary>
+    /// <summary>Reads a row of <see cref="ReadRoll"/>. Null if the person was not yet a member.</summary>
     public static MemberRecord? RecordOf(Row row, DateOnly day)
     {
         var record = MemberJson.Read(row.DecryptedText(0));
         return row.Day(2) > day ? Backdated(record, day) : record;
     }
 
-    /// <summary>Null if the history does not begin after the day, or if the person was no member yet.</summary>
+    /// <summary>Null if the history does not begin after the day, or if the person was not yet a member.</summary>
     public static MemberRecord? RecordOf(List<MemberRow> history, DateOnly day, Instant now)
     {
         if (history.MinBy(row => row.ValidFrom) is not { } first || first.ValidFrom <= day)

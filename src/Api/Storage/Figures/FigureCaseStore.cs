@@ -35,7 +35,7 @@ public sealed class FigureCaseStore(
         $"select id, number, subject_name, outcome from {CaseRows.ForAnybody} c where id in ($keys:case)"
     );
 
-    /// <summary>A task may be due long after its programme was begun.</summary>
+    /// <summary>How many years before a period to look for campaigns. A task may be due long after its campaign began.</summary>
     private const int YearsBack = 2;
 
     private static readonly string InScope = "s.state in ('open', 'done', 'ended')";

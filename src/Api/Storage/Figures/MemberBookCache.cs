@@ -128,7 +128,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         {
             var person = row.Person(5);
             if (history.Count > 0 && history[0].Person != person)
-                Close();
+                FinishPerson();
             history.Add(MemberJson.Read(row));
             var id = row.Long(6);
             Rows = Rows + 1;
@@ -140,11 +140,11 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         public List<CountedMember> End()
         {
             if (history.Count > 0)
-                Close();
+                FinishPerson();
             return periods;
         }
 
-        private void Close()
+        private void FinishPerson()
         {
             People.Add(history[0].Person);
             periods.AddRange(CountedMember.Of(history, Always));

@@ -47,7 +47,7 @@ public sealed class CaseClock(TimeProvider time, Instant? start)
             await BeginAsync(settings, cancel);
     }
 
-    /// <summary>The current day if the clock has not been moved.</summary>
+    /// <summary>The date of Clock:Start, or today's real date if it is not set.</summary>
     public DateOnly FirstDay => (start ?? Real).Day;
 
     /// <summary>

@@ -110,7 +110,7 @@ public sealed record ImportOutcome(int Written, int Late, ImmutableArray<int> Po
     public int TakenBack { get; init; }
     public int KeptCount { get; init; }
 
-    /// <summary>The first names of those who stayed after the undo, because something has happened to them since.</summary>
+    /// <summary>Up to 20 people or organisations that the undo left in place, because they have been used or changed since.</summary>
     public ImmutableArray<string> Kept { get; init; } = [];
 
     internal ImportOutcome AfterUndo(int undone, List<string> keptNames) =>

@@ -76,7 +76,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     );
     private static readonly Statement DropFile = new("update imports set file = null where number = $1:int");
 
-    /// <summary>The name under which this host reads.</summary>
+    /// <summary>Identifies this host in its claims on imports.</summary>
     private readonly string host = Guid.NewGuid().ToString("N");
 
     public Instant Now => Instant.From(time.GetUtcNow());
@@ -111,7 +111,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     public static Query Reading(int number, Action<Import> onImport) =>
         new(One.With(number), row => onImport(Read(row)));
 
-    /// <summary>The newest first.</summary>
+    /// <summary>Returns the last 50 imports, the newest first.</summary>
     public async Task<ImmutableArray<Import>> ListAsync(ListKind kind, CancellationToken cancel = default) =>
         [.. await database.ListAsync(Latest.With(IdOf(kind)), Read, cancel)];
 
@@ -173,6 +173,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
             )
         );
 
+    /// <summary>Counts the lines in each state, and stores the counts with the import.</summary>
     public async Task<ImportCounts> CountAsync(int number, CancellationToken cancel = default)
     {
         var rows = await database.ListAsync(CountLines.With(number), row => (row.Text(0), (int)row.Long(1)), cancel);

@@ -52,7 +52,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
         return BinaryPrimitives.ReadInt64BigEndian(hash) is var found && found == 0 ? 1 : found;
     }
 
-    /// <summary>Returns a short hash that is not secret, because the register stores names in plain text anyway.</summary>
+    /// <summary>Returns the FNV-1a hash. It needs no key, because the register stores names in plain text anyway.</summary>
     private static long UnkeyedHash(string text)
     {
         if (text.Length == 0)

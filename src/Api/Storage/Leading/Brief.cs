@@ -14,7 +14,7 @@ public sealed record Brief(string Unit, string Week, string Headline, string AsO
     /// <summary>Everything that is wrong, the worst first. The first page has the same lines.</summary>
     public IReadOnlyList<NewsLine> News { get; init; } = [];
 
-    /// <summary>Null if nobody was followed up recently.</summary>
+    /// <summary>The results of recent follow-ups. Null if there were none.</summary>
     public UrgingTally? Urged { get; init; }
 }
 

@@ -10,7 +10,7 @@ public static class FollowUpReplyKinds
     public const string NewDay = "new-day";
 }
 
-/// <summary>A figure of a unit, as it stood when a leader followed it up.</summary>
+/// <summary>A figure of a unit, as it was when a leader followed it up.</summary>
 /// <param name="Words">in Vietnamese: "Đảng bộ xã A: 12/19 chi bộ chưa họp từ tháng 10/2026"</param>
 /// <param name="Address">the page that shows it as it is today</param>
 public sealed record UrgedFigure(int Unit, string Words, string Address);

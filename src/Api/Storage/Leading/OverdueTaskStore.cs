@@ -53,7 +53,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
     );
 
     // PostgreSQL underrates the cases of a unit, and would always start with them. Here it can only start with the late deadlines.
-    // It takes a range with two ends for a narrow one.
+    // "> '-infinity'" drops no row, but PostgreSQL assumes that a range with two ends is narrow.
     private static readonly Statement FromFewLate = new(
         Select($"{IsLate} and d.due > '-infinity' and d.unit_path >= $2:text and d.unit_path < $3:text")
     )
@@ -61,7 +61,7 @@ public sealed class OverdueTaskStore(IDatabase database, ReferenceDataCache refe
         KeepsPlan = true,
     };
     private static readonly Statement FindManyLate = new(
-        $"select 1 from deadlines d where {IsLate} order by d.due limit 1 offset {RareRows.Many}"
+        $"select 1 from deadlines d where {IsLate} order by d.due limit 1 offset {RareRows.MaxCount}"
     )
     {
         KeepsPlan = true,

@@ -41,7 +41,7 @@ public sealed class DeliveryStore(IDatabase database)
         """
     );
 
-    /// <summary>Ask for a case that the gate let through.</summary>
+    /// <summary>The caller checks access to the case first.</summary>
     public async Task<CaseDeliveries> OfCaseAsync(CaseId @case)
     {
         var deliveries = new CaseDeliveries(@case);

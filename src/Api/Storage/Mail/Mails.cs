@@ -136,7 +136,7 @@ public sealed record MorningTask(
     Instant? Came = null
 )
 {
-    /// <summary>All limits over it. Null in emails of earlier releases.</summary>
+    /// <summary>All time limits that apply to it. Null in emails of earlier releases.</summary>
     public WorkLimits? Limits { get; init; }
 
     /// <summary>The office's own sentences from this morning's reminders about it.</summary>
@@ -152,10 +152,10 @@ public enum WorkNews
 }
 
 /// <param name="Days">by how many working days the most overdue work is late</param>
-/// <param name="Holders">who has most of it</param>
+/// <param name="Holders">the assignees who have most of the overdue tasks</param>
 public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders)
 {
-    /// <summary>How many the assignee has. Null in emails of earlier releases.</summary>
+    /// <summary>How many of the overdue tasks the assignee has. Null in emails of earlier releases.</summary>
     public int? Held { get; init; }
 
     /// <summary>Only the unit's own cases are counted.</summary>

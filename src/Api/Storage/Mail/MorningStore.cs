@@ -230,11 +230,11 @@ public sealed class MorningStore(
     public Task ForgetAsync(CancellationToken cancel = default) =>
         database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
 
-    /// <summary>Writes it in one transaction. For the same keys, only the first writer succeeds.</summary>
+    /// <summary>Writes a batch in one transaction. For the same keys, only the first writer succeeds.</summary>
     /// <returns>false if the email already existed; then nothing was written</returns>
-    public async Task<bool> WriteAsync(MorningBatch writing, Instant now, CancellationToken cancel = default)
+    public async Task<bool> WriteAsync(MorningBatch batch, Instant now, CancellationToken cancel = default)
     {
-        Call[] calls = [.. CallsOf(writing, now)];
+        Call[] calls = [.. CallsOf(batch, now)];
         try
         {
             if (calls.Length > 0)
@@ -247,18 +247,18 @@ public sealed class MorningStore(
         }
     }
 
-    private IEnumerable<Call> CallsOf(MorningBatch writing, Instant now)
+    private IEnumerable<Call> CallsOf(MorningBatch batch, Instant now)
     {
-        var person = writing.Person;
+        var person = batch.Person;
         var realNow = Instant.From(time.GetUtcNow());
-        foreach (var mail in writing.Mails)
+        foreach (var mail in batch.Mails)
         {
             yield return Queue.With(
                 mail.Key,
                 mail.Kind,
                 mail.Class,
                 person,
-                writing.Name,
+                batch.Name,
                 MailJson.Write(mail.Content),
                 now,
                 realNow
@@ -268,13 +268,13 @@ public sealed class MorningStore(
             foreach (var id in mail.Included)
                 yield return Gather.With(id, mail.Key);
         }
-        foreach (var message in writing.Messages)
+        foreach (var message in batch.Messages)
             yield return message;
-        foreach (var line in writing.Lines)
+        foreach (var line in batch.Lines)
             yield return DigestStore.RememberMailed(person, line);
-        foreach (var (id, reason) in writing.Postponed)
+        foreach (var (id, reason) in batch.Postponed)
             yield return Postpone.With(id, reason);
-        foreach (var (id, reason) in writing.Dropped)
+        foreach (var (id, reason) in batch.Dropped)
             yield return Outdate.With(id, reason);
     }
 }

@@ -145,7 +145,7 @@ public sealed class Outbox(IDatabase database, TimeProvider time)
         return [.. mails.OrderBy(claimed => (claimed.Urgency, claimed.Mail.Id)).Select(claimed => claimed.Mail)];
     }
 
-    /// <summary>Keeps the emails of one claim from other hosts.</summary>
+    /// <summary>Renews the claim on these emails, so that no other host sends them.</summary>
     public Lease<long> Hold(ImmutableArray<OutboxMail> claimed) =>
         new(
             database,

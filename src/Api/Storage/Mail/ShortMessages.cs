@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>The whole content of a short message: how many things wait, and the earliest day that binds.</summary>
+/// <summary>The whole content of a short message: how many things wait, and the earliest due date.</summary>
 public sealed record ShortMessage(int Count, DateOnly? Due = null) : MailModel;
 
 /// <summary>Rows of the outbox that go to the office's gateway, each beside an email.</summary>

@@ -10,8 +10,8 @@ namespace Procedures.Api.Storage.Papers;
 internal static class EarlierEditions
 {
     /// <param name="Name">the last commit that shipped these templates, and their folder in the archive</param>
-    /// <param name="Drawings">versions of workflows that came with this edition and with no other in this list</param>
-    public sealed record Edition(string Name, ImmutableArray<string> Drawings);
+    /// <param name="WorkflowVersions">versions of workflows that came with this edition and with no other in this list</param>
+    public sealed record Edition(string Name, ImmutableArray<string> WorkflowVersions);
 
     /// <summary>Oldest first.</summary>
     public static readonly ImmutableArray<Edition> All =

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Papers;
 /// <summary>A paper as it is stored.</summary>
 /// <param name="Case">the case that issued it, or the campaign whose cases it lists</param>
 /// <param name="Listed">how many cases it lists</param>
-/// <param name="IsOpen">it says nothing of restricted steps</param>
+/// <param name="IsOpen">it contains nothing from restricted steps</param>
 /// <param name="Content">JSON</param>
 public sealed record FrozenPaper(CaseId Case, string Paper, int Listed, bool IsOpen, string Content)
 {

@@ -55,28 +55,28 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     /// </summary>
     internal async Task LoadAsync(CancellationToken cancel)
     {
-        var files = JsonSerializer.SerializeToUtf8Bytes(OwnFiles(), CaseJson.Options);
+        var files = JsonSerializer.SerializeToUtf8Bytes(CurrentFiles(), CaseJson.Options);
         var name = Convert.ToHexStringLower(Hashes.Of(files));
         editions = await ReadAsync(cancel);
         // of two hosts that add an edition at once, the first one counts
         while (editions.LastOrDefault()?.Name != name)
         {
             var added = editions.IsEmpty ? await FindEarlierAsync(cancel) : [];
-            added.Add(new(editions.Length + added.Count, name, await StartAsync(cancel)));
+            added.Add(new(editions.Length + added.Count, name, await StartTimeAsync(cancel)));
             var packed = SettingStore.FirstSetting(FilesSetting + name, Convert.ToBase64String(Packed.Of(files)));
             await database.WriteAsync([packed, .. added.Select(Adding)], cancel);
             editions = await ReadAsync(cancel);
         }
     }
 
-    /// <summary>A clock that is behind must not give stored entries to the new edition.</summary>
-    private async Task<Instant> StartAsync(CancellationToken cancel)
+    /// <summary>A new edition begins after the last stored entry, even if the clock is behind.</summary>
+    private async Task<Instant> StartTimeAsync(CancellationToken cancel)
     {
         var lastEntry = await database.SingleAsync(ReadLastEntry.With(), row => row.Long(0), cancel);
         return new(Math.Max(clock.Now.Milliseconds, lastEntry + 1));
     }
 
-    private SortedDictionary<string, string> OwnFiles()
+    private SortedDictionary<string, string> CurrentFiles()
     {
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var folder in Folders)
@@ -90,13 +90,13 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     {
         var imports = await database.ListAsync(
             ReadShippedDefinitions.With(),
-            row => (Drawing: row.Text(0), At: row.Instant(1)),
+            row => (Version: row.Text(0), At: row.Instant(1)),
             cancel
         );
         var found = new List<PaperEdition>();
         foreach (var edition in EarlierEditions.All)
         {
-            var times = imports.Where(import => edition.Drawings.Contains(import.Drawing)).ToList();
+            var times = imports.Where(import => edition.WorkflowVersions.Contains(import.Version)).ToList();
             if (times.Count > 0)
                 found.Add(new(found.Count, edition.Name, clock.FromReal(times.MinBy(time => time.At.Milliseconds).At)));
         }

@@ -26,7 +26,7 @@ public sealed record PaperFilter(
 
 /// <summary>A number of a register as somebody may read it.</summary>
 /// <param name="Case">the case that issued it, if the reader may open that case</param>
-/// <param name="IsRestricted">only a circle may know the line's content, so its day and state are hidden too</param>
+/// <param name="IsRestricted">only the people with access may see the line's content, so its day and state are hidden too</param>
 public sealed record BookLine(PaperRow Row, (CaseId Id, string Number)? Case, bool IsRestricted)
 {
     /// <summary>The scan of the signed paper: its name, and the hash that proves it unchanged.</summary>

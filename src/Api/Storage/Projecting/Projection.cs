@@ -168,7 +168,7 @@ public static class Projection
         };
 
     /// <summary>
-    /// Returns the deadlines whose sent reminders are out of date. Reminders of an ended deadline stay valid, unless a take-back ended it.
+    /// Returns the deadlines whose sent reminders are out of date. Reminders of an ended deadline stay valid, unless an undo ended it.
     /// </summary>
     private static IEnumerable<Deadline> Moved(CaseState? before, CaseState after, bool isTakenBack) =>
         before is null

@@ -36,7 +36,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
     public async Task<bool> IsEmptyAsync(CancellationToken cancel = default) =>
         !await database.AnyAsync(AnyOrganisation.With(), cancel);
 
-    /// <summary>Writes the register. It refuses if organisations already exist, because keys would collide.</summary>
+    /// <summary>Writes the register. Check <see cref="IsEmptyAsync"/> first: existing keys make the import fail.</summary>
     public async Task WriteAsync(RegisterSeed seed, CancellationToken cancel = default)
     {
         var directory = new OrganisationDirectory(

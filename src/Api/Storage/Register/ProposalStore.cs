@@ -59,7 +59,7 @@ public sealed class ProposalStore(IDatabase database)
     /// <summary>The oldest first.</summary>
     public Task<List<StoredProposal>> OpenAsync() => database.ListAsync(Open.With(), Read);
 
-    /// <summary>Returns the latest proposals about a person that are open, or that the given person has made.</summary>
+    /// <summary>Returns the proposals about a person that are open or were made by <paramref name="proposedBy"/>, the latest first.</summary>
     public Task<List<StoredProposal>> AboutAsync(PersonId person, PersonId proposedBy) =>
         database.ListAsync(About.With(person, proposedBy), Read);
 

@@ -15,7 +15,7 @@ public sealed record FirstDay(DateOnly Day)
     /// <summary>These units of the <see cref="Switchboard"/> do not take part.</summary>
     public IReadOnlyList<OrganisationId> Except { get; init; } = [];
 
-    /// <summary>Pilots that had begun before this day was set. They go on as they began.</summary>
+    /// <summary>The pilots that had already begun when this date was set. They keep their start dates.</summary>
     public IReadOnlyList<FirstDay> Earlier { get; init; } = [];
 
     public DateOnly EarliestDay() => Earlier.Select(pilot => pilot.Day).Append(Day).Min();

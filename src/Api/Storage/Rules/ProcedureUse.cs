@@ -17,7 +17,7 @@ public sealed class ProcedureUse(
 {
     public Switchboard Board => board;
 
-    /// <summary>Whether nobody has used the switchboard, or has given a first day to a procedure that opens cases automatically.</summary>
+    /// <summary>Whether the switchboard is unchanged, and no procedure that opens cases automatically has a first day yet.</summary>
     public bool IsNewInstallation =>
         board.IsUntouched
         && !firstDays.Keys.Any(procedure => definitions.Latest(procedure) is { Start.OpensByItself: true });

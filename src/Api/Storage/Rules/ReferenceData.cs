@@ -61,7 +61,7 @@ public sealed record ReferenceData(
                 .GetOrAdd(known.Length, _ => (this with { Overrides = OwnLayer.Empty }).With(known));
     }
 
-    /// <summary>Returns the context that a kind of content reads.</summary>
+    /// <summary>Returns the data that the kinds of overrides need, as of a date.</summary>
     public OwnLook ContextOn(DateOnly today) =>
         new(Shipped, Overrides, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 

@@ -157,7 +157,7 @@ internal static class ReferenceDataLoader
         return new DefinitionCatalogue(versions, switches.ToImmutableDictionary());
     }
 
-    /// <summary>A published version never changes, and all of them are megabytes: only the unknown ones are read.</summary>
+    /// <summary>A published version never changes, and together they take megabytes, so only new ones are read.</summary>
     private static async Task<Dictionary<string, Lazy<Definition>>> ReadDefinitionsAsync(
         string[] versionIds,
         DefinitionCatalogue previous,

@@ -37,7 +37,7 @@ internal sealed class BlockOpener(
                 var plan = new RememberedPlan(openings) { PreloadedFacts = knownFacts };
                 await WriteAsync(
                     procedure,
-                    null,
+                    ahead: null,
                     _ => Task.FromResult<OpeningPlan>(plan),
                     (transaction, block) => block.WriteAsync(transaction.CommitAsync),
                     cancel
@@ -107,7 +107,7 @@ internal sealed class BlockOpener(
                 {
                     // taking the procedure's numbers makes other openers wait
                     Task<int> NextFreeNumberAsync(string prefix, int year) =>
-                        transaction.TakeNumbersAsync(prefix, year, 0);
+                        transaction.TakeNumbersAsync(prefix, year, count: 0);
                     if ((await referenceData.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition)
                         await NextFreeNumberAsync(definition.Prefix, clock.Today.Year);
                     ahead = await DecideAsync(
@@ -141,10 +141,10 @@ internal sealed class BlockOpener(
             await block.ReadExistingCasesAsync(read, procedure);
         // Runs in order on one thread: passing a case to another thread costs about as much as building its rows.
         var calls = new JoinedCalls();
-        Func<string, int, Task<int>> takeNumber = block.TakeNumberAsync;
+        Func<string, int, Task<int>> peekNumber = block.PeekNumberAsync;
         foreach (var (index, opening) in plan.Openings.Index())
         {
-            var (result, rows) = await planner.PlanAsync(read, takeNumber, procedure, opening, null, block);
+            var (result, rows) = await planner.PlanAsync(read, peekNumber, procedure, opening, null, block);
             await plan.RecordResultAsync(read, index, result);
             if (rows is null)
                 continue;

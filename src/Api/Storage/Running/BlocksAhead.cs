@@ -19,8 +19,8 @@ internal sealed record PrecedingBlocks(
 }
 
 /// <summary>
-/// Decides blocks of openings ahead of the writer. A block is plain if every subject got a case and nothing else changed. After a plain
-/// block, two blocks are decided at once. The second assumes that the first is plain too, and is decided again if it is not. The work ends
+/// Decides blocks of openings ahead of the writer. A block goes as planned if every subject gets a case and nothing else changes.
+/// After such a block, two are decided at once. The second is decided again if the first does not go as planned. The work ends
 /// at the last block, at a block that yields to other users, or at a block that fails.
 /// </summary>
 internal sealed class BlocksAhead : IAsyncDisposable
@@ -96,14 +96,14 @@ internal sealed class BlocksAhead : IAsyncDisposable
             while (last is null || !IsLast(last.Plan))
             {
                 first ??= Begin(await plan(last?.Plan ?? after), null);
-                if (last is { IsPlain: true } && !IsLast(first.Plan))
+                if (last is { WentAsPlanned: true } && !IsLast(first.Plan))
                     second = Begin(await plan(first.Plan), first);
                 last = await first.Block;
                 uncommitted.Add(last.Unwritten);
                 await decidedBlocks.Writer.WriteAsync(last);
-                if (!last.IsPlain)
+                if (!last.WentAsPlanned)
                     await DiscardAsync(second);
-                first = last.IsPlain ? second : null;
+                first = last.WentAsPlanned ? second : null;
                 second = null;
             }
         }
@@ -124,7 +124,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
             uncommitted.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
             UnwrittenChanges[] parts = parallelBlock is null
                 ? [.. uncommitted]
-                : [.. uncommitted, parallelBlock.IfPlain];
+                : [.. uncommitted, parallelBlock.PlannedChanges];
             return new(
                 next,
                 UnwrittenChanges.Of(procedure, next.Openings),
@@ -144,6 +144,6 @@ internal sealed class BlocksAhead : IAsyncDisposable
     private static async Task DiscardAsync(PendingBlock? pending) =>
         await (pending?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <param name="IfPlain">what the block changes if it turns out to be plain</param>
-    private sealed record PendingBlock(OpeningPlan Plan, UnwrittenChanges IfPlain, Task<OpeningBlock> Block);
+    /// <param name="PlannedChanges">what the block changes if it goes as planned</param>
+    private sealed record PendingBlock(OpeningPlan Plan, UnwrittenChanges PlannedChanges, Task<OpeningBlock> Block);
 }

@@ -90,7 +90,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             OfferWork.Look(row.Case, definition, facts, row.Item.Id, row.By, clock.Now, row.Typed, row.SharesExamples);
     }
 
-    /// <summary>What a long list shows of its rows.</summary>
+    /// <summary>Returns the short offer that a long sheet shows for each row.</summary>
     public async Task<IReadOnlyList<OfferedLine>> RowsAsync(
         IReadOnlyList<SheetDryRun> rows,
         CancellationToken cancel = default

@@ -238,7 +238,7 @@ public sealed class CaseRunner
             await RunAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
     }
 
-    /// <summary>Tries, commits and follows up an act on existing cases. This is the only path for such acts.</summary>
+    /// <summary>Commits an act on existing cases, with retries, and then runs what follows from it.</summary>
     private async Task<ImmutableArray<RunResult>> CommitAsync(
         Func<CaseTransaction, Task<RunResult?>> script,
         RetryState tries,

@@ -46,14 +46,14 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
         Idempotency? idempotency
     )
     {
-        var isAlone = tries.IsExclusive;
+        var isExclusive = tries.IsExclusive;
         // changes to posts and the tree run one at a time across all hosts, whether a case or a person makes them
-        if (isAlone)
+        if (isExclusive)
             await AuditLog.LockAsync(transaction);
         if (await tries.Sent.HasArrivedAsync(transaction))
             return tries.Sent.Results;
         if (
-            (isAlone || tries.HasLostRace)
+            (isExclusive || tries.HasLostRace)
             && await RepeatedRequests.FindAsync(transaction, idempotency) is { } earlierAnswer
         )
             return [earlierAnswer];
@@ -61,7 +61,7 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
         var answer = await script(this);
 
         // without the lock, the commit of the last try may have arrived while this one was reading
-        if (!isAlone && await tries.Sent.HasArrivedAsync(transaction))
+        if (!isExclusive && await tries.Sent.HasArrivedAsync(transaction))
             return tries.Sent.Results;
         if (
             answer is not RunResult.Done { Wrote: true }
@@ -72,12 +72,12 @@ internal sealed class CaseTransaction(ITransaction transaction, StepPlanner plan
             return WithoutCommit([answer]);
 
         tries.Sent.Remember(results, lastHead);
-        if (isAlone || unsent.Count > 0)
+        if (isExclusive || unsent.Count > 0)
             await transaction.CommitAsync(unsent);
         return tries.Sent.Results;
 
         ImmutableArray<RunResult> WithoutCommit(ImmutableArray<RunResult> answers) =>
-            isAlone ? throw new RolledBack(answers) : answers;
+            isExclusive ? throw new RolledBack(answers) : answers;
     }
 
 #pragma warning disable CA1064, CA1710 // CaseRunner catches it at once

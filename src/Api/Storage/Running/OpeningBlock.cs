@@ -7,8 +7,9 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// Cases that are opened in one commit. Their facts are read for all at once, and their numbers are counted here. A refused case uses no
-/// number.
+/// A batch of cases that are opened in one commit. Their facts are read for all at once, and their numbers are counted here.
+/// A refused case uses no number. A block may be decided before earlier blocks are committed. It then takes their numbers and
+/// changes from <see cref="PrecedingBlocks"/>, and <see cref="IsStillValidAsync"/> checks it before it is written.
 /// </summary>
 internal sealed class OpeningBlock
 {
@@ -17,11 +18,11 @@ internal sealed class OpeningBlock
     );
 
     private readonly Func<string, int, Task<int>> nextFreeNumber;
-    private readonly Dictionary<string, CaseId> openCases = [];
-    private readonly Dictionary<CaseId, byte[]> keys = [];
+    private readonly Dictionary<string, CaseId> existingCases = [];
+    private readonly Dictionary<CaseId, byte[]> subjectKeys = [];
     private readonly Dictionary<(string Prefix, int Year), (int First, int Next)> numbers = [];
     private readonly Dictionary<PersonId, List<MemberRow>> histories = [];
-    private readonly byte[] key;
+    private readonly byte[] hashingKey;
     private IReadOnlyList<Call> calls = [];
     private readonly PrecedingBlocks preceding;
     private (string Prefix, int Year)? lastSeries;
@@ -30,7 +31,7 @@ internal sealed class OpeningBlock
         Func<Query[], Task> read,
         OpeningPlan plan,
         Func<string, int, Task<int>> nextFreeNumber,
-        byte[] key,
+        byte[] hashingKey,
         Instant now,
         PrecedingBlocks preceding
     )
@@ -38,7 +39,7 @@ internal sealed class OpeningBlock
         Plan = plan;
         Now = now;
         this.nextFreeNumber = nextFreeNumber;
-        this.key = key;
+        this.hashingKey = hashingKey;
         this.preceding = preceding;
         Prefetcher = new FactPrefetcher(read, now, Facts, histories);
     }
@@ -49,7 +50,7 @@ internal sealed class OpeningBlock
     public Instant Now { get; }
 
     /// <summary>The changes of earlier blocks that cannot be read yet; null if there are none.</summary>
-    public UnwrittenChanges? Earlier => preceding.Uncommitted;
+    public UnwrittenChanges? PrecedingChanges => preceding.Uncommitted;
     public long RegisterVersion { get; private set; }
     public Dictionary<FactKey, object?> Facts { get; } = [];
 
@@ -64,19 +65,19 @@ internal sealed class OpeningBlock
     public IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)> Numbers => numbers;
 
     /// <summary>Whether every subject got a case and nothing else changed.</summary>
-    public bool IsPlain => Count == Plan.Size && Unwritten.ChangesOnlyCases;
+    public bool WentAsPlanned => Count == Plan.Size && Unwritten.ChangesOnlyCases;
 
     /// <param name="nextFreeNumber">returns the next unused number of a year</param>
     public static async Task<OpeningBlock> ReadAsync(
         Func<Query[], Task> read,
         Func<string, int, Task<int>> nextFreeNumber,
         OpeningPlan plan,
-        byte[] key,
+        byte[] hashingKey,
         Instant now,
         PrecedingBlocks preceding
     )
     {
-        var block = new OpeningBlock(read, plan, nextFreeNumber, key, now, preceding);
+        var block = new OpeningBlock(read, plan, nextFreeNumber, hashingKey, now, preceding);
         block.RegisterVersion = await read.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
         var people = plan.Openings.Select(opening => opening.Subject.Person).OfType<PersonId>().Distinct();
         FactKey[] members = [.. people.Select(person => new MemberFact(person, now.Day))];
@@ -85,6 +86,7 @@ internal sealed class OpeningBlock
         return block;
     }
 
+    // A case with an occasion, such as a period, exists only once, even after it closes. Other cases count only while they are open.
     // One query per key. For a list of keys, PostgreSQL scans the whole table if the table was empty when it made the plan.
     public Task ReadExistingCasesAsync(Func<Query[], Task> read, string procedure) =>
         Plan.Openings.Count == 0
@@ -94,28 +96,29 @@ internal sealed class OpeningBlock
                     opening.Occasion is not null
                         ? StepStatements.ReadOpening.With(procedure, KeyOf(opening))
                         : StepStatements.ReadingOpenSubject(procedure, KeyOf(opening)),
-                    row => openCases[Convert.ToHexString(KeyOf(opening))] = row.Case(0)
+                    row => existingCases[Convert.ToHexString(KeyOf(opening))] = row.Case(0)
                 )),
             ]);
 
     /// <summary>Returns the key that identifies the subject. It is hashed once for each opening.</summary>
     public byte[] KeyOf(OpenCase opening) =>
-        keys.TryGetValue(opening.Id, out var known)
+        subjectKeys.TryGetValue(opening.Id, out var known)
             ? known
-            : keys[opening.Id] = SubjectKeys.Of(opening.Subject, opening.Occasion, key);
+            : subjectKeys[opening.Id] = SubjectKeys.Of(opening.Subject, opening.Occasion, hashingKey);
 
-    /// <summary>Returns the askers of the openings that follow this one.</summary>
+    /// <summary>Describes the later cases of this block, so that the prefetcher can predict which facts they will need.</summary>
     public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>
         Plan
             .Openings.SkipWhile(candidate => !ReferenceEquals(candidate, opening))
             .Skip(1)
             .Select(next => Asker.Of(next, directory, today));
 
-    /// <summary>Returns the subject's open case: an earlier one, or one of this block.</summary>
-    public CaseId? OpenCaseOf(byte[] subjectKey) =>
-        openCases.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
+    /// <summary>Returns the case that already has this key: a stored one, or one of this block.</summary>
+    public CaseId? ExistingCaseOf(byte[] subjectKey) =>
+        existingCases.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
 
-    public async Task<int> TakeNumberAsync(string prefix, int year)
+    /// <summary>Returns the next case number. It stays free until <see cref="MarkOpened"/> uses it.</summary>
+    public async Task<int> PeekNumberAsync(string prefix, int year)
     {
         lastSeries = (prefix, year);
         if (!numbers.TryGetValue((prefix, year), out var number))
@@ -135,7 +138,7 @@ internal sealed class OpeningBlock
     public void MarkOpened(OpenCase opening)
     {
         Count++;
-        openCases[Convert.ToHexString(KeyOf(opening))] = opening.Id;
+        existingCases[Convert.ToHexString(KeyOf(opening))] = opening.Id;
         if (lastSeries is { } series)
             numbers[series] = (numbers[series].First, numbers[series].Next + 1);
     }
@@ -147,8 +150,8 @@ internal sealed class OpeningBlock
         Plan.ReleaseOpenings();
         Facts.Clear();
         histories.Clear();
-        keys.Clear();
-        openCases.Clear();
+        subjectKeys.Clear();
+        existingCases.Clear();
         this.calls =
         [
             .. calls,
@@ -170,12 +173,12 @@ internal sealed class OpeningBlock
 
     /// <summary>
     /// Checks, inside the commit, that nothing has changed that the block read when it was decided. This locks its numbers, so others who
-    /// open cases of the procedure must wait.
+    /// open cases of the procedure must wait. A block without numbers locks nothing, so it never counts as valid.
     /// </summary>
     public async Task<bool> IsStillValidAsync(ITransaction transaction)
     {
         foreach (var ((prefix, year), (first, _)) in numbers)
-            if (await transaction.TakeNumbersAsync(prefix, year, 0) != first)
+            if (await transaction.TakeNumbersAsync(prefix, year, count: 0) != first)
                 return false;
         var version = await transaction.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
         return numbers.Count > 0 && version == RegisterVersion && await Plan.IsStillValidAsync(transaction.ReadAsync);

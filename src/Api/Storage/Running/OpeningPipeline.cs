@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Running;
 /// block is written unchanged if that data is still the same. Otherwise it is decided again inside its own commit. If the database
 /// benefits, blocks share a commit until somebody else is waiting.
 /// </summary>
-/// <param name="nextPlan">returns the first plan, or the plan after a block. It is called in advance or inside the commit. The plan has no
+/// <param name="nextPlan">returns the first plan, or the plan after a block. Its flag is true inside the commit, and false in advance. The plan has no
 /// openings when no subject is left</param>
 public sealed class OpeningPipeline<TPlan>(
     CaseRunner runner,

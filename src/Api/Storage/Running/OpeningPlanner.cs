@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>Decides about a new case and collects its rows. Nobody gets two cases of one procedure at once.</summary>
+/// <summary>Decides about a new case and collects its rows. It refuses a second case where the procedure allows only one.</summary>
 internal sealed class OpeningPlanner(
     EntryRows entryRows,
     ReferenceDataCache referenceData,
@@ -36,7 +36,7 @@ internal sealed class OpeningPlanner(
             ?? SubjectKeys.Of(command.Subject, command.Occasion, settings.SubjectKey);
         var (version, openCase) = block is null
             ? await ReadVersionAndOpenCaseAsync(read, procedure, subjectKey, command)
-            : (block.RegisterVersion, block.OpenCaseOf(subjectKey));
+            : (block.RegisterVersion, block.ExistingCaseOf(subjectKey));
         var current = await referenceData.AtAsync(version, read);
         if (current.Definitions.Latest(procedure) is not { } definition)
             return (new RunResult.NotFound(), null);
@@ -66,7 +66,7 @@ internal sealed class OpeningPlanner(
             Case = command.Id,
             SharedFacts = block?.Facts,
             PreloadedFacts = block?.Plan.PreloadedFacts,
-            Unwritten = block?.Earlier,
+            Unwritten = block?.PrecedingChanges,
             TakeNumber = number,
         };
         var decision = await DecideAsync(command, definition, current, loader, block);
@@ -97,13 +97,13 @@ internal sealed class OpeningPlanner(
             return (done, null);
         block?.Unwritten.Add(accepted);
         var rows = await entryRows.OfAsync(
-            null,
+            before: null,
             accepted,
             command,
             definition,
             current,
             loader,
-            "",
+            unitPath: "",
             EventChain.Start,
             idempotency,
             subjectKey,
@@ -168,7 +168,7 @@ internal sealed class OpeningPlanner(
         var preloadedCount = loader.RequestedKeys.Count;
         var point = EvaluationPoint.Opening(definition.VersionId);
         var asker = Asker.Of(command, current.Directory, now.Day);
-        block?.Prefetcher.AddPrefetched(point, asker, facts, block.Earlier);
+        block?.Prefetcher.AddPrefetched(point, asker, facts, block.PrecedingChanges);
         var decision = await EngineCalls.DecideAsync(
             () => Engine.Decide(null, definition, facts, command, now),
             facts,

@@ -69,22 +69,22 @@ internal sealed class SingleOpener(
         }
     }
 
-    /// <param name="alone">opens this case in its own transaction. Only a refusal from here is final</param>
+    /// <param name="openAlone">opens this case in its own transaction. Only a refusal from here is final</param>
     private async Task<RunResult> OpenInBatchAsync(
         string procedure,
         WaitingOpening opening,
-        Func<Task<RunResult>> alone
+        Func<Task<RunResult>> openAlone
     )
     {
         // a case that recurs, or that may be open twice, needs checks that a block does not make
         if (referenceData.Current.Definitions.Latest(procedure) is not { Start: { Single: true, Every: null } })
-            return await alone();
+            return await openAlone();
 
         var batcher = openings.GetOrAdd(procedure, _ => new(longestWait: TimeSpan.FromMilliseconds(50)));
         var results = await batcher.RunAsync(opening, async batch =>
-            batch.Count == 1 ? new() { [opening] = await alone() } : await TryOpenAllAsync(procedure, batch)
+            batch.Count == 1 ? new() { [opening] = await openAlone() } : await TryOpenAllAsync(procedure, batch)
         );
-        return results.GetValueOrDefault(opening) ?? await alone();
+        return results.GetValueOrDefault(opening) ?? await openAlone();
     }
 
     private async Task<Dictionary<WaitingOpening, RunResult>> TryOpenAllAsync(
@@ -114,7 +114,7 @@ internal sealed class SingleOpener(
         var plan = new RememberedPlan([.. batch.Select(opening => opening.Command)]);
         var block = await OpeningBlock.ReadAsync(
             transaction.ReadAsync,
-            (prefix, year) => transaction.TakeNumbersAsync(prefix, year, 0),
+            (prefix, year) => transaction.TakeNumbersAsync(prefix, year, count: 0),
             plan,
             settings.SubjectKey,
             clock.Now,
@@ -128,7 +128,7 @@ internal sealed class SingleOpener(
         {
             var (result, rows) = await planner.PlanAsync(
                 transaction.ReadAsync,
-                block.TakeNumberAsync,
+                block.PeekNumberAsync,
                 procedure,
                 opening.Command,
                 opening.Idempotency,

@@ -106,7 +106,7 @@ internal sealed class StepPlanner(
         var accepted = (Accepted)decision;
         if (accepted.Events.IsEmpty)
             return (new RunResult.Done(step.Before, accepted.Answer, step.Before.Version) { Wrote = false }, null);
-        if (!tries.IsExclusive && MustRunAlone(accepted))
+        if (!tries.IsExclusive && MustBeExclusive(accepted))
         {
             tries.IsExclusive = true;
             throw new LostRaceException();
@@ -159,10 +159,10 @@ internal sealed class StepPlanner(
 
     /// <summary>Checks for effects beyond the step's own case that only this planner writes.</summary>
     public static bool HasEffectsBeyondCase(Accepted accepted) =>
-        MustRunAlone(accepted) || accepted.Events.Only<PapersHandedOver>().Any();
+        MustBeExclusive(accepted) || accepted.Events.Only<PapersHandedOver>().Any();
 
     /// <summary>Checks whether the step changes the tree or takes the number of a new case.</summary>
-    private static bool MustRunAlone(Accepted accepted) =>
+    private static bool MustBeExclusive(Accepted accepted) =>
         EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();
 
     /// <summary>The refusal when another open case has the same value in a field that identifies its subject.</summary>

@@ -308,13 +308,13 @@ internal sealed class StepRows(DataCipher cipher)
             paper.PaperDate
         );
 
-    /// <param name="another">the case opens although somebody of the same name and birthday has an open case</param>
-    public void AddSubject(CaseState? before, CaseState after, byte[]? subjectKey, bool another)
+    /// <param name="isNamesake">the case opens although somebody of the same name and birthday has an open case</param>
+    public void AddSubject(CaseState? before, CaseState after, byte[]? subjectKey, bool isNamesake)
     {
         var storedKey = subjectKey is null ? null : Concealed.SubjectKey(after.Procedure, subjectKey).For(cipher);
         if (before is null && storedKey is not null)
             calls.Add(
-                (another ? StepStatements.OpenNamesake : StepStatements.OpenSubject).With(
+                (isNamesake ? StepStatements.OpenNamesake : StepStatements.OpenSubject).With(
                     after.Procedure,
                     storedKey,
                     after.Id

@@ -30,7 +30,7 @@ internal static class SearchIndex
     private const string AtPlaces =
         "($2:text is null or organisation in (select json_array_elements_text($2::json)::int))";
 
-    private static readonly int[] NewestRows = [250, 10_000];
+    private static readonly int[] RecentRowLimits = [250, 10_000];
 
     private static readonly Statement InSqlite = new(
         $"""
@@ -89,7 +89,7 @@ internal static class SearchIndex
 
         // GIN has no order, so it would read every row of a common word. The newest rows have enough of such a word.
         var patterns = string.Join(',', words.Select(word => $"% {word} %"));
-        foreach (var rows in places.Length == 0 ? NewestRows : [])
+        foreach (var rows in places.Length == 0 ? RecentRowLimits : [])
         {
             var found = await database.ListAsync(
                 AmongNewest.With([patterns, .. filters, (int)query.Kind, rows]),
@@ -97,7 +97,7 @@ internal static class SearchIndex
             );
             if (found.Count == most)
                 return found;
-            var expectedInMostRows = found.Count * NewestRows[^1] / rows;
+            var expectedInMostRows = found.Count * RecentRowLimits[^1] / rows;
             if (expectedInMostRows < most)
                 break;
         }

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>Says who may see one case at one moment. It shows nothing of the case, so asking it is no access and is not logged.</summary>
+/// <summary>Says who may see one case at one moment. It shows nothing of the case, so its use is not recorded in the access log.</summary>
 public sealed class Audience
 {
     private readonly HashSet<PersonId> withWork = [];

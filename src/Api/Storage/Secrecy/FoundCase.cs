@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>A case as one person may see it. Secret steps are removed everywhere if that person is outside their circle.</summary>
+/// <summary>A case as one person may see it. Secret steps are removed everywhere if that person has no access to them.</summary>
 /// <param name="Definitions">the versions of its procedure, as far as the same person may know them</param>
 public sealed record FoundCase(
     CaseState State,

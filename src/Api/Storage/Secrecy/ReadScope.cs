@@ -6,8 +6,8 @@ namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
 /// What one reader may see. Every read of cases goes through it. It covers the reader's units and those below, and the cases in which the
-/// reader has or had work. A class C case or step is invisible outside its circle, even to administrators: it is in no list, count, search,
-/// deadline or outbox.
+/// reader has or had work. A restricted case or step is visible only to its circle: the people with access. For everybody else,
+/// even administrators, it is in no list, count, search, deadline or outbox.
 /// </summary>
 /// <param name="UnitPaths">paths of the organisations whose work the reader sees: "/1/12/"; "/" for the whole province</param>
 public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths, bool Administrator)
@@ -25,21 +25,22 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// </summary>
     public ImmutableArray<(string Role, OrganisationId Organisation)> LostPosts { get; init; } = [];
 
-    /// <summary>Hides restricted data even from a reader in the circle. It is for lists that leave the office, and for unconfirmed accounts.</summary>
+    /// <summary>Hides restricted data even from a reader with access. It is for lists that leave the office, and for unconfirmed accounts.</summary>
     public bool HidesRestricted { get; init; }
 
-    /// <summary>The reader's account is not confirmed, so it opens no sanction either.</summary>
+    /// <summary>The reader's account is not confirmed, so the reader may not see sanctions.</summary>
     public bool IsUnconfirmed { get; init; }
 
     /// <summary>
-    /// The time of the read. Temporary access to a case is exact to the minute. If this is unset, explicit circles give no access.
+    /// The moment at which time-limited access is checked. <see cref="Of"/> sets the end of the day, and callers with a clock
+    /// replace that with the exact time. If this is unset, a case's list of people with access admits nobody.
     /// </summary>
     public Instant Now { get; init; }
 
     /// <summary>The organisations where the reader holds an inspection post. The reader may read their closed restricted cases.</summary>
     public ImmutableArray<OrganisationId> InspectionUnits { get; init; } = [];
 
-    /// <summary>The organisations where the reader belongs to the organisation board. The reader may read their personnel cases.</summary>
+    /// <summary>The organisations where the reader works in the organisation board (the personnel department), and so may read personnel cases.</summary>
     public ImmutableArray<OrganisationId> BoardUnits { get; init; } = [];
 
     public static ReadScope Of(PersonId person, OrganisationDirectory directory, DateOnly today)
@@ -70,7 +71,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// <summary>Returns the last moment of a day, for checks that know only the day.</summary>
     public static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
 
-    /// <summary>Checks whether a row of a circle applies to the reader.</summary>
+    /// <summary>Checks whether a row of a case's access list admits the reader: by name, or through a personnel or inspection post.</summary>
     internal bool Matches(Knower row) =>
         !HidesRestricted
         && row.KnowsAt(Now)
@@ -81,10 +82,14 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
         );
 
     /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
-    /// <param name="own">the highest class of the reader's own work in the case; null if there is none</param>
-    internal bool Knows(Confidentiality step, string unitPath, Confidentiality? own) =>
+    /// <param name="classOfWork">the highest class of the reader's own work in the case; null if there is none</param>
+    internal bool Knows(Confidentiality step, string unitPath, Confidentiality? classOfWork) =>
         IsSystem
-        || (step.IsNeedToKnow() ? own.IsNeedToKnow() && !HidesRestricted : own is not null || Covers(unitPath));
+        || (
+            step.IsNeedToKnow()
+                ? classOfWork.IsNeedToKnow() && !HidesRestricted
+                : classOfWork is not null || Covers(unitPath)
+        );
 
     internal bool SeesEverywhere => UnitPaths.Contains(OrganisationDirectory.Everywhere);
 

@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// Removes secret steps from a case for readers outside their circle, as if the case had never passed those steps. If a step ended with a
+/// Removes secret steps from a case for readers without access to them, as if the case had never passed those steps. If a step ended with a
 /// secret outcome, they see that it is done but not what was typed. The person who typed it still sees it.
 /// </summary>
 internal sealed class Redaction

@@ -77,7 +77,7 @@ internal sealed record Secrets
     private static readonly ConditionalWeakTable<Definition, Secrets> ByDefinition = [];
 
     /// <summary>
-    /// Returns null if there is nothing to hide: the workflows have no secrets, or the whole case is secret and so only its circle sees it.
+    /// Returns null if there is nothing to hide: the workflows have no secrets, or the whole case is secret and so only people with access see it.
     /// </summary>
     public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions)
     {

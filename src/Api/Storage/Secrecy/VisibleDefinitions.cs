@@ -3,8 +3,8 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <param name="ShowsSecrets">the reader belongs to the case's circle; other readers get workflows without the secret steps</param>
-/// <param name="Disclosed">steps that were secret for a time and are so no more</param>
+/// <param name="ShowsSecrets">the reader has access to the secret steps; other readers get workflows without the secret steps</param>
+/// <param name="Disclosed">steps that were secret for a time but have since been disclosed</param>
 public sealed record VisibleDefinitions(
     DefinitionCatalogue Catalogue,
     bool ShowsSecrets,

@@ -101,7 +101,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
             alone: true
         );
 
-    /// <summary>Keeps a claimed message from other hosts.</summary>
+    /// <summary>Renews the claim on a message, so that no other host sends it.</summary>
     public Lease<WebhookId> Hold(Webhook claimed) =>
         new(
             database,

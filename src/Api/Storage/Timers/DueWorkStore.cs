@@ -34,7 +34,7 @@ public sealed class DueWorkStore(IDatabase database)
         $"{Members} and p.state = $4:text order by p.id limit {Page}"
     );
 
-    // SQL cannot join these subjects with their people
+    // restricted cases store their subjects as negative aliases, which SQL cannot join with the people
     private static readonly Statement ReadAliases = new(
         $"select subject_person from {CaseRows.ForSystem} where subject_person < 0 and procedure = $1:text and status in ('running', 'suspended')"
     );

@@ -46,7 +46,7 @@ public sealed record InboxEntry(
     Instant? DraftAt
 )
 {
-    /// <summary>The earliest limit over it; <see cref="Due"/> is only the step's own day. Null for done or suspended work.</summary>
+    /// <summary>The earliest time limit that applies to it; <see cref="Due"/> is only the step's own day. Null for done or suspended work.</summary>
     public TimeLimit? Binding { get; init; }
 
     public bool IsSuspended { get; init; }

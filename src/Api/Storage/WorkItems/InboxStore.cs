@@ -23,12 +23,12 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         "c.id, c.number, c.procedure, c.definition_version, c.subject_name, c.organisation, w.item, w.version, w.step, w.due, w.statutory, w.returned, w.claimed_by, w.opened_at, w.done_at, w.outcome, c.search, w.sheet_group, w.part, w.class, c.status";
 
     // this mark before the lost posts says that restricted work is left out too
-    private const string OpenOnly = "!";
+    private const string UnrestrictedOnly = "!";
 
     // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
     private static readonly string HasAccess = HasAccessSql("a");
     private static readonly string HasAccessToDone = $"""
-        ({OwnWorkStatement.NothingLost} or (($2 not like '{OpenOnly}%' or w.{ByClass.Unrestricted})
+        ({OwnWorkStatement.NothingLost} or (($2 not like '{UnrestrictedOnly}%' or w.{ByClass.Unrestricted})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {HasAccess})))
         """;
 
@@ -248,11 +248,11 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         return names;
     }
 
-    /// <summary>Who did a task. Ask for one that the gate let through.</summary>
+    /// <summary>Who did a task. The caller checks access first.</summary>
     public async Task<PersonId?> DoneByAsync(CaseId @case, int item, CancellationToken cancel = default) =>
         await database.OneAsync(DoneBy.With(@case, item), row => row.PersonOrNull(0), cancel);
 
-    /// <summary>How much each of these people alone has to do, and how much of it is late; confidential work is left out.</summary>
+    /// <summary>Counts each person's unshared tasks, and the overdue ones among them. Restricted tasks are left out.</summary>
     public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(
         IEnumerable<PersonId> people,
         DateOnly today,
@@ -280,13 +280,13 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         return loads;
     }
 
-    /// <summary>Who has these open items, with their sign-in names; an item that nobody has is left out. Ask for items that the gate let through.</summary>
+    /// <summary>Who has these open items, with their sign-in names; an item that nobody has is left out. The caller checks access first.</summary>
     public async Task<ILookup<(CaseId Case, int Item), InboxAssignee>> AssigneesAsync(
         IEnumerable<(CaseId Case, int Item)> items,
         CancellationToken cancel = default
     )
     {
-        var found = new List<((CaseId, int) Key, InboxAssignee One)>();
+        var found = new List<((CaseId, int) Key, InboxAssignee Assignee)>();
         var queries = items
             .Distinct()
             .Chunk(Assignees[^1].Columns.Length / 2)
@@ -305,7 +305,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             })
             .ToArray();
         await database.ReadAllAsync(queries, cancel);
-        return found.ToLookup(pair => pair.Key, pair => pair.One);
+        return found.ToLookup(pair => pair.Key, pair => pair.Assignee);
     }
 
     private static InboxAssignee AssigneeOf(Row row) =>
@@ -318,7 +318,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     internal static string LostPostsOf(ReadScope scope)
     {
         var posts = string.Concat(scope.LostPosts.Select(post => $"|{post.Role}@{post.Organisation}|"));
-        return scope.HidesRestricted ? OpenOnly + posts : posts;
+        return scope.HidesRestricted ? UnrestrictedOnly + posts : posts;
     }
 
     /// <summary>
@@ -330,7 +330,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         $"""
             ({OwnWorkStatement.NothingLost} or (
                 ({assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')
-                and ($2 not like '{OpenOnly}%' or exists (
+                and ($2 not like '{UnrestrictedOnly}%' or exists (
                     select 1 from work_items k where k.case_id = {assignee}.case_id and k.item = {assignee}.item and k.{ByClass.Unrestricted}))))
             """;
 

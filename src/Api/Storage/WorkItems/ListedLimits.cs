@@ -16,7 +16,7 @@ internal sealed record ListedWork(
     bool Statutory
 );
 
-/// <summary>Gives the tasks of a list their <see cref="WorkLimits"/>, without loading their cases. Ask for items that the gate let through.</summary>
+/// <summary>Gives the tasks of a list their <see cref="WorkLimits"/>, without loading their cases. The caller checks access first.</summary>
 internal sealed class ListedLimits
 {
     private static readonly ManyStatement ReadTimers = new(

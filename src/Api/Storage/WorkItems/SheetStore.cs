@@ -49,7 +49,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     );
 
     // a person may know of work that they had on a sheet
-    private static readonly ManyStatement Gone = new(
+    private static readonly ManyStatement ReadFormerRows = new(
         $"""
         select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of(
             "c"
@@ -120,7 +120,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     )
     {
-        var found = new List<(int Item, byte[] State, Draft? Draft, bool Knows)>();
+        var found = new List<(int Item, byte[] State, Draft? Draft, bool SeesRestrictedSteps)>();
         await database.ReadAsync(cancel, new Query(Rows.With(scope, sheet.ToString()), row =>
             {
                 if (only?.Invoke(row.Case(6), row.Int(0)) != false)
@@ -138,10 +138,10 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         var definitions = referenceData.Current.Definitions;
         return found.Count <= ParallelThreshold ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
 
-        SheetWork Open((int Item, byte[] State, Draft? Draft, bool Knows) row)
+        SheetWork Open((int Item, byte[] State, Draft? Draft, bool SeesRestrictedSteps) row)
         {
             var state = StoredCases.Read(row.State);
-            if (!row.Knows)
+            if (!row.SeesRestrictedSteps)
                 state = Redaction.Of(state, Redaction.VersionsOf(state, definitions), scope.Person);
             return new(state, state.WorkItems[row.Item], row.Draft);
         }
@@ -157,17 +157,20 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         var found = new List<FormerSheetRow>(items.Count);
         var wanted = items.ToHashSet();
         var cases = items.Select(item => item.Case);
-        await database.ReadAllAsync(Gone.Of(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope)), cancel);
+        await database.ReadAllAsync(
+            ReadFormerRows.Of(cases, AddIfWanted, scope.Person, InboxStore.LostPostsOf(scope)),
+            cancel
+        );
         return found;
 
         void AddIfWanted(Row row)
         {
             if (wanted.Contains((row.Case(13), row.Int(14))))
-                found.Add(GoneOf(row));
+                found.Add(FormerRowOf(row));
         }
     }
 
-    private static FormerSheetRow GoneOf(Row row)
+    private static FormerSheetRow FormerRowOf(Row row)
     {
         var opened = row.Instant(4);
         var organisation = row.Organisation(9);
@@ -250,7 +253,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         return [.. found.Select(entry => (states[entry.Case], entry.Step))];
     }
 
-    /// <summary>Who else has typed into it since then, the last first.</summary>
+    /// <summary>Returns up to three other people who have saved a draft of the sheet since that time, the latest first.</summary>
     public async Task<IReadOnlyList<SheetTypist>> TypistsAsync(
         PersonId except,
         SheetKey sheet,

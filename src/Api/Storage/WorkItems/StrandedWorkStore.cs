@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>Somebody without an enabled account, and how many tasks wait for nobody else.</summary>
+/// <summary>Somebody without an enabled account, and the number of their tasks that nobody else can do.</summary>
 public sealed record StrandedAssignee(
     PersonId Person,
     string Name,
@@ -22,7 +22,7 @@ public sealed class StrandedWorkStore(IDatabase database)
 
     private static readonly ManyStatement ReadAny = new($"select 1 {StrandedWith("$keys:int")} limit 1");
 
-    private static readonly Statement ReadHolders = new(
+    private static readonly Statement ReadAssignees = new(
         $"""
         select a.person, coalesce((select name from persons where id = a.person), ''), a.role, a.organisation, count(*)
         {StrandedWith(WithoutAccount)}
@@ -30,7 +30,7 @@ public sealed class StrandedWorkStore(IDatabase database)
         """
     );
 
-    /// <summary>It runs every minute. In one statement, PostgreSQL would begin with the many tasks, and not with the few people.</summary>
+    /// <summary>This runs every minute, so it uses two queries. With one, PostgreSQL would begin with the many tasks, and not with the few people.</summary>
     public async Task<bool> AnyAsync()
     {
         var people = await database.ListAsync(ReadWithoutAccount.With(), row => row.Person(0));
@@ -42,7 +42,7 @@ public sealed class StrandedWorkStore(IDatabase database)
 
     /// <summary>Returns the assignees, those with the most items first.</summary>
     public Task<List<StrandedAssignee>> AssigneesAsync(int most) =>
-        database.ListAsync(ReadHolders.With(most), row => new StrandedAssignee(
+        database.ListAsync(ReadAssignees.With(most), row => new StrandedAssignee(
             row.Person(0),
             row.Text(1),
             row.Text(2),

@@ -84,7 +84,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     {
         PutsRow = true,
     };
-    private static readonly Statement Keep = new(
+    private static readonly Statement Renew = new(
         "update suggestions set seen = $3:day where procedure = $1:text and seen = $2:day"
     );
     private static readonly Statement Drop = new(
@@ -145,7 +145,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 
     /// <summary>Marks the suggestions found on an earlier morning as still valid today.</summary>
     public Task KeepAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) =>
-        database.WriteAsync([Keep.With(procedure, found, today)], cancel);
+        database.WriteAsync([Renew.With(procedure, found, today)], cancel);
 
     /// <summary>Deletes the suggestions that were not found this morning.</summary>
     public Task DropOldAsync(string procedure, DateOnly today, CancellationToken cancel) =>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A day that differs from the calendar files. It applies to one organisation and below, or to all if no organisation is set.</summary>
+/// <summary>A day that differs from the calendar files. It applies to one organisation and below, or to all if the organisation is 0.</summary>
 internal sealed class CalendarDayRow
 {
     public const string Off = "off",

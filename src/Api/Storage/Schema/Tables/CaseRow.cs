@@ -20,7 +20,7 @@ internal sealed class CaseRow
     public PersonId? SubjectPerson { get; init; }
     public required string SubjectName { get; init; }
 
-    /// <summary>Number and subject, folded.</summary>
+    /// <summary>Number, title and subject, without accents and capitals.</summary>
     public required string Search { get; init; }
     public Confidentiality Class { get; init; }
     public CaseStatus Status { get; init; }

@@ -4,13 +4,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A past, present or future member of a restricted case's circle: a <see cref="Knower"/> with the time of leaving it.</summary>
+/// <summary>A row of a restricted case's access list (a <see cref="Knower"/>). It stays after the access has ended.</summary>
 internal sealed record KnowerRow
 {
     public CaseId CaseId { get; init; }
     public int Number { get; init; }
 
-    /// <summary>Null: whoever holds an inspection post of the organisation.</summary>
+    /// <summary>Null: whoever holds an inspection post of the organisation or, if the part is "keeps", a personnel post.</summary>
     public PersonId? Person { get; init; }
     public required string Name { get; init; }
     public required string Role { get; init; }

@@ -10,7 +10,7 @@ internal sealed class OrganisationRow
     public required string Name { get; init; }
     public required string NameEn { get; init; }
 
-    /// <summary>Both names, folded.</summary>
+    /// <summary>Both names and the code, without accents and capitals.</summary>
     public required string Search { get; init; }
     public string? Area { get; init; }
     public DateOnly Founded { get; init; }

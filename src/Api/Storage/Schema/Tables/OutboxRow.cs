@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>An email to one person. It is stored with the step that causes it and sent later. Its key ensures that it is sent only once.</summary>
+/// <summary>An email to one person. It is stored with the step that causes it and sent later. Its key ensures that it is queued only once.</summary>
 internal sealed class OutboxRow
 {
     public const string Queued = "queued",

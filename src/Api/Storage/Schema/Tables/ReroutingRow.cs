@@ -8,7 +8,7 @@ internal sealed class ReroutingRow
 {
     public long Id { get; init; }
 
-    /// <summary>posts, place or presence.</summary>
+    /// <summary>A <c>RoutingChangeKind</c>, in lower case.</summary>
     public required string Kind { get; init; }
     public OrganisationId? Organisation { get; init; }
 

@@ -8,13 +8,21 @@ internal sealed class SessionRow
 {
     public required string Id { get; init; }
     public required string UserName { get; init; }
+
+    /// <summary>The account's security stamp. The session ends when the account gets a new one.</summary>
     public required string Stamp { get; init; }
+
+    /// <summary>A <see cref="Access.SessionKind"/>.</summary>
     public int Kind { get; init; }
     public Instant BeganAt { get; init; }
     public Instant SeenAt { get; init; }
     public Instant EndsAt { get; init; }
     public required string Device { get; init; }
+
+    /// <summary>The IP address of the sign-in.</summary>
     public required string Address { get; init; }
+
+    /// <summary>The number of the sign-in in the audit log.</summary>
     public int AuditEntry { get; init; }
 
     /// <summary>The identity provider wants it back when the user signs out. It is too long for a cookie.</summary>
