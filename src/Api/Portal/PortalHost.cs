@@ -109,7 +109,7 @@ public static class PortalHost
         return Results.LocalRedirect(Addresses.Local(back));
     }
 
-    /// <summary>Every search box leads to the page of the search, with the words sealed in its address.</summary>
+    /// <summary>Redirects the global search to its results, with the text encrypted in the URL.</summary>
     private static IResult Search(IFormCollection form, SearchProtector words)
     {
         var typed = string.Concat(

@@ -8,7 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Portal;
 
 /// <summary>
-/// The base of pages for signed-in users. A page loads one view when it opens. It answers a post with a redirect, also when it shows the
+/// The base of pages for signed-in users. A page loads one view when it opens. It usually answers a post with a redirect, also when it shows the
 /// same page again with errors.
 /// </summary>
 public abstract class PortalPage : PortalComponent, IHandleEvent
@@ -44,11 +44,12 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     /// <summary>What was wrong with the form that was posted here last.</summary>
     private protected FormErrors PostErrors { get; private set; } = FormErrors.None;
 
+    /// <summary>The query parameter that holds <see cref="Stage"/>.</summary>
     internal const string Again = "again";
     private IFormCollection? refusedForm;
     private bool hasHandledPost;
-    private bool begun,
-        isThere = true;
+    private bool hasLoaded;
+    private bool isFound = true;
 
     /// <summary>Loads the page before anything is rendered. Otherwise a slow database would let the page render without its view.</summary>
     public sealed override async Task SetParametersAsync(ParameterView parameters)
@@ -57,21 +58,21 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         {
             parameters.SetParameterProperties(this);
         }
-        catch (InvalidOperationException unread)
+        catch (InvalidOperationException exception)
         {
-            throw new BadHttpRequestException("The address contains an invalid filter.", unread);
+            throw new BadHttpRequestException("The address contains an invalid filter.", exception);
         }
-        if (!begun)
+        if (!hasLoaded)
         {
-            begun = true;
-            await BeginAsync();
+            hasLoaded = true;
+            await InitialiseAsync();
         }
         // do not render a page that was not found: discarding a half-rendered page would cause another error
-        if (isThere)
+        if (isFound)
             await base.SetParametersAsync(ParameterView.Empty);
     }
 
-    private async Task BeginAsync()
+    private async Task InitialiseAsync()
     {
         if (await Current.GetAsync() is not { } viewer)
         {
@@ -119,7 +120,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
             Refuse(FormErrors.Of(refusal, Language));
     }
 
-    /// <summary>Redirects after a post that has finished a piece of work.</summary>
+    /// <summary>Redirects, and reports to a device's outbox that the task is complete.</summary>
     private protected void Finish(string address)
     {
         OutboxPosts.MarkDone(Http);
@@ -151,7 +152,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     /// <summary>Shows "not found". The page is the same for what does not exist and for what the viewer may not know of.</summary>
     protected void ShowNotFound()
     {
-        isThere = false;
+        isFound = false;
         Navigation.NotFound();
     }
 

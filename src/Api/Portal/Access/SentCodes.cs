@@ -17,7 +17,7 @@ public sealed record ProvenCode(Account Account, string Address);
 public sealed class SentCodes(
     IDataProtectionProvider protection,
     Logins logins,
-    SignInThrottle guesses,
+    SignInThrottle throttle,
     CodeSender sender,
     TimeProvider clock
 )
@@ -54,7 +54,7 @@ public sealed class SentCodes(
                 null,
                 Refusal.At("userName", "invalid", new("Đề nghị nhập tên đăng nhập.", "Enter your username."))
             );
-        if (!guesses.MaySendCode(userName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress)))
+        if (!throttle.MaySendCode(userName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress)))
             return (null, TooMany);
         var account = await logins.FindAsync(userName, http.RequestAborted);
         return (Send(userName, account is { Enabled: true } ? account : null, newAddress: null), null);
@@ -62,7 +62,7 @@ public sealed class SentCodes(
 
     /// <summary>The caller has checked the password.</summary>
     public (string? Ticket, Refusal? Refusal) SendForAddress(HttpContext http, Account account, string address) =>
-        guesses.MaySendCode(account.UserName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress))
+        throttle.MaySendCode(account.UserName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress))
             ? (Send(account.UserName, account, address), null)
             : (null, TooMany);
 
@@ -76,7 +76,7 @@ public sealed class SentCodes(
         if (Open(postedTicket) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
             return (null, WrongCode);
         // the attempt is counted before anything is awaited, so that many guesses at once gain nothing
-        if (!guesses.MayTryCode(ticket.UserName))
+        if (!throttle.MayTryCode(ticket.UserName))
             return (null, TooMany);
         var digits = string.Concat(typedCode.Where(char.IsAsciiDigit));
         var isRight = CryptographicOperations.FixedTimeEquals(

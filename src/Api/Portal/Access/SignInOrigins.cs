@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>Names the origin of a request well enough for people to recognise their own. No text of the sender is kept.</summary>
+/// <summary>Names the origin of a request well enough for people to recognise their own. The User-Agent header itself is not stored.</summary>
 public static class SignInOrigins
 {
     // The first match counts: Edge also calls itself Chrome, and Chrome also calls itself Safari.

@@ -21,7 +21,7 @@ public sealed record SignInResult(Account? Account, Refusal? Refusal = null)
 /// </summary>
 public sealed class SignIns(
     Logins logins,
-    SignInThrottle guesses,
+    SignInThrottle throttle,
     KnownBrowsers browsers,
     SecondFactors factors,
     PasswordProofs proofs,
@@ -66,7 +66,7 @@ public sealed class SignIns(
         );
     }
 
-    /// <summary>A program sends password and code at once.</summary>
+    /// <summary>Checks the password and the code in one call, for the API and the demo.</summary>
     public async Task<SignInResult> CheckAsync(HttpContext http, string userName, string password, string? code)
     {
         var result = await CheckPasswordAsync(http, userName, password);
@@ -92,7 +92,7 @@ public sealed class SignIns(
             : new(Account: null) { Proof = proofs.Write(account) };
     }
 
-    /// <summary>Asks somebody who is signed in for the password again. The session has its own count of failures, so a stranger cannot block this.</summary>
+    /// <summary>Checks the password of a user who is already signed in. The session has its own count of failures, so a stranger cannot block this.</summary>
     public async Task<SignInResult> ConfirmPasswordAsync(HttpContext http, Viewer viewer, string password)
     {
         var place = new SignInPlace($"session {viewer.Session?.Id}", IsKnown: true);
@@ -127,7 +127,7 @@ public sealed class SignIns(
         if (userName.Length is 0 or > 100 || password.Length is 0 or > 1000)
             return new(null, WrongPassword);
         var place = knownPlace ?? browsers.PlaceOf(http, userName);
-        if (guesses.IsLockedOut(userName, place))
+        if (throttle.IsLockedOut(userName, place))
             return new(null, TooManyFailures);
         var account = await logins.FindAsync(userName, http.RequestAborted);
         // a fast answer must not reveal whether the account exists, so the slow hash is computed for everybody
@@ -137,12 +137,12 @@ public sealed class SignIns(
             ? PasswordHashes.MatchingForm(hash, password)
             : null;
         // check again, so that parallel guesses get no more answers than sequential ones
-        if (guesses.IsLockedOut(userName, place))
+        if (throttle.IsLockedOut(userName, place))
             return new(null, TooManyFailures);
         if (account is null || form is null)
         {
-            guesses.RecordFailure(userName, place);
-            await RecordAsync(http, SignInAudit.Failed, account, locksOut: guesses.IsLockedOut(userName, place));
+            throttle.RecordFailure(userName, place);
+            await RecordAsync(http, SignInAudit.Failed, account, locksOut: throttle.IsLockedOut(userName, place));
             return new(null, WrongPassword);
         }
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
@@ -162,17 +162,17 @@ public sealed class SignIns(
         if (string.IsNullOrWhiteSpace(code))
             return new(null, CodeNeeded);
         var place = browsers.PlaceOf(http, account.UserName);
-        if (guesses.AreCodesLockedOut(account.UserName, place))
+        if (throttle.AreCodesLockedOut(account.UserName, place))
             return new(null, TooManyCodes);
         // A wrong code is counted before anything is awaited, so that many guesses at once gain nothing.
         if (!factors.Accepts(factor, code) || !await factors.UseAsync(account, code, http.Origin()))
         {
-            guesses.RecordCodeFailure(account.UserName, place);
+            throttle.RecordCodeFailure(account.UserName, place);
             await RecordAsync(
                 http,
                 SignInAudit.CodeFailed,
                 account,
-                locksOut: guesses.AreCodesLockedOut(account.UserName, place)
+                locksOut: throttle.AreCodesLockedOut(account.UserName, place)
             );
             return new(null, SecondFactors.WrongCode);
         }

@@ -70,7 +70,7 @@ internal static class CampaignTableInput
         var saved = 0;
         var refusals = new Dictionary<int, Refusal>();
         var keys = sheet.Rows.Select(row => row.Key).ToList();
-        // a marked row (the pilot) goes first, because the others are checked against it
+        // a row with a ticked yes/no field, such as a pilot cell, goes first, because the others are checked against it
         foreach (
             var line in sheet
                 .Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsFilled(line))

@@ -25,16 +25,16 @@ public sealed record ImportRows(
     private static readonly Page<ImportRowView> EmptyPage = new([], null);
 
     public static readonly ImportRows None = new(
-        null,
-        EmptyPage,
-        EmptyPage,
-        EmptyPage,
-        EmptyPage,
-        EmptyPage,
-        EmptyPage,
-        [],
-        [],
-        0
+        Only: null,
+        Conflicts: EmptyPage,
+        Changed: EmptyPage,
+        New: EmptyPage,
+        Errors: EmptyPage,
+        Missing: EmptyPage,
+        Listed: EmptyPage,
+        Chosen: [],
+        Cells: [],
+        AllCells: 0
     );
 
     public static async Task<ImportRows> LoadAsync(
@@ -59,9 +59,9 @@ public sealed record ImportRows(
         var (cells, cellCount) = await queries.EffectsAsync(viewer, import.Number, language);
         return new(
             null,
-            await LoadPageAsync(RowState.Conflict, 50),
+            await LoadPageAsync(RowState.Conflict, size: 50),
             await LoadPageAsync(RowState.Changed),
-            await LoadPageAsync(RowState.New, 5),
+            await LoadPageAsync(RowState.New, size: 5),
             await LoadPageAsync(RowState.Error),
             await LoadPageAsync(RowState.Missing),
             EmptyPage,

@@ -8,16 +8,16 @@ namespace Procedures.Api.Portal.Papers;
 internal static class PostedPassages
 {
     /// <summary>The prefix of an input that holds the words of a passage or a blank.</summary>
-    public const string Words = "passage.";
+    public const string TextPrefix = "passage.";
 
     /// <summary>The prefix of an input that holds the template's words for a passage.</summary>
-    public const string Standard = "standard.";
+    public const string DefaultTextPrefix = "standard.";
 
-    /// <summary>The prefix of a blank whose words go into a field of the step, so that the case and the next meeting know them too.</summary>
-    public const string Field = "fill.";
+    /// <summary>The prefix of a blank whose words go into a field of the step, so that later steps can use them.</summary>
+    public const string FieldPrefix = "fill.";
 
     /// <summary>The input that names the blanks to which the tick "leave blank" applies.</summary>
-    public const string Shown = "blanks";
+    public const string ShownBlanks = "blanks";
 
     public const string LeaveBlank = "leaveBlank";
 
@@ -25,14 +25,14 @@ internal static class PostedPassages
     public static Dictionary<string, string> Read(IReadOnlyDictionary<string, string> before, IFormCollection form)
     {
         var passages = before.ToDictionary();
-        foreach (var id in NamesAfter(Words, form))
+        foreach (var id in NamesAfter(TextPrefix, form))
         {
-            if (Typed(form, Words + id) is { } words && words != Typed(form, Standard + id))
+            if (Typed(form, TextPrefix + id) is { } words && words != Typed(form, DefaultTextPrefix + id))
                 passages[id] = words;
             else
                 passages.Remove(id);
         }
-        foreach (var id in form[Shown].ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var id in form[ShownBlanks].ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
             if (form.ContainsKey(LeaveBlank))
                 passages.TryAdd(id, BlankIds.LeftBlank);
@@ -47,9 +47,9 @@ internal static class PostedPassages
         IFormCollection form,
         IEnumerable<FieldView> fields
     ) =>
-        NamesAfter(Field, form)
+        NamesAfter(FieldPrefix, form)
             .Intersect(fields.Where(TakesBlank).Select(field => field.Id))
-            .Select(id => (id, Typed(form, Field + id)));
+            .Select(id => (id, Typed(form, FieldPrefix + id)));
 
     public static bool TakesBlank(FieldView field) =>
         field is { Type: FieldType.Text or FieldType.LongText, Shown: true, ReadOnly: false, OnlyWith: null };

@@ -12,7 +12,7 @@ internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
     {
         if (days.TryGetValue(MemberEvent.Removal, out var removed))
         {
-            yield return new("undo-removal", new("Khôi phục mục này", "Restore this entry"), Noted(removed));
+            yield return new("undo-removal", new("Khôi phục mục này", "Restore this entry"), RecordedAs(removed));
             yield break;
         }
         if (days.TryGetValue(MemberEvent.End, out var ended))
@@ -20,21 +20,21 @@ internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
             yield return new(
                 "undo-end",
                 new("Hủy việc từ trần, ra khỏi Đảng", "Undo a recorded death or departure"),
-                Noted(ended)
+                RecordedAs(ended)
             );
             yield return new(
                 "redate-end",
                 new("Sửa ngày từ trần, ra khỏi Đảng", "Correct the date of death or departure"),
-                Noted(ended)
+                RecordedAs(ended)
             );
         }
         if (days.TryGetValue(MemberEvent.Move, out var moved))
         {
-            yield return new("undo-move", new("Hủy lần chuyển sinh hoạt", "Undo the transfer"), Noted(moved));
+            yield return new("undo-move", new("Hủy lần chuyển sinh hoạt", "Undo the transfer"), RecordedAs(moved));
             yield return new(
                 "redate-move",
                 new("Sửa ngày chuyển sinh hoạt", "Correct the transfer date"),
-                Noted(moved)
+                RecordedAs(moved)
             );
         }
         yield return new(
@@ -49,6 +49,6 @@ internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
         );
     }
 
-    private static Text Noted(DateOnly day) =>
+    private static Text RecordedAs(DateOnly day) =>
         new($"Sổ đang ghi ngày {day.Print()}.", $"Currently recorded as {day.Print()}.");
 }

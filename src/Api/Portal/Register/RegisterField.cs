@@ -16,9 +16,9 @@ public sealed record RegisterField(string Id, string Label, string? Value = null
     /// <summary>The value is the register's current one, so leaving it is no change. In other fields the value is only a suggestion.</summary>
     public bool IsStoredValue { get; init; }
 
-    /// <summary>Another entry of the register is chosen in it.</summary>
+    /// <summary>A member who is found by name.</summary>
     public bool IsMember { get; init; }
 
-    /// <summary>The entry that is not offered.</summary>
+    /// <summary>The id of a member to leave out of the search results.</summary>
     public int? Except { get; init; }
 }

@@ -5,8 +5,8 @@ namespace Procedures.Api.Portal.Setup;
 /// <summary>The ways in which accounts are handed out, as the page names them.</summary>
 internal static class DeliveryMethodTexts
 {
-    public static (Text Name, Text Consequence) Of(string way) =>
-        way switch
+    public static (Text Name, Text Consequence) Of(string method) =>
+        method switch
         {
             HandOutMethods.Mail => (
                 new("Thư", "Email"),

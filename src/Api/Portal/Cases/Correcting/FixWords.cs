@@ -5,8 +5,8 @@ namespace Procedures.Api.Portal.Cases.Correcting;
 /// <summary>The texts for each method of correction.</summary>
 internal static class FixWords
 {
-    public static Text WhatHappens(FixMethod way) =>
-        way switch
+    public static Text WhatHappens(FixMethod method) =>
+        method switch
         {
             FixMethod.Correct => new(
                 "Nội dung được sửa ngay, không phải làm lại bước nào. Lịch sử giữ bản cũ.",
@@ -30,8 +30,8 @@ internal static class FixWords
             ),
         };
 
-    public static Text Button(FixMethod way) =>
-        way switch
+    public static Text Button(FixMethod method) =>
+        method switch
         {
             FixMethod.Correct => new("Xác nhận sửa", "Confirm correction"),
             FixMethod.TakeBack or FixMethod.Reopen => new("Mở lại để sửa", "Reopen"),
@@ -39,8 +39,8 @@ internal static class FixWords
         };
 
     /// <summary>The query of the case page that says what was done.</summary>
-    public static string QueryAfter(FixMethod way) =>
-        way switch
+    public static string QueryAfter(FixMethod method) =>
+        method switch
         {
             FixMethod.Correct => "tab=content&done=corrected",
             FixMethod.TakeBack => "done=take-back",

@@ -26,28 +26,28 @@ public abstract class PaperPageBase : PortalPage
 
     private protected PaperQuery Query => new(Organisation, Series, Book);
 
-    /// <summary>The book. It is set once the viewer is known to be its keeper.</summary>
-    private protected PaperBookPage? OpenBook { get; set; }
+    /// <summary>Null if the book is not found or the viewer has no access.</summary>
+    private protected PaperBookPage? ShownBook { get; set; }
 
     private protected (string, string?)[] BookQuery =>
         [
-            ("organisation", OpenBook!.Issuer.Id.ToString(CultureInfo.InvariantCulture)),
-            ("series", OpenBook.Book.Series),
-            ("book", OpenBook.Book.Begins.ToString(CultureInfo.InvariantCulture)),
+            ("organisation", ShownBook!.Issuer.Id.ToString(CultureInfo.InvariantCulture)),
+            ("series", ShownBook.Book.Series),
+            ("book", ShownBook.Book.Begins.ToString(CultureInfo.InvariantCulture)),
         ];
 
     private protected PaperPlace Location =>
-        new(new OrganisationId(OpenBook!.Issuer.Id), OpenBook.Book.Series, OpenBook.Book.Begins);
+        new(new OrganisationId(ShownBook!.Issuer.Id), ShownBook.Book.Series, ShownBook.Book.Begins);
 
     private protected string Home => Addresses.With("/papers", BookQuery);
 
     private protected (string, string)[] Trail =>
-        [("/papers", T("Sổ văn bản đi", "Paper register")), (Home, OpenBook!.Book.Name)];
+        [("/papers", T("Sổ văn bản đi", "Paper register")), (Home, ShownBook!.Book.Name)];
 
     protected override async Task LoadAsync()
     {
-        OpenBook = await Papers.PageAsync(Viewer, Query, null, 1, Language);
-        if (OpenBook is null)
+        ShownBook = await Papers.PageAsync(Viewer, Query, null, 1, Language);
+        if (ShownBook is null)
             ShowNotFound();
     }
 

@@ -21,12 +21,12 @@ internal static class FieldLabels
     public static string OfFold(IReadOnlyList<FieldView> fields, Language language)
     {
         var labels = fields.Select(field => field.Label.LowerFirst()).ToArray();
-        var named = Math.Max(
+        var namedCount = Math.Max(
             1,
             labels.Index().Count(label => string.Join(", ", labels[..(label.Index + 1)]).Length <= LongestTitle)
         );
-        var rest = named < labels.Length ? "…" : "";
-        return $"{new Text("Thêm", "More").In(language)}: {string.Join(", ", labels[..named])}{rest}";
+        var ellipsis = namedCount < labels.Length ? "…" : "";
+        return $"{new Text("Thêm", "More").In(language)}: {string.Join(", ", labels[..namedCount])}{ellipsis}";
     }
 
     /// <summary>The value for a summary. A long list is only counted.</summary>

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>Edits of a form that are submit buttons: add a row, leave one out, put the picked member in its place.</summary>
+/// <summary>Edits a form's JSON for its buttons: adds or removes a row, or sets a value.</summary>
 public static class FormEdits
 {
     /// <summary>The form after a button that enters a day, or adds, removes or fills rows; any other button changes nothing.</summary>

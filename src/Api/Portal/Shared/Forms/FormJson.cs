@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>A stored value as an input holds it.</summary>
+/// <summary>Reads and compares the JSON values of a form.</summary>
 public static class FormJson
 {
     public static string ToText(JsonElement value) =>

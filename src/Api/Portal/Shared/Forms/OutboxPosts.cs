@@ -18,7 +18,7 @@ internal static class OutboxPosts
     public static string? KeyOf(HttpContext http) =>
         http.Request.Headers["Outbox-Key"] is [{ Length: > 0 } key] ? key : null;
 
-    /// <summary>The author has nothing more to do. Without a mark, a redirect means that the form is only a draft.</summary>
+    /// <summary>The author has nothing more to do. If neither result is set, a redirect means that the form is only a draft.</summary>
     public static void MarkDone(HttpContext http) => http.Items[ResultHeader] = Done;
 
     /// <summary>Something that was typed is stored nowhere, so the device must keep it.</summary>

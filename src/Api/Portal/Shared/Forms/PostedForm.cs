@@ -59,7 +59,7 @@ public static class PostedForm
         };
     }
 
-    /// <summary>A number for each of several things that the page named: votes by grade, points by criterion.</summary>
+    /// <summary>Reads one value for each part of a field: votes by grade, points by criterion.</summary>
     private static JsonObject? ReadParts(IEnumerable<string> parts, IFormCollection form, string path)
     {
         var read = new JsonObject();

@@ -11,7 +11,7 @@ namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
 /// Makes every form of a page act once. A form is a repeat if the same account has sent the same values to the same address since its page
-/// was opened. A repeat is led to where the first sending led. See docs/developers/decisions/forms-act-once.md.
+/// was opened. A repeat gets the same redirect as the original. See docs/developers/decisions/forms-act-once.md.
 /// </summary>
 internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 {
@@ -41,14 +41,14 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 
     public async Task InvokeAsync(HttpContext http)
     {
-        if (await SendingOfAsync(http) is not { } sending)
+        if (await SubmissionOfAsync(http) is not { } submission)
         {
             await next(http);
             return;
         }
         if (OutboxPosts.KeyOf(http) is not null)
             OutboxPosts.PrepareAnswer(http);
-        if (await forms.BeginAsync(sending, http.RequestAborted) is { } first)
+        if (await forms.BeginAsync(submission, http.RequestAborted) is { } first)
         {
             if (first.Address is { } address)
                 OutboxPosts.Repeat(http, address);
@@ -60,31 +60,31 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         {
             await next(http);
         }
-        // After an unknown outcome the sending stays open, so a reload does not act a second time.
+        // After an unknown outcome the submission stays open, so a reload does not act a second time.
         catch (Exception fault) when (!DatabaseFaults.IsOutcomeUnknown(fault))
         {
-            await SettleAsync(http, sending);
+            await RecordResultAsync(http, submission);
             throw;
         }
-        await SettleAsync(http, sending);
+        await RecordResultAsync(http, submission);
     }
 
-    private async Task SettleAsync(HttpContext http, FormSubmission sending)
+    private async Task RecordResultAsync(HttpContext http, FormSubmission submission)
     {
         var address = http.Response.Headers.Location is [{ } location] ? OutboxPosts.Remember(http, location) : null;
         var hasActed = http.Items[HasActed] as bool? ?? address is not null;
         try
         {
-            await (hasActed ? forms.EndAsync(sending, address) : forms.ForgetAsync(sending));
+            await (hasActed ? forms.EndAsync(submission, address) : forms.ForgetAsync(submission));
         }
         catch (Exception fault) when (DatabaseFaults.IsUnavailable(fault))
         {
-            // The user must get the true answer of the form. The sending stays open, so a repeat still does not act.
+            // The user must get the true answer of the form. The submission stays open, so a repeat still does not act.
         }
     }
 
     /// <summary>Null: the request is not a form that is guarded.</summary>
-    private async Task<FormSubmission?> SendingOfAsync(HttpContext http)
+    private async Task<FormSubmission?> SubmissionOfAsync(HttpContext http)
     {
         var request = http.Request;
         var isGuarded = HttpMethods.IsPost(request.Method) && http.GetEndpoint() is { } page && Guards(page);

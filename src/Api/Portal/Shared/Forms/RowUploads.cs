@@ -16,7 +16,7 @@ internal sealed class RowUploads(CaseClock clock)
     /// <param name="List">the last list that got a file; null: none did</param>
     internal sealed record Filled(JsonElement Data, FormErrors Errors, string? List = null, ImportedRows? Rows = null);
 
-    /// <summary>The address of the page with what <see cref="RowsRead"/> reports about a file.</summary>
+    /// <summary>The address of the page with what <see cref="RowImportReport"/> reports about a file.</summary>
     /// <param name="check">what the page checks when it opens</param>
     public static string Report(string page, string check, ImportedRows rows) =>
         Addresses.With(
@@ -35,7 +35,7 @@ internal sealed class RowUploads(CaseClock clock)
 
     public static string Replaces(string path) => "rows-replace." + path;
 
-    /// <summary>A table that may grow long, and whose columns can all be written in words.</summary>
+    /// <summary>True for a list that may grow long, and whose columns can all be typed in a spreadsheet.</summary>
     public static bool CanImport(FieldView field) =>
         field is { ReadOnly: false, Ballot: null, Fields: { Count: > 1 } columns, MaxItems: null or > FewRows }
         && columns.All(column =>

@@ -17,7 +17,7 @@ internal static class ScoreWords
         var better = scores.Bands.TakeWhile(band => band.Id != best.Id).LastOrDefault();
         var points = language.Say("tổng điểm là ", "the total score is ") + language.Number(sum);
         var why = better is null ? "" : $", {language.Say("vì", "because")} {better.Barred ?? points}";
-        return Best(scores, language)
+        return BestGradeTemplate(scores, language)
                 .Replace("{sum}", language.Number(sum), StringComparison.Ordinal)
                 .Replace("{best}", best.Label, StringComparison.Ordinal) + why;
     }
@@ -41,7 +41,7 @@ internal static class ScoreWords
                             : field
                     )
                     : null,
-                found = Best(scores, language),
+                found = BestGradeTemplate(scores, language),
                 why = language.Say(", vì {why}", ", because {why}"),
                 few = language.Say("tổng điểm là {sum}", "the total score is {sum}"),
             },
@@ -49,7 +49,7 @@ internal static class ScoreWords
         );
     }
 
-    private static string Best(ScoresView scores, Language language) =>
+    private static string BestGradeTemplate(ScoresView scores, Language language) =>
         scores.By == "total"
             ? language.Say("Cao nhất được xếp {best}", "Highest possible grade: {best}")
             : language.Say("{sum} điểm · cao nhất được xếp {best}", "Score {sum} · highest possible grade: {best}");

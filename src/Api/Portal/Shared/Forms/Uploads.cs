@@ -12,8 +12,8 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// </summary>
 internal sealed class Uploads(FileCommands files)
 {
-    /// <summary>Files of a form that asks for nothing else.</summary>
-    /// <returns>the ids of those that were taken, and what is wrong with the others</returns>
+    /// <summary>Stores files that belong to no workflow field.</summary>
+    /// <returns>the ids of the stored files, and the errors of the refused ones</returns>
     public async Task<(IReadOnlyList<string> Ids, FormErrors? Errors)> AddAsync(
         IReadOnlyList<IFormFile> chosen,
         Viewer viewer,
@@ -33,7 +33,7 @@ internal sealed class Uploads(FileCommands files)
         return (ids, errors.Any ? errors : null);
     }
 
-    /// <summary>What the files of a case are called.</summary>
+    /// <summary>The names of a case's files, by file id.</summary>
     public Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case) => files.NamesAsync(@case);
 
     private async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(IFormFile file, Viewer viewer)

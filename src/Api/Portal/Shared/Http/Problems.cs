@@ -38,7 +38,7 @@ public static class Problems
         "This URL does not support that content type."
     );
 
-    /// <summary>A code that is not named here is about what was typed: 422.</summary>
+    /// <summary>The HTTP status of each refusal code. Any other code gets 422.</summary>
     private static readonly ImmutableDictionary<string, int> Statuses = new Dictionary<string, int>
     {
         ["bad-request"] = StatusCodes.Status400BadRequest,
@@ -48,7 +48,7 @@ public static class Problems
         ["code-needed"] = StatusCodes.Status401Unauthorized,
         ["wrong-code"] = StatusCodes.Status401Unauthorized,
         ["wrong-signature"] = StatusCodes.Status401Unauthorized,
-        ["one-time-over"] = StatusCodes.Status401Unauthorized,
+        ["one-time-over"] = StatusCodes.Status401Unauthorized, // the one-time password has expired
         ["not-yours"] = StatusCodes.Status403Forbidden,
         ["not-allowed"] = StatusCodes.Status403Forbidden,
         ["may-not-start"] = StatusCodes.Status403Forbidden,
@@ -58,13 +58,13 @@ public static class Problems
         ["not-found"] = StatusCodes.Status404NotFound,
         ["method-not-allowed"] = StatusCodes.Status405MethodNotAllowed,
         ["account-exists"] = StatusCodes.Status409Conflict,
-        ["person-exists"] = StatusCodes.Status409Conflict,
-        ["own-record"] = StatusCodes.Status409Conflict,
-        ["own-grant"] = StatusCodes.Status409Conflict,
+        ["person-exists"] = StatusCodes.Status409Conflict, // adding a member who is already in the register
+        ["own-record"] = StatusCodes.Status409Conflict, // editing your own record
+        ["own-grant"] = StatusCodes.Status409Conflict, // assigning a task or permission to yourself
         ["unconfirmed"] = StatusCodes.Status403Forbidden,
         ["awaits-approval"] = StatusCodes.Status409Conflict,
-        ["open-case"] = StatusCodes.Status409Conflict,
-        ["speak-first"] = StatusCodes.Status409Conflict,
+        ["open-case"] = StatusCodes.Status409Conflict, // the change must be made in the open case
+        ["speak-first"] = StatusCodes.Status409Conflict, // contact the grassroots committee first
         ["changed-meanwhile"] = StatusCodes.Status409Conflict,
         ["last-administrator"] = StatusCodes.Status409Conflict,
         ["stale-version"] = StatusCodes.Status409Conflict,
@@ -81,7 +81,7 @@ public static class Problems
         ["already-done"] = StatusCodes.Status409Conflict,
         ["already-open"] = StatusCodes.Status409Conflict,
         ["launched-twice"] = StatusCodes.Status409Conflict,
-        ["known-person"] = StatusCodes.Status409Conflict,
+        ["known-person"] = StatusCodes.Status409Conflict, // the applicant may be a person in another cell
         ["case-closed"] = StatusCodes.Status409Conflict,
         ["case-suspended"] = StatusCodes.Status409Conflict,
         ["claimed"] = StatusCodes.Status409Conflict,
@@ -91,18 +91,18 @@ public static class Problems
         ["asker-gone"] = StatusCodes.Status409Conflict,
         ["issued-nationally"] = StatusCodes.Status409Conflict,
         ["paper-not-approved"] = StatusCodes.Status409Conflict,
-        ["paper-is-out"] = StatusCodes.Status409Conflict,
+        ["paper-is-out"] = StatusCodes.Status409Conflict, // already sent or acted on
         ["book-closed"] = StatusCodes.Status409Conflict,
         ["number-taken"] = StatusCodes.Status409Conflict,
         ["too-large"] = StatusCodes.Status413PayloadTooLarge,
         ["unsupported-type"] = StatusCodes.Status415UnsupportedMediaType,
-        ["locked"] = StatusCodes.Status429TooManyRequests,
+        ["locked"] = StatusCodes.Status429TooManyRequests, // too many failed sign-ins
         ["too-many-requests"] = StatusCodes.Status429TooManyRequests,
         ["too-many-files"] = StatusCodes.Status429TooManyRequests,
         ["unexpected"] = StatusCodes.Status500InternalServerError,
         ["busy"] = StatusCodes.Status503ServiceUnavailable,
         ["outcome-unknown"] = StatusCodes.Status503ServiceUnavailable,
-        ["store-away"] = StatusCodes.Status503ServiceUnavailable,
+        ["store-away"] = StatusCodes.Status503ServiceUnavailable, // the database is unavailable
     }.ToImmutableDictionary();
 
     public static int StatusOf(string code) =>

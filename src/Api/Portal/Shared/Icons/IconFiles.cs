@@ -10,18 +10,18 @@ internal static partial class IconFiles
         class="icon" viewBox="0 0 24 24" width="20" height="20" fill="none" stroke="currentColor" stroke-width="2" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true" focusable="false"
         """;
 
-    private static readonly FrozenDictionary<string, string> Drawings = Read().ToFrozenDictionary();
-    private static readonly FrozenDictionary<string, string> Elements = Drawings.ToFrozenDictionary(
+    private static readonly FrozenDictionary<string, string> Shapes = Read().ToFrozenDictionary();
+    private static readonly FrozenDictionary<string, string> Elements = Shapes.ToFrozenDictionary(
         icon => icon.Key,
         icon => $"<svg {Frame}>{icon.Value}</svg>"
     );
 
-    public static string Drawing(string name) => Drawings[name];
+    public static string Drawing(string name) => Shapes[name];
 
     /// <summary>The whole element. A page has dozens, so each is put together only once.</summary>
     public static string Framed(string name) => Elements[name];
 
-    public static bool Has(string name) => Drawings.ContainsKey(name);
+    public static bool Has(string name) => Shapes.ContainsKey(name);
 
     private static IEnumerable<KeyValuePair<string, string>> Read()
     {

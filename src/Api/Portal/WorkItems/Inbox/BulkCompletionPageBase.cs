@@ -63,7 +63,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     internal WorkItemQueries Work { get; set; } = default!;
 
     [Inject]
-    internal SheetCommands SheetActs { get; set; } = default!;
+    internal SheetCommands SheetCommands { get; set; } = default!;
 
     [Inject]
     internal CaseCommands Cases { get; set; } = default!;
@@ -274,7 +274,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                 )
                 .Where(pair => pair.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[pair.At]).IsAlone)
                 .ToArray();
-            var answers = await SheetActs.CheckAsync(Viewer, sheet, [.. rowRequests.Select(row => row.Request)]);
+            var answers = await SheetCommands.CheckAsync(Viewer, sheet, [.. rowRequests.Select(row => row.Request)]);
             foreach (var (row, refusal) in rowRequests.Zip(answers))
                 if (refusal is not null)
                     refusals[row.At] = refusal;
@@ -417,7 +417,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             Go(next);
     }
 
-    /// <summary>Nothing is saved or written from a form that no draft could keep. It is shown again as it was typed.</summary>
+    /// <summary>If the form is too large for a draft, shows it again unsaved and returns true.</summary>
     private async Task<bool> RefuseOverLimitAsync(SheetForm typed)
     {
         var sheetErrors = typed.OverLimit();
@@ -448,7 +448,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         Quota = await CountQuotaAsync(Sheet);
     }
 
-    /// <summary>Enters what one tap gives: a likely day, or the usual answer of the empty rows.</summary>
+    /// <summary>Applies the shortcut buttons: a suggested date, or the usual answer of the empty rows.</summary>
     private async Task<SheetForm> WithUsualAnswersAsync(SheetForm typed, string[] act)
     {
         var points = UsualRows.Points(Sheet!, typed).ToArray();
@@ -531,7 +531,8 @@ public abstract class BulkCompletionPageBase : PortalPage
         SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet.LineOf(row.Item), row.Item))];
         var unrecorded = new List<int>();
         foreach (
-            var ((row, request), refusal) in rows.Zip(requests).Zip(await SheetActs.WriteAsync(Viewer, sheet, requests))
+            var ((row, request), refusal) in rows.Zip(requests)
+                .Zip(await SheetCommands.WriteAsync(Viewer, sheet, requests))
         )
         {
             if (refusal is null)

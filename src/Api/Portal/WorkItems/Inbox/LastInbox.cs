@@ -18,7 +18,7 @@ internal static class LastInbox
 
     private static readonly string[] Parameters = ["box", "only", "step", "organisation", "group", "sort", "s"];
 
-    /// <summary>Remembers the filter of this request. A box without work for its reader is not remembered.</summary>
+    /// <summary>Remembers the filter of this request. The Waiting and Done tabs clear it.</summary>
     public static void Remember(HttpContext http, string box)
     {
         var filter = Addresses.With("", [.. Parameters.Select(name => (name, (string?)http.Request.Query[name]))]);

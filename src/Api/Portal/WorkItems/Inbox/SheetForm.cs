@@ -20,8 +20,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     private static readonly string[] TextPrefixes =
     [
         FieldPath.Name(""),
-        PostedPassages.Words,
-        PostedPassages.Field,
+        PostedPassages.TextPrefix,
+        PostedPassages.FieldPrefix,
         "all.",
         "comment",
         "reason",
@@ -43,7 +43,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public int DraftVersion => int.TryParse(TextOf("draft"), out var version) ? version : 0;
 
     /// <summary>The page had fields for blanks, so it must show them again.</summary>
-    public bool HasBlanks => form.ContainsKey(PostedPassages.Shown) || Passages.Count > 0;
+    public bool HasBlanks => form.ContainsKey(PostedPassages.ShownBlanks) || Passages.Count > 0;
 
     private Dictionary<string, string> Passages =>
         passages ??= PostedPassages.Read(ImmutableDictionary<string, string>.Empty, Shortened);
@@ -57,7 +57,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             )
         );
 
-    /// <summary>Refuses the first text that is longer than any field takes. Null: all fit.</summary>
+    /// <summary>Refuses the first text that is over the length limit. Null: all fit.</summary>
     public Refusal? OverLimit()
     {
         var refusals =
@@ -72,7 +72,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             var ofField = FieldPath.Name("");
             if (name.StartsWith(ofField, StringComparison.Ordinal))
                 return name[ofField.Length..];
-            return name.StartsWith(PostedPassages.Words, StringComparison.Ordinal) ? BlankFields.Path : name;
+            return name.StartsWith(PostedPassages.TextPrefix, StringComparison.Ordinal) ? BlankFields.Path : name;
         }
     }
 
@@ -105,7 +105,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         return keys.Except(sheet.Rows.Where(row => row.IsOpen).Select(row => row.Key.ToString()));
     }
 
-    /// <summary>It is written, and not put off.</summary>
+    /// <summary>True if the line is included and not postponed.</summary>
     public bool IsCompleted(BulkLineView line) => IsIncluded(line) && !IsPutOff(line);
 
     /// <summary>Checks whether the line's columns differ from what the page showed.</summary>

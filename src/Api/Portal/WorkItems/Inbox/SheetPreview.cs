@@ -10,7 +10,7 @@ internal static class SheetPreview
 {
     public static bool Prints(BulkCompletionView sheet) => PrintingRows(sheet).Any();
 
-    /// <summary>A number cannot be taken back, so such a sheet shows its paper without being asked.</summary>
+    /// <summary>True if a row issues a numbered paper. That cannot be undone, so the sheet always previews it.</summary>
     public static bool IssuesNumbers(BulkCompletionView sheet) => PrintingRows(sheet).Any(row => row.Item!.Issues);
 
     /// <param name="typed">null: the sheet as it opens</param>

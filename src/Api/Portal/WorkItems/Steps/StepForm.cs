@@ -12,13 +12,13 @@ public sealed class StepForm
     public StepForm(WorkItemView item, Language language)
     {
         originalFields = item.Form.Fields;
-        MainOutcome = item.Outcomes is [var first, ..] && IsOneTap(first, item) ? first : null;
+        MainOutcome = item.Outcomes is [var first, ..] && CanBeMainButton(first, item) ? first : null;
         Others = [.. item.Outcomes.Where(outcome => outcome != MainOutcome)];
         var preset = item.Returned is null ? VoteCounts.PresetIn(item.Form.Fields) : null;
         AllInFavour = preset?.Given is { } all ? FormJson.ToText(all) : null;
         var fields = VoteCounts
             .WithoutDerivedCounts(item.Form.Fields, language)
-            .Select(field => field.Id == preset?.Id ? WithoutPreset(field, item) : Placed(field, item));
+            .Select(field => field.Id == preset?.Id ? WithoutPreset(field, item) : PlacedByOutcome(field, item));
         Item = item with { Form = new FormView([.. fields]) };
     }
 
@@ -53,8 +53,8 @@ public sealed class StepForm
     public FieldView[] FieldsOf(OutcomeView outcome) =>
         [.. Item.Form.Fields.Where(field => field.Shown && field.OnlyWith == outcome.Id)];
 
-    /// <summary>A refusal is not the main button just because nothing else can be chosen today.</summary>
-    private static bool IsOneTap(OutcomeView outcome, WorkItemView item) =>
+    /// <summary>The main button offers no choice of return step, and needs a reason only if it is the only outcome.</summary>
+    private static bool CanBeMainButton(OutcomeView outcome, WorkItemView item) =>
         outcome.ReturnsTo.Count < 2 && (!outcome.CommentRequired || item.Outcomes.Count == 1);
 
     private static FieldView WithoutPreset(FieldView count, WorkItemView item) =>
@@ -64,7 +64,7 @@ public sealed class StepForm
             Given = null,
         };
 
-    private FieldView Placed(FieldView field, WorkItemView item)
+    private FieldView PlacedByOutcome(FieldView field, WorkItemView item)
     {
         if (field.OnlyWith is not { } outcome)
             return field;

@@ -17,7 +17,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
 /// <summary>
-/// The base of the step page and its check-answers page. Every post saves the input as a draft and then redirects. Errors are computed from
+/// The base of the pages of one task. Most buttons save the input as a draft and then redirect. Errors are computed from
 /// the draft when the page opens again. The check-answers page posts only the version of that draft, so exactly what was shown is done.
 /// </summary>
 [ReadsOnce]
@@ -131,7 +131,7 @@ public abstract class StepPageBase : PortalPage
             ChosenOutcome = View.Outcomes[0].Id;
     }
 
-    /// <summary>Another outcome than issuing may still demand the number, so such a step keeps its field.</summary>
+    /// <summary>Hides the number field if the national system assigns it. A step with other outcomes may still need the field.</summary>
     private WorkItemView WithoutNationalNumber(WorkItemView item) =>
         Approval?.HiddenField is { } number && item.Outcomes.Count <= 1
             ? item with
@@ -352,7 +352,7 @@ public abstract class StepPageBase : PortalPage
     /// Ticks the dossier lines, then saves the draft. The lines belong to the case and count at once. A line that cannot be ticked stays in
     /// the draft.
     /// </summary>
-    /// <param name="isValid">the step would be accepted, so a line that only its completion may tick is no error</param>
+    /// <param name="isValid">the step would be accepted, so dossier lines that cannot be ticked yet are not reported</param>
     private protected async Task SaveDraftAsync(PostedStep typed, string next, bool isValid = false)
     {
         if (!View!.Mine)
