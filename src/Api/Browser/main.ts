@@ -6,7 +6,7 @@ import '../Host/wwwroot/step.js';
 import '../Host/wwwroot/rows.js';
 import './forms/withoutHas';
 import { loadDevice, refreshCopies } from './device/copies';
-import { showCopyNote } from './device/copyNote';
+import { showCopyNote } from './device/offlinePage';
 import { showDevicePage } from './device/devicePage';
 import { guardSignOut } from './device/signOut';
 import { showConflicts } from './forms/conflicts';

@@ -13,7 +13,7 @@ export const isCopy = main.hasAttribute('data-copy');
 
 export const language = document.documentElement.lang;
 
-/** The step or sheet of this page. A step's preview and its check page belong to it. */
+/** The address of this page's step or sheet. A step's preview and its check page belong to it. */
 export const work = location.pathname.replace(/\/(check|preview)$/, '');
 
 export const translate = (vietnamese: string, english: string): string => (language === 'en' ? english : vietnamese);
@@ -39,10 +39,10 @@ export function formatTime(at: number): string {
 }
 
 /** Leaves equal content alone, so that a button keeps the focus and a screen reader repeats nothing. */
-export function render(place: HTMLElement, children: (Node | string)[]): void {
+export function render(container: HTMLElement, children: (Node | string)[]): void {
   const next = element('div', {}, ...children);
-  if (next.textContent !== place.textContent) place.replaceChildren(...next.childNodes);
-  place.hidden = children.length === 0;
+  if (next.textContent !== container.textContent) container.replaceChildren(...next.childNodes);
+  container.hidden = children.length === 0;
 }
 
 /** Loads a page, also if only its anchor differs from this one. */

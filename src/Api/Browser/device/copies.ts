@@ -1,4 +1,4 @@
-// Keeps copies of a person's open work on the device that they have marked as their own.
+// Stores offline copies of a person's task pages on the device that they have marked as their own.
 import { inTransaction } from '../database';
 import { isUnsent } from '../outbox/items';
 import { allItems, notify, ownItems, remove } from '../outbox/outbox';
@@ -8,7 +8,7 @@ import { CACHE, DEVICE_PAGE } from '../worker/cache';
 
 const TIMEOUT_SECONDS = 30;
 
-/** A page also shows what its stamp does not cover, such as the members of the cell. */
+/** A copy expires even with the same stamp, because its other data may change, such as the members of the cell. */
 const FRESH_MILLISECONDS = 3600 * 1000;
 
 interface OfferedPage {
@@ -18,6 +18,7 @@ interface OfferedPage {
   stamp: string;
 }
 
+/** The pages that the server allows this device to store. `leftOut` counts the other tasks. */
 interface Offer {
   person: string;
   ticket: string;
@@ -34,7 +35,7 @@ export interface Copy extends OfferedPage {
 
 export interface Device {
   person: string;
-  /** Lets the server translate, without a sign-in, that the owner's account is closed. */
+  /** Lets the server report, without a sign-in, that the owner's account is closed. */
   ticket: string;
   copies: Copy[];
   leftOut: number;
@@ -84,7 +85,7 @@ export async function markAsOwn(): Promise<void> {
   await refreshCopies();
 }
 
-/** Removes the mark and all copies. Unsent work stays. */
+/** Stops treating this as a personal device, and deletes all copies. Unsent work stays. */
 export async function forgetDevice(): Promise<void> {
   device = undefined;
   await inTransaction((stores) => stores.device.clear());
@@ -120,8 +121,8 @@ async function refresh(marked: Device, all: boolean): Promise<boolean> {
   if (!session) return false;
   if (session.owner === 'closed') await remove(allItems().filter((item) => item.person === marked.person));
   const isOwnerHere = session.person === marked.person;
-  const isDisowned = !isOwnerHere && (session.person !== null || session.owner !== 'valid');
-  if (isDisowned || !session.mayStore) {
+  const hasLostOwner = !isOwnerHere && (session.person !== null || session.owner !== 'valid');
+  if (hasLostOwner || !session.mayStore) {
     await forgetDevice();
     if (isCopy) location.reload();
   }

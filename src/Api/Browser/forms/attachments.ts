@@ -1,4 +1,4 @@
-// Puts the photos and files of a step into the outbox as soon as they are chosen, and shows how far each is.
+// Puts the photos and files of a step into the outbox as soon as they are chosen, and shows the status of each.
 import { isFileId, newFileId, type Entry, type FileItem } from '../outbox/items';
 import { addFile, find, ownFiles, remove, watchOutbox } from '../outbox/outbox';
 import { sendIfIdle } from '../outbox/sender';
@@ -10,7 +10,7 @@ import { shrink } from './photos';
 const UPLOAD = 'upload.';
 
 export class Attachments {
-  /** Ends when every chosen file is in the outbox. */
+  /** Resolves when every chosen file is in the outbox. */
   stored: Promise<void> = Promise.resolve();
 
   private readonly statuses = new Map<string, HTMLElement>();

@@ -1,6 +1,6 @@
-// The form of a step or a sheet. Whatever is typed or pressed goes into the outbox, and is sent from there.
+// The form of a step or a sheet. Whatever is typed or submitted goes into the outbox, and is sent from there.
 import { copiedAt } from '../device/copies';
-import { updateDates } from '../device/copyNote';
+import { updateDates } from '../device/offlinePage';
 import { isUnsent, newId, rebased, type Entry, type FormItem } from '../outbox/items';
 import { add, find, ownForms, ownItems, remove, update, watchOutbox } from '../outbox/outbox';
 import { obstacleOf, PAUSE_IN_TYPING_MILLISECONDS, privateEntries, send, sendIfIdle } from '../outbox/sender';
@@ -26,7 +26,7 @@ export class DraftForm {
   private writing: Promise<unknown>;
   private pauseTimer: number | undefined;
   private notice: Note | undefined;
-  /** The button whose answer this page waits for. */
+  /** The button whose response this page waits for. 'earlier' means that it was clicked on an earlier visit. */
   private clicked: HTMLButtonElement | 'earlier' | undefined;
   private hasUnwrittenInput = false;
   private isFilling = false;
@@ -50,10 +50,10 @@ export class DraftForm {
     form.addEventListener('input', () => this.onInput());
     form.addEventListener('change', () => void this.writing.then(() => needsOpenPage() && sendIfIdle(work)));
     onSubmit(form, (event, clicked) => {
-      // a file that is made of what was typed leaves the page as it is
+      // such a button downloads a file, and the page stays open
       if (clicked.hasAttribute('formaction')) return;
       event.preventDefault();
-      void this.onPress(clicked);
+      void this.onButtonClick(clicked);
     });
     addEventListener('beforeunload', (event) => {
       const isStuck = obstacleOf(work) !== undefined || this.item?.state === 'failed';
@@ -77,7 +77,7 @@ export class DraftForm {
     };
   }
 
-  /** The form as it is now, before anything is known to be unsaved. */
+  /** The form's current content, as an item without unsaved changes. */
   private snapshot(): FormItem {
     return {
       kind: 'form',
@@ -117,7 +117,7 @@ export class DraftForm {
       const reason = ofPage.find((item) => item.state === 'unfinished')?.reason;
       if (reason) this.notice = { when: 'refused', content: [reason] };
       await remove(ofPage.filter((item) => item.state === 'saved'));
-      // if the signal goes now, the older copy of this page must show today's draft
+      // if the connection is lost now, the older copy of this page must show today's draft
       if (copyTime !== undefined && this.draftVersion !== '0') await add(this.snapshot());
     }
     if (isCopy) updateDates(this.form, !earlier && this.draftVersion === '0');
@@ -138,7 +138,7 @@ export class DraftForm {
 
   private onInput(): void {
     if (this.isFilling || !this.form.hasAttribute('data-typed')) return;
-    // a script that only recounts a sum must not cancel the press
+    // a script that only recounts a sum must not cancel the submission
     if (this.clicked && this.isUnchanged()) return;
     // typing cancels a submission that is still waiting
     const resendAdvice = translate(
@@ -182,8 +182,8 @@ export class DraftForm {
     await update(this.id, change, snapshot);
   }
 
-  private async onPress(clicked: HTMLButtonElement): Promise<void> {
-    // a double tap must not replace a press that may have arrived
+  private async onButtonClick(clicked: HTMLButtonElement): Promise<void> {
+    // a double tap must not replace a submission that may have arrived
     if (this.isLeaving || (this.clicked === clicked && this.item?.state !== 'failed')) return;
     this.notice = undefined;
     await this.attachments.stored;
@@ -209,8 +209,8 @@ export class DraftForm {
     const obstacle = isWaiting ? await send(work).then(() => obstacleOf(work)) : await connect();
     if (!obstacle) return this.handToBrowser(clicked);
 
-    const ownPage = clicked.value.replace(/^(record|open):/, '/work-items/');
-    if (copiedAt(ownPage) !== undefined && !needsOpenPage()) return this.leave(ownPage);
+    const rowPage = clicked.value.replace(/^(record|open):/, '/work-items/');
+    if (copiedAt(rowPage) !== undefined && !needsOpenPage()) return this.leave(rowPage);
     const offlineMessage = [
       noConnection(),
       translate('Nút này cần có mạng. Nội dung vẫn còn.', 'You need to be online to do this. Nothing has been lost.'),
@@ -227,17 +227,17 @@ export class DraftForm {
     if (!this.item?.isConflict)
       await update<FormItem>(this.id, (item) => ({ ...item, next: item.action, isDelayed: false }));
     submitNatively(this.form, clicked);
-    this.allowPressesSoon();
+    this.allowClicksAfterDelay();
   }
 
   private leave(address: string): void {
     this.isLeaving = true;
     navigate(address);
-    this.allowPressesSoon();
+    this.allowClicksAfterDelay();
   }
 
   /** The next page may never come, or its user may stop it. */
-  private allowPressesSoon(): void {
+  private allowClicksAfterDelay(): void {
     setTimeout(() => (this.isLeaving = false), 10_000);
   }
 

@@ -1,4 +1,4 @@
-// Says below a form what has become of its content.
+// Shows below a form whether its content is saved or sent.
 import { isUnsent, type FormItem } from '../outbox/items';
 import { ownItems } from '../outbox/outbox';
 import { obstacleOf } from '../outbox/sender';
@@ -12,7 +12,7 @@ export interface Note {
   content: Content;
 }
 
-/** Something unsent is not on the device, and would end with the page. */
+/** True if closing the page would lose something unsent, because the device has not stored it. */
 export const needsOpenPage = (): boolean =>
   ownItems().some(
     (item) => item.work === work && isUnsent(item) && (item.isInMemory || (item.kind === 'form' && item.needsPrivate)),

@@ -22,7 +22,7 @@ export function onSubmit(form: HTMLFormElement, handle: (event: Event, clicked: 
 export function submitNatively(form: HTMLFormElement, clicked: HTMLButtonElement): void {
   // a form cannot be sent again while its first submit event is still running
   setTimeout(() => {
-    // the pressed button may have left the page since
+    // the clicked button may have left the page since
     const clone = form.appendChild(clicked.cloneNode() as HTMLButtonElement);
     released = form;
     clone.click();

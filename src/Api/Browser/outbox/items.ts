@@ -22,7 +22,7 @@ interface Common {
   changedAt: number;
   /** It could not be sent at once, so its author may not see the answer. */
   isDelayed: boolean;
-  /** It ends with its page: it is restricted, or the device stores nothing. */
+  /** It is lost when its page closes: it is restricted, or the device stores nothing. */
   isInMemory: boolean;
   reason?: string;
 }
@@ -37,6 +37,7 @@ export interface FormItem extends Common {
   /** The version of the server's draft that the entries build on. */
   draft: string;
   entries: Entry[];
+  /** The same values with their labels, to show to the user. */
   answers: Entry[];
   /** Counts the changes of the entries. */
   revision: number;
@@ -45,9 +46,9 @@ export interface FormItem extends Common {
   needsPrivate: boolean;
   /** The name and value of the submit button. A "press" is a submission, as opposed to saving a draft. */
   press?: Entry;
-  /** It may have arrived, so it is repeated until it is answered. */
+  /** The pending request. The server may already have it, so it is repeated unchanged until a response comes. */
   request?: FormRequest;
-  /** Where the server led after the press. */
+  /** The address to which the server redirected after the submission. */
   next?: string;
   /** The server's message about the saved draft. */
   status?: string;
@@ -66,7 +67,7 @@ export interface FormRequest {
 export interface FileItem extends Common {
   kind: 'file';
   name: string;
-  /** The line of the dossier that gets the file. Missing if a field of a form names it. */
+  /** The URL that attaches the file to a dossier item. Missing if a field of a form names it. */
   scanAddress?: string;
   fileId?: string;
 }
@@ -95,6 +96,7 @@ export const fileIdsOf = (item: FormItem): string[] => item.entries.map(([, valu
 
 export const isUnsent = (item: Item): boolean => item.state === 'waiting' || item.state === 'failed';
 
+/** The user must still confirm it on the review page. */
 export const awaitsCheck = (item: FormItem): boolean => item.next?.startsWith(`${item.work}/check`) === true;
 
 /** The rows of a sheet that somebody else had done when it arrived. */

@@ -4,13 +4,13 @@ import { person } from '../page';
 import type { FileItem, FormItem, Item } from './items';
 
 /** The items as this window saw them last, and those that only this window has. */
-const known = new Map<string, Item>();
+const cachedItems = new Map<string, Item>();
 const filesInMemory = new Map<string, ArrayBuffer>();
 const listeners: (() => void)[] = [];
 
-export const allItems = (): Item[] => [...known.values()];
+export const allItems = (): Item[] => [...cachedItems.values()];
 
-/** The oldest comes first. */
+/** The signed-in person's items, oldest first. */
 export const ownItems = (): Item[] =>
   allItems()
     .filter((item) => item.person === person)
@@ -20,7 +20,7 @@ export const ownForms = (): FormItem[] => ownItems().filter((item) => item.kind 
 
 export const ownFiles = (): FileItem[] => ownItems().filter((item) => item.kind === 'file');
 
-export const find = <T extends Item>(id: string): T | undefined => known.get(id) as T | undefined;
+export const find = <T extends Item>(id: string): T | undefined => cachedItems.get(id) as T | undefined;
 
 /** Calls the listener now, and after every change. */
 export function watchOutbox(listener: () => void): void {
@@ -35,8 +35,8 @@ export function notify(): void {
 export async function loadOutbox(): Promise<void> {
   const stored = await inTransaction(({ outbox }) => outbox.getAll());
   if (!stored) return;
-  for (const item of allItems()) if (!item.isInMemory) known.delete(item.id);
-  for (const item of stored) if (!known.has(item.id)) known.set(item.id, item);
+  for (const item of allItems()) if (!item.isInMemory) cachedItems.delete(item.id);
+  for (const item of stored) if (!cachedItems.has(item.id)) cachedItems.set(item.id, item);
   notify();
 }
 
@@ -49,8 +49,8 @@ export async function update<T extends Item>(id: string, change: (item: T) => T,
   const stored = isInMemory ? undefined : await updateStored(id, change, initial);
   const before = find<T>(id) ?? initial;
   const after = stored ? stored.after : before && { ...change(before), isInMemory: true };
-  known.delete(id);
-  if (after) known.set(after.id, after);
+  cachedItems.delete(id);
+  if (after) cachedItems.set(after.id, after);
   notify();
   return after;
 }
@@ -74,12 +74,12 @@ export async function add(item: Item): Promise<void> {
 }
 
 export async function addFile(item: FileItem, content: ArrayBuffer): Promise<void> {
-  known.set(item.id, item);
+  cachedItems.set(item.id, item);
   const isStored =
     !item.isInMemory &&
     (await inTransaction(({ files, outbox }) => Promise.all([files.put(content, item.id), outbox.put(item)])));
   if (!isStored) filesInMemory.set(item.id, content);
-  known.set(item.id, { ...item, isInMemory: !isStored });
+  cachedItems.set(item.id, { ...item, isInMemory: !isStored });
   notify();
 }
 
@@ -95,7 +95,7 @@ export async function dropContent(id: string): Promise<void> {
 export async function remove(items: { id: string }[]): Promise<void> {
   for (const { id } of items) {
     await Promise.all([dropContent(id), inTransaction(({ outbox }) => outbox.delete(id))]);
-    known.delete(id);
+    cachedItems.delete(id);
   }
   notify();
 }

@@ -44,7 +44,7 @@ export function send(work: string): Promise<void> {
   return sending;
 }
 
-/** Leaves the work to an attempt that is running, so that attempts do not pile up while offline. */
+/** Does nothing if an attempt is running, so that attempts do not pile up while offline. */
 export function sendIfIdle(work: string): void {
   if (!running.has(work)) void send(work);
 }

@@ -2,5 +2,5 @@
 
 export const CACHE = 'procedures-copies';
 
-/** Lists the copies, and stands in for every page that has none. */
+/** Lists the copies, and is shown instead of every page that has none. */
 export const DEVICE_PAGE = '/device';

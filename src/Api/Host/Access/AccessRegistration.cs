@@ -111,7 +111,7 @@ internal static class AccessRegistration
     }
 
     /// <summary>
-    /// Rejects a cookie without a session, from a release that kept none. Signing out could not end it, so its owner must sign in again.
+    /// Rejects a cookie without a session, from a release without server-side sessions. Signing out could not end it, so its owner must sign in again.
     /// </summary>
     private static Task RequireSession(CookieValidatePrincipalContext context)
     {

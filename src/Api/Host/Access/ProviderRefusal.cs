@@ -10,7 +10,7 @@ internal static partial class ProviderRefusal
 {
     private const string NoCode = "no error code";
 
-    /// <summary>Returns null unless the failure is a refusal that the sign-in package has read.</summary>
+    /// <summary>Returns null unless the failure is a refusal that the OpenID Connect library has read.</summary>
     public static string? In(Exception? failure) =>
         failure?.Data["error"] is string error ? CodesOf(error, failure.Data["error_description"] as string) : null;
 

@@ -17,6 +17,7 @@ internal sealed record DemoDetour(string Step, string Outcome, string Reason);
 /// <param name="Opened">how many working days before the first day it was opened</param>
 /// <param name="Waits">the step at which it waits on the first day; null if it has ended</param>
 /// <param name="Since">how many working days it has waited there</param>
+/// <param name="Turn">an unusual outcome that the case takes once</param>
 internal sealed record DemoAdmission(
     int Number,
     OrganisationId Cell,

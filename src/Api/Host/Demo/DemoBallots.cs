@@ -10,7 +10,7 @@ internal static class DemoBallots
     private const string Expulsion = "expulsion";
     private const string Reprimand = "reprimand";
 
-    /// <summary>One in so many members is excellent, which keeps a cell within its quota.</summary>
+    /// <summary>One member in eight is excellent, which keeps a cell within its quota.</summary>
     private const int OneExcellentIn = 8;
 
     public static void Adjust(JsonObject data, CaseState @case)
@@ -31,7 +31,7 @@ internal static class DemoBallots
             data["points"] = new JsonObject { ["given"] = new JsonObject { ["total"] = total } };
         }
         if (data["votes"] is JsonArray votes)
-            Choose(votes, grade);
+            GiveAllVotesTo(votes, grade);
     }
 
     /// <summary>The cell's officers have the lowest ids. They win, and the last candidate gets the votes that they miss.</summary>
@@ -47,7 +47,7 @@ internal static class DemoBallots
         candidates[^1]!["for"] = missed;
     }
 
-    private static void Choose(JsonArray votes, string grade)
+    private static void GiveAllVotesTo(JsonArray votes, string grade)
     {
         if (votes.All(row => (string?)row!["grade"] != grade))
             return;

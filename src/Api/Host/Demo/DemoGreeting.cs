@@ -4,7 +4,7 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Says on the console where the demo is.</summary>
+/// <summary>Prints the demo's address on the console.</summary>
 internal static class DemoGreeting
 {
     public static void GreetDemo(this WebApplication app)

@@ -27,7 +27,7 @@ internal sealed class DemoOfficials(
     // the days that an official takes for a step; one in seven is slow
     private static readonly int[] DaysPerStep = [1, 1, 2, 1, 3, 2, 6];
 
-    // a recognition is prepared in the three months before its day
+    // unplanned cases are slower: recognising a full member, for example, is prepared over three months
     private const int RoutineSlowdown = 4;
 
     /// <summary>The year's quarters are already over when these cases open, so the officials do them without delay.</summary>
@@ -41,9 +41,9 @@ internal sealed class DemoOfficials(
         var firstDay = clock.FirstDay;
         var daysLeft = referenceData.Current.Calendars.Province.WorkingDaysBetween(day, firstDay);
         await events.CreateDueAsync(daysLeft, firstDay);
-        var known = await cases.EveryAsync(cancel);
-        var open = await RoutineCasesAsync(known, cancel);
-        var names = known.Select(@case => @case.Name).ToHashSet();
+        var allCases = await cases.EveryAsync(cancel);
+        var open = await RoutineCasesAsync(allCases, cancel);
+        var names = allCases.Select(@case => @case.Name).ToHashSet();
         foreach (
             var admission in DemoAdmission.All.Where(planned =>
                 planned.Opened >= daysLeft && !names.Contains(planned.Applicant)
@@ -65,17 +65,17 @@ internal sealed class DemoOfficials(
                 if (await CompleteAsync(@case, item, plan, day))
                     break;
         }
-        await stories.PlayAsync(daysLeft, known, cancel);
+        await stories.PlayAsync(daysLeft, allCases, cancel);
     }
 
-    /// <summary>Plays the stories on the first morning too, because a hearing and the vote that a story waits for belong to one meeting.</summary>
+    /// <summary>Plays the stories on the first morning too, because a hearing must be on the same date as its pending vote.</summary>
     public async Task BeginFirstDayAsync(CancellationToken cancel) =>
         await stories.PlayAsync(daysLeft: 0, await cases.EveryAsync(cancel), cancel);
 
     /// <summary>Returns the running cases that belong to no story. Most are unchanged since the day before, and are not read again.</summary>
-    private async Task<CaseState[]> RoutineCasesAsync(IEnumerable<KnownCase> known, CancellationToken cancel)
+    private async Task<CaseState[]> RoutineCasesAsync(IEnumerable<KnownCase> allCases, CancellationToken cancel)
     {
-        var running = known
+        var running = allCases
             .Where(@case =>
                 @case.RunningVersion is not null && DemoStory.Of(@case.Procedure, @case.Organisation) is null
             )

@@ -33,7 +33,7 @@ internal sealed class DemoPast(
     private const string Setting = "demo-past";
     private const string Finished = "whole";
 
-    /// <summary>Notes that the database is to be filled, before anything is in it.</summary>
+    /// <summary>Marks the past as unfinished. Call it before the first data is written.</summary>
     public Task BeginAsync(CancellationToken cancel) => settings.SetAsync(Setting, "", cancel);
 
     /// <summary>Checks whether generating the past has started but has not reached the first day.</summary>

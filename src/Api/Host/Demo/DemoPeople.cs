@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>The members of the demo province: name, dates and state follow from the person's number alone.</summary>
+/// <summary>The members of the demo province: name, dates and state follow from the person's number and cell.</summary>
 internal static class DemoPeople
 {
     private static readonly string[] FamilyNames =
@@ -40,7 +40,7 @@ internal static class DemoPeople
 
     private static readonly DateOnly RegisterFrom = new(2025, 7, 1);
 
-    // Main scene: one probation ends on 5-3-2026, within the time in which recognitions open at the start of the demo; one ended on 12-11-2026.
+    // Main scene: one probation ends on 5-3-2026, within the time in which recognitions open at the start of the demo; the other ends on 12-11-2026.
     private static readonly DateOnly[] JoinDatesOfTheMainScene = [new(2025, 3, 5), new(2025, 11, 12)];
 
     public static string NameOf(int person) =>

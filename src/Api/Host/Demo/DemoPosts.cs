@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// The posts, seats and accounts of the demo province. Every holder is an full member of a cell below the organisation and holds only
+/// The posts, seats and accounts of the demo province. Every holder is a full member of a cell below the organisation and holds only
 /// one post. So the person who enters a vote is never the person who confirms it.
 /// </summary>
 internal sealed class DemoPosts
@@ -15,7 +15,7 @@ internal sealed class DemoPosts
 
     private static readonly DateOnly From = new(2025, 7, 1);
 
-    private static readonly FrozenDictionary<string, string> Prefixes = new Dictionary<string, string>
+    private static readonly FrozenDictionary<string, string> UserNamePrefixes = new Dictionary<string, string>
     {
         [Roles.CellSecretary] = "bithu",
         [Roles.CellDeputy] = "phobithu",
@@ -34,7 +34,10 @@ internal sealed class DemoPosts
         [Roles.PropagandaOfficer] = "tuyengiao",
     }.ToFrozenDictionary();
 
-    private static readonly FrozenDictionary<OrganisationId, string> Nicknames = new Dictionary<OrganisationId, string>
+    private static readonly FrozenDictionary<OrganisationId, string> UserNameSuffixes = new Dictionary<
+        OrganisationId,
+        string
+    >
     {
         [DemoProvince.Province] = "tinh",
         [DemoProvince.Commune] = "xa01",
@@ -225,8 +228,8 @@ internal sealed class DemoPosts
 
     private void AddAccount(int person, string role, OrganisationId organisation)
     {
-        var place = Nicknames.TryGetValue(organisation, out var nickname) ? nickname : $"o{organisation}";
-        var userName = role == Roles.Administrator ? Prefixes[role] : $"{Prefixes[role]}.{place}";
+        var place = UserNameSuffixes.TryGetValue(organisation, out var suffix) ? suffix : $"o{organisation}";
+        var userName = role == Roles.Administrator ? UserNamePrefixes[role] : $"{UserNamePrefixes[role]}.{place}";
         accounts.Add(new DemoAccount(userName, new PersonId(person), DemoPeople.NameOf(person), role, organisation));
     }
 

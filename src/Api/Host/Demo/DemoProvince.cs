@@ -21,13 +21,13 @@ internal sealed class DemoProvince
     /// </summary>
     public static readonly OrganisationId Commune = DemoScene.Commune;
 
-    /// <summary>A grassroots committee of fifteen (case a).</summary>
+    /// <summary>A grassroots committee of fifteen.</summary>
     public static readonly OrganisationId MainCommittee = DemoScene.MainCommittee;
 
-    /// <summary>22 members: 20 official, 2 probationary. The main scene.</summary>
+    /// <summary>22 members: 20 full, 2 probationary. Visitors of the demo start here.</summary>
     public static readonly OrganisationId MainCell = DemoScene.MainCell;
 
-    /// <summary>2 full members and 1 probationer: too few for a meeting.</summary>
+    /// <summary>2 full members and 1 probationary member: too few for a meeting.</summary>
     public static readonly OrganisationId TinyCell = new(5);
 
     /// <summary>Only its secretary has an account; it has no deputy.</summary>
@@ -41,11 +41,11 @@ internal sealed class DemoProvince
     /// <summary>Below a sectional committee, which appraises before the grassroots committee.</summary>
     public static readonly OrganisationId SectionalCell = new(11);
 
-    /// <summary>Delegated to admit, a committee of fifteen (case b).</summary>
+    /// <summary>A committee of fifteen with the delegated authority to admit members.</summary>
     public static readonly OrganisationId DelegatedCommittee = new(14);
     public static readonly OrganisationId DelegatedCell = new(15);
 
-    /// <summary>A cell that is itself a grassroots organisation, directly below the commune (case c).</summary>
+    /// <summary>A cell that is itself a grassroots organisation, directly below the commune.</summary>
     public static readonly OrganisationId GrassrootsCell = new(17);
 
     /// <summary>Where the people of the provincial organisation board are members.</summary>
@@ -84,7 +84,7 @@ internal sealed class DemoProvince
     public IReadOnlyList<Absence> Absences => posts.Absences;
     public IReadOnlyList<BodyMember> BodyMembers => posts.BodyMembers;
 
-    /// <summary>The main scene first, its cell secretary before everybody else.</summary>
+    /// <summary>The accounts of the main cell and the committees above it come first.</summary>
     public IReadOnlyList<DemoAccount> Accounts => posts.Accounts;
 
     public int MemberCount => tree.MemberCount;

@@ -22,14 +22,17 @@ internal sealed class DemoStories(
     SittingQueries sittings
 )
 {
+    /// <summary>The number of the fictional decision that turns a procedure on.</summary>
     private const string SwitchOrder = "12-QĐ/TU";
 
     /// <param name="daysLeft">working days until the demo's first day</param>
-    public async Task PlayAsync(int daysLeft, IReadOnlyList<KnownCase> known, CancellationToken cancel)
+    public async Task PlayAsync(int daysLeft, IReadOnlyList<KnownCase> allCases, CancellationToken cancel)
     {
         foreach (var story in DemoStory.All.Where(story => story.Opened >= daysLeft))
         {
-            var storyCases = known.Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story).ToArray();
+            var storyCases = allCases
+                .Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story)
+                .ToArray();
             if (
                 storyCases.Length > 0
                 && story.Opened > daysLeft

@@ -8,7 +8,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Gives every committee of the demo a target for this year's admissions. The whole province also has one for last year.</summary>
+/// <summary>Gives every committee of the demo a target for this year's admissions. The full demo also has targets for last year.</summary>
 internal sealed class DemoTargets(
     MemberBookCache members,
     ReferenceDataCache referenceData,

@@ -45,7 +45,7 @@ internal static class DemoTexts
         "Gương mẫu, đoàn kết, hoàn thành tốt nhiệm vụ được giao.",
     ];
 
-    /// <summary>Null where the example will do.</summary>
+    /// <summary>Returns null to use the workflow's example value.</summary>
     public static string? Of(Field field, CaseState @case) =>
         field.Type is not (FieldType.Text or FieldType.LongText)
             ? null

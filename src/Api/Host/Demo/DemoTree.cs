@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>A cell of the demo province and its members: persons with consecutive ids, official ones first.</summary>
+/// <summary>A cell of the demo province and its members: persons with consecutive ids, full members first.</summary>
 internal sealed record DemoCell(Organisation Organisation, int FirstPerson, int Official, int Probationary)
 {
     public OrganisationId Id => Organisation.Id;
@@ -12,7 +12,7 @@ internal sealed record DemoCell(Organisation Organisation, int FirstPerson, int 
 /// <summary>Lays out the organisations in the order of their ids and gives every cell its members.</summary>
 internal sealed class DemoTree
 {
-    // Gia Lai, 21-1-2026: the scale that the full province has exactly.
+    // The full demo has exactly the size of Gia Lai province on 21 January 2026.
     private const int Communes = 135;
     private const int DirectCommittees = 139;
     private const int GrassrootsCommittees = 313;
@@ -47,7 +47,7 @@ internal sealed class DemoTree
     public static DemoTree Full(int times)
     {
         var tree = Small();
-        tree.AddTheRest(times);
+        tree.AddOtherOrganisations(times);
         tree.ShareOutMembers(times * Members);
         return tree;
     }
@@ -62,13 +62,19 @@ internal sealed class DemoTree
             OrganisationTypes.Province
         );
 
-        var commune = AddDirect(province, 1, "Đảng bộ xã Mẫu 01", "Party Organisation of Mẫu 01 Commune", "rural");
+        var commune = AddUnderProvince(
+            province,
+            1,
+            "Đảng bộ xã Mẫu 01",
+            "Party Organisation of Mẫu 01 Commune",
+            "rural"
+        );
         var main = AddCommittee(commune, 1, "Đảng bộ khu Trung tâm xã Mẫu 01", "Centre Party Organisation, Mẫu 01");
-        Cell(main, 1, "Chi bộ thôn 1", "Hamlet 1 Cell", 20, 2);
-        Cell(main, 2, "Chi bộ thôn 2", "Hamlet 2 Cell", 2, 1);
-        Cell(main, 3, "Chi bộ thôn 3", "Hamlet 3 Cell", 11, 1);
-        Cell(main, 4, "Chi bộ thôn 4", "Hamlet 4 Cell", 16, 1);
-        Cell(main, 5, "Chi bộ thôn 5", "Hamlet 5 Cell", 18, 1);
+        AddSubordinateCell(main, 1, "Chi bộ thôn 1", "Hamlet 1 Cell", 20, 2);
+        AddSubordinateCell(main, 2, "Chi bộ thôn 2", "Hamlet 2 Cell", 2, 1);
+        AddSubordinateCell(main, 3, "Chi bộ thôn 3", "Hamlet 3 Cell", 11, 1);
+        AddSubordinateCell(main, 4, "Chi bộ thôn 4", "Hamlet 4 Cell", 16, 1);
+        AddSubordinateCell(main, 5, "Chi bộ thôn 5", "Hamlet 5 Cell", 18, 1);
 
         var offices = AddCommittee(commune, 2, "Đảng bộ khối Cơ quan xã Mẫu 01", "Offices Party Organisation, Mẫu 01");
         var schools = Add(
@@ -78,9 +84,9 @@ internal sealed class DemoTree
             "Schools Sectional Party Organisation, Mẫu 01",
             OrganisationTypes.SectionalCommittee
         );
-        Cell(schools, 1, "Chi bộ Trường Tiểu học Mẫu 01", "Mẫu 01 Primary School Cell", 14, 1);
-        Cell(schools, 2, "Chi bộ Trường Mầm non Mẫu 01", "Mẫu 01 Nursery School Cell", 12, 1);
-        Cell(offices, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 01", "Party Office Cell, Mẫu 01", 15, 1);
+        AddSubordinateCell(schools, 1, "Chi bộ Trường Tiểu học Mẫu 01", "Mẫu 01 Primary School Cell", 14, 1);
+        AddSubordinateCell(schools, 2, "Chi bộ Trường Mầm non Mẫu 01", "Mẫu 01 Nursery School Cell", 12, 1);
+        AddSubordinateCell(offices, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 01", "Party Office Cell, Mẫu 01", 15, 1);
 
         var company = AddCommittee(
             commune,
@@ -89,8 +95,8 @@ internal sealed class DemoTree
             "Mẫu 01 Tea Company Party Organisation",
             OrganisationFlags.DelegatedToAdmit
         );
-        Cell(company, 1, "Chi bộ Phân xưởng 1", "Workshop 1 Cell", 20, 2);
-        Cell(company, 2, "Chi bộ Phân xưởng 2", "Workshop 2 Cell", 16, 1);
+        AddSubordinateCell(company, 1, "Chi bộ Phân xưởng 1", "Workshop 1 Cell", 20, 2);
+        AddSubordinateCell(company, 2, "Chi bộ Phân xưởng 2", "Workshop 2 Cell", 16, 1);
 
         for (var hamlet = 6; hamlet <= 14; hamlet++)
             AddCell(
@@ -99,7 +105,7 @@ internal sealed class DemoTree
                 1 + hamlet % 2
             );
 
-        var agencies = AddDirect(
+        var agencies = AddUnderProvince(
             province,
             2,
             "Đảng bộ các cơ quan Đảng tỉnh Mẫu",
@@ -118,11 +124,11 @@ internal sealed class DemoTree
             "Đảng bộ Ủy ban Mặt trận tỉnh Mẫu",
             "Provincial Fatherland Front Party Organisation"
         );
-        Cell(front, 1, "Chi bộ Ban Phong trào", "Mass Movements Board Cell", 24, 1);
-        Cell(front, 2, "Chi bộ Văn phòng Mặt trận", "Fatherland Front Office Cell", 22, 0);
+        AddSubordinateCell(front, 1, "Chi bộ Ban Phong trào", "Mass Movements Board Cell", 24, 1);
+        AddSubordinateCell(front, 2, "Chi bộ Văn phòng Mặt trận", "Fatherland Front Office Cell", 22, 0);
 
         // its full committee decides; two of its cells are just below and at the size from which a cell elects a committee
-        var small = AddDirect(
+        var small = AddUnderProvince(
             province,
             3,
             "Đảng bộ xã Mẫu 02",
@@ -135,17 +141,17 @@ internal sealed class DemoTree
         AddCell(AddGrassrootsCell(small, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 02", "Party Office Cell, Mẫu 02"), 16, 0);
     }
 
-    private void AddTheRest(int times)
+    private void AddOtherOrganisations(int times)
     {
         var province = organisations[0];
         var direct = times * DirectCommittees - CountOf(OrganisationTypes.DirectSuperior);
         var committees = times * GrassrootsCommittees - CountOf(OrganisationTypes.GrassrootsCommittee);
-        var ownCells = times * GrassrootsCells - CountOf(OrganisationTypes.GrassrootsCell);
+        var grassrootsCells = times * GrassrootsCells - CountOf(OrganisationTypes.GrassrootsCell);
         for (var i = 0; i < direct; i++)
         {
             var number = i + 3; // communes go on after the two of the small province, and three are the other offices of the province
             var parent = number is > Communes and < DirectCommittees
-                ? AddDirect(
+                ? AddUnderProvince(
                     province,
                     number + 1,
                     OfficesOfTheProvince[number - Communes - 1],
@@ -165,7 +171,7 @@ internal sealed class DemoTree
                 for (var hamlet = 1; hamlet <= 6 + Hash(committee.Id.Value) % 13; hamlet++)
                     SizeLater(AddUnsized(committee, hamlet, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"));
             }
-            for (var remaining = Share(ownCells, i, direct); remaining > 0; remaining--)
+            for (var remaining = Share(grassrootsCells, i, direct); remaining > 0; remaining--)
             {
                 ++childNumber;
                 SizeLater(
@@ -184,7 +190,7 @@ internal sealed class DemoTree
             flags.Add(OrganisationFlags.EthnicMinority);
         if (number % 17 == 0)
             flags.Add(OrganisationFlags.Border);
-        return AddDirect(
+        return AddUnderProvince(
             province,
             number + 1,
             $"Đảng bộ {(isWard ? "phường" : "xã")} Mẫu {number:00}",
@@ -214,7 +220,7 @@ internal sealed class DemoTree
 
     private int CountOf(string type) => organisations.Count(organisation => HasType(organisation, type));
 
-    private Organisation AddDirect(
+    private Organisation AddUnderProvince(
         Organisation province,
         int number,
         string name,
@@ -273,8 +279,14 @@ internal sealed class DemoTree
             OrganisationTypes.Cell
         );
 
-    private void Cell(Organisation parent, int number, string name, string nameEn, int official, int probationary) =>
-        AddCell(AddUnsized(parent, number, name, nameEn), official, probationary);
+    private void AddSubordinateCell(
+        Organisation parent,
+        int number,
+        string name,
+        string nameEn,
+        int official,
+        int probationary
+    ) => AddCell(AddUnsized(parent, number, name, nameEn), official, probationary);
 
     private void AddCell(Organisation organisation, int official, int probationary)
     {

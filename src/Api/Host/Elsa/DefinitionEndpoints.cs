@@ -29,20 +29,20 @@ internal static class DefinitionEndpoints
         definitions.MapPost("", Save).WithMetadata(new NoServerLimit());
         definitions.MapGet(
             "by-definition-id/{definitionId}",
-            async (string definitionId, string? versionOptions, DefinitionCommands work, HttpContext http) =>
+            async (string definitionId, string? versionOptions, DefinitionCommands commands, HttpContext http) =>
                 ResultOrNotFound(
-                    await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")),
+                    await commands.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")),
                     http
                 )
         );
-        definitions.MapGet("by-id/{id}", async (string id, DefinitionCommands work, HttpContext http) =>
-            ResultOrNotFound(await work.ByIdAsync(id), http)
+        definitions.MapGet("by-id/{id}", async (string id, DefinitionCommands commands, HttpContext http) =>
+            ResultOrNotFound(await commands.ByIdAsync(id), http)
         );
-        definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionCommands work) =>
-            Items((await work.ManyAsync(version => ids.Contains(version.Id))).Select(Details))
+        definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionCommands commands) =>
+            Items((await commands.ManyAsync(version => ids.Contains(version.Id))).Select(Details))
         );
-        definitions.MapGet("{definitionId}/versions", async (string definitionId, DefinitionCommands work) =>
-            Items((await work.ManyAsync(version => version.Procedure == definitionId)).Select(Summary))
+        definitions.MapGet("{definitionId}/versions", async (string definitionId, DefinitionCommands commands) =>
+            Items((await commands.ManyAsync(version => version.Procedure == definitionId)).Select(Summary))
         );
         definitions.MapGet(
             "validation/is-name-unique",
@@ -55,14 +55,14 @@ internal static class DefinitionEndpoints
         definitions.MapGet("subgraph/segments/{id}", (string id) => TypedResults.Ok(Array.Empty<object>()));
         elsa.MapDelete(
             "workflow-definition-versions/{id}",
-            async (string id, DefinitionCommands work, HttpContext http) =>
-                NoContentOrProblem(await work.DeleteVersionAsync(id), http)
+            async (string id, DefinitionCommands commands, HttpContext http) =>
+                NoContentOrProblem(await commands.DeleteVersionAsync(id), http)
         );
         elsa.MapBulk();
     }
 
-    private static async Task<IResult> GetRoot(string id, DefinitionCommands work, HttpContext http) =>
-        await work.ByIdAsync(id) is { } found
+    private static async Task<IResult> GetRoot(string id, DefinitionCommands commands, HttpContext http) =>
+        await commands.ByIdAsync(id) is { } found
             ? Json(Details(found)["root"]!.DeepClone())
             : Problems.Of(Refusals.NotFound, http);
 
@@ -73,19 +73,19 @@ internal static class DefinitionEndpoints
         definitions.MapPost("import-files", ImportFiles).WithMetadata(new NoServerLimit()).DisableAntiforgery();
         definitions.MapPost(
             "{definitionId}/publish",
-            async (string definitionId, Caller caller, DefinitionCommands work) =>
-                Result(await work.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
+            async (string definitionId, Caller caller, DefinitionCommands commands) =>
+                Result(await commands.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
         );
         definitions.MapPost(
             "{definitionId}/retract",
-            async (string definitionId, Caller caller, DefinitionCommands work) =>
-                Result(await work.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
+            async (string definitionId, Caller caller, DefinitionCommands commands) =>
+                Result(await commands.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
         );
         definitions.MapPost(
             "{definitionId}/revert/{version:int}",
-            async (string definitionId, int version, Caller caller, DefinitionCommands work) =>
+            async (string definitionId, int version, Caller caller, DefinitionCommands commands) =>
                 Result(
-                    await work.RevertAsync(definitionId, candidate => candidate.Version == version, caller.Viewer),
+                    await commands.RevertAsync(definitionId, candidate => candidate.Version == version, caller.Viewer),
                     caller.Http,
                     Summary
                 )
@@ -96,8 +96,10 @@ internal static class DefinitionEndpoints
         definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) =>
             ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http)
         );
-        definitions.MapDelete("{definitionId}", async (string definitionId, Caller caller, DefinitionCommands work) =>
-            NoContentOrProblem(await work.DeleteAsync(definitionId, caller.Viewer), caller.Http)
+        definitions.MapDelete(
+            "{definitionId}",
+            async (string definitionId, Caller caller, DefinitionCommands commands) =>
+                NoContentOrProblem(await commands.DeleteAsync(definitionId, caller.Viewer), caller.Http)
         );
     }
 
@@ -106,10 +108,10 @@ internal static class DefinitionEndpoints
         var bulk = elsa.MapGroup("bulk-actions").Confirmed();
         bulk.MapPost(
             "publish/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Caller caller, DefinitionCommands work) =>
+            async (BulkRequest request, Caller caller, DefinitionCommands commands) =>
             {
                 var results = await ApplyToAllAsync(request.DefinitionIds, id =>
-                    work.PublishAsync(id, PublishReason, caller.Viewer)
+                    commands.PublishAsync(id, PublishReason, caller.Viewer)
                 );
                 return results.Refusal is { } refusal
                     ? ElsaProblems.Of(refusal, caller.Http)
@@ -126,10 +128,10 @@ internal static class DefinitionEndpoints
         );
         bulk.MapPost(
             "retract/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Caller caller, DefinitionCommands work) =>
+            async (BulkRequest request, Caller caller, DefinitionCommands commands) =>
             {
                 var results = await ApplyToAllAsync(request.DefinitionIds, id =>
-                    work.RetractAsync(id, RetractReason, caller.Viewer)
+                    commands.RetractAsync(id, RetractReason, caller.Viewer)
                 );
                 return Results.Json(
                     new
@@ -143,19 +145,19 @@ internal static class DefinitionEndpoints
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-definition-id",
-            (BulkRequest request, Caller caller, DefinitionCommands work) =>
-                DeleteAllAsync(request.DefinitionIds, id => work.DeleteAsync(id, caller.Viewer), caller.Http)
+            (BulkRequest request, Caller caller, DefinitionCommands commands) =>
+                DeleteAllAsync(request.DefinitionIds, id => commands.DeleteAsync(id, caller.Viewer), caller.Http)
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-id",
-            (BulkRequest request, DefinitionCommands work, HttpContext http) =>
-                DeleteAllAsync(request.Ids, id => work.DeleteVersionAsync(id), http)
+            (BulkRequest request, DefinitionCommands commands, HttpContext http) =>
+                DeleteAllAsync(request.Ids, id => commands.DeleteVersionAsync(id), http)
         );
         bulk.MapPost(
             "export/workflow-definitions",
-            async (BulkRequest request, DefinitionCommands work, HttpContext http) =>
+            async (BulkRequest request, DefinitionCommands commands, HttpContext http) =>
                 Archive(
-                    await work.ManyAsync(version =>
+                    await commands.ManyAsync(version =>
                         request.Ids is { Length: > 0 } ids
                             ? ids.Contains(version.Id)
                             : version.IsLatest && request.DefinitionIds?.Contains(version.Procedure) == true
@@ -204,7 +206,7 @@ internal static class DefinitionEndpoints
     /// <summary>The page of summaries: the latest of each procedure, or whatever versions are asked for.</summary>
     private static async Task<IResult> List(
         HttpContext http,
-        DefinitionCommands work,
+        DefinitionCommands commands,
         VersionQueries versions,
         string? versionOptions,
         int? page,
@@ -231,7 +233,7 @@ internal static class DefinitionEndpoints
             },
         ];
         var size = pageSize is > 0 and <= 1000 ? pageSize.Value : all.Length;
-        var shown = await work.WithJsonAsync([.. all.Skip(Math.Max(0, page ?? 0) * size).Take(size)]);
+        var shown = await commands.WithJsonAsync([.. all.Skip(Math.Max(0, page ?? 0) * size).Take(size)]);
         return Json(Page(shown.Select(Summary), all.Length));
     }
 
@@ -247,11 +249,11 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> Export(
         string definitionId,
         string? versionOptions,
-        DefinitionCommands work,
+        DefinitionCommands commands,
         HttpContext http
     )
     {
-        if (await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found)
+        if (await commands.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found)
             return Problems.Of(Refusals.NotFound, http);
         return TypedResults.File(ExportBytes(found), "application/json", FileName(found.Version));
     }
@@ -277,7 +279,7 @@ internal static class DefinitionEndpoints
     /// Imports a file as the draft.
     /// An existing draft is overwritten only after confirmation: overwrite=true, or If-Match with its revision.
     /// </summary>
-    private static async Task<IResult> Import(Caller caller, DefinitionCommands work, bool overwrite = false)
+    private static async Task<IResult> Import(Caller caller, DefinitionCommands commands, bool overwrite = false)
     {
         if (await BodyOfAsync(caller.Http) is not { } body)
             return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
@@ -285,7 +287,7 @@ internal static class DefinitionEndpoints
             return ElsaProblems.Of(refusal, caller.Http);
         var notes = incoming.Notes();
         var idInFile = incoming.DefinitionId;
-        var result = await work.ImportAsync(incoming, SeenRevision(caller.Http), overwrite, caller.Viewer);
+        var result = await commands.ImportAsync(incoming, SeenRevision(caller.Http), overwrite, caller.Viewer);
         return Result(result, caller.Http, stored =>
         {
             var answer = Details(stored);
@@ -311,7 +313,7 @@ internal static class DefinitionEndpoints
         });
     }
 
-    private static async Task<IResult> ImportFiles(Caller caller, DefinitionCommands work, bool overwrite = false)
+    private static async Task<IResult> ImportFiles(Caller caller, DefinitionCommands commands, bool overwrite = false)
     {
         if (caller.Http.Request.ContentLength > IncomingDefinition.MostBytes)
             return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
@@ -332,7 +334,7 @@ internal static class DefinitionEndpoints
             definitions.Add(incoming);
         }
         foreach (var incoming in definitions)
-            if ((await work.ImportAsync(incoming, null, overwrite, caller.Viewer)).Refusal is { } refusal)
+            if ((await commands.ImportAsync(incoming, null, overwrite, caller.Viewer)).Refusal is { } refusal)
                 return ElsaProblems.Of(refusal, caller.Http);
         return TypedResults.Ok<object>(new { count = definitions.Count });
     }
@@ -367,15 +369,15 @@ internal static class DefinitionEndpoints
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
 
     /// <summary>Saves the workflow, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
-    private static async Task<IResult> Save(Caller caller, DefinitionCommands work)
+    private static async Task<IResult> Save(Caller caller, DefinitionCommands commands)
     {
         var (model, publish, refusal) = await ReadAsync(caller.Http);
         if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal))
             return ElsaProblems.Of(refusal!, caller.Http);
-        var saved = await work.SaveAsync(incoming, SeenRevision(caller.Http), caller.Viewer);
+        var saved = await commands.SaveAsync(incoming, SeenRevision(caller.Http), caller.Viewer);
         if (saved.Stored is { } draft && publish)
         {
-            saved = await work.PublishAsync(draft.Version.Procedure, PublishReason, caller.Viewer);
+            saved = await commands.PublishAsync(draft.Version.Procedure, PublishReason, caller.Viewer);
             // publishing failed but the draft was saved, so give the editor the new revision
             if (saved.Stored is null)
                 caller.Http.Response.Headers.ETag = ETagOf(draft);

@@ -19,6 +19,7 @@ internal static class DefinitionResponses
         Placeholders.ReplaceUnknownSteps(root);
         PortLists.AddTo(root);
         workflow["links"] = Links(version);
+        // our additions: the revision counts the saves of one version
         workflow["revision"] = version.Revision;
         workflow["state"] = version.State;
         workflow["savedAt"] = version.SavedAt.ToString();
@@ -53,6 +54,7 @@ internal static class DefinitionResponses
             ["toolVersion"] = ElsaFormat.ToolVersion,
             ["isLatest"] = version.IsLatest,
             ["isPublished"] = version.Published,
+            // Elsa's lock on a whole definition, which we never set
             ["isReadonly"] = false,
             ["isSystem"] = false,
             ["createdAt"] = version.CreatedAt.ToString(),

@@ -67,18 +67,18 @@ internal static class InstanceEndpoints
             "activity-executions/list",
             (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Caller caller) =>
                 RespondAsync(finder, caller, workflowInstanceId, instance =>
-                    Items(instance.Records(activityNodeId, whole: true))
+                    Items(instance.Records(activityNodeId, withDetails: true))
                 )
         );
         elsa.MapGet(
             "activity-execution-summaries/list",
             (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Caller caller) =>
                 RespondAsync(finder, caller, workflowInstanceId, instance =>
-                    Items(instance.Records(activityNodeId, whole: false))
+                    Items(instance.Records(activityNodeId, withDetails: false))
                 )
         );
-        elsa.MapGet("activity-executions/by-id", Execution);
-        elsa.MapGet("activity-executions/{id}", Execution);
+        elsa.MapGet("activity-executions/by-id", GetExecution);
+        elsa.MapGet("activity-executions/{id}", GetExecution);
         elsa.MapGet("activity-executions/{id}/call-stack", (string id) => TypedResults.Ok<object>(
                 new
                 {
@@ -198,7 +198,7 @@ internal static class InstanceEndpoints
             ? DefinitionEndpoints.Json(toJson(instance))
             : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Caller caller) =>
+    private static async Task<IResult> GetExecution(string? id, InstanceFinder finder, Caller caller) =>
         await finder.FindAsync(id?.Split('.')[0], caller.Viewer.ForReads()) is { } instance
         && instance.Record(id!) is { } record
             ? DefinitionEndpoints.Json(record)

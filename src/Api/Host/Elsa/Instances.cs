@@ -122,16 +122,16 @@ internal sealed class Instance
         };
 
     /// <summary>Returns the executions of one node, or of all nodes. The flowchart itself also counts as a node.</summary>
-    public IEnumerable<JsonObject> Records(string? nodeId, bool whole) =>
+    public IEnumerable<JsonObject> Records(string? nodeId, bool withDetails) =>
         nodeId == root
-            ? [RecordOf(RootExecution, whole)]
+            ? [RecordOf(RootExecution, withDetails)]
             : executions
                 .Where(execution => nodeId is null || NodeOf(execution.Node) == nodeId)
-                .Select(execution => RecordOf(execution, whole));
+                .Select(execution => RecordOf(execution, withDetails));
 
     public JsonObject? Record(string id) =>
         executions.Append(RootExecution).FirstOrDefault(execution => execution.Id == id) is { } found
-            ? RecordOf(found, whole: true)
+            ? RecordOf(found, withDetails: true)
             : null;
 
     public IEnumerable<JsonObject> Stats(IReadOnlyCollection<string>? nodeIds) =>
@@ -240,7 +240,7 @@ internal sealed class Instance
         AddToJournal(executions[at], entry.At, status);
     }
 
-    /// <summary>Puts the tokens back where they were before an act that was undone.</summary>
+    /// <summary>Puts the tokens back where they were before an action that was undone.</summary>
     private void Restore(CaseState before, CaseEntry entry)
     {
         foreach (
@@ -291,7 +291,7 @@ internal sealed class Instance
             }
         );
 
-    private JsonObject RecordOf(Execution visit, bool whole)
+    private JsonObject RecordOf(Execution visit, bool withDetails)
     {
         var record = new JsonObject
         {
@@ -313,7 +313,7 @@ internal sealed class Instance
             ["callStackDepth"] = 0,
             ["metadata"] = new JsonObject(),
         };
-        if (!whole)
+        if (!withDetails)
             return record;
         record["activityState"] = new JsonObject();
         record["payload"] = PayloadOf(visit);

@@ -10,7 +10,12 @@ namespace Procedures.Api.Host.Elsa;
 /// </summary>
 internal sealed partial class StudioPackage
 {
-    private static readonly (string Coding, string Ending)[] Compressions = [("br", ".br"), ("gzip", ".gz"), ("", "")];
+    private static readonly (string Coding, string Extension)[] Compressions =
+    [
+        ("br", ".br"),
+        ("gzip", ".gz"),
+        ("", ""),
+    ];
     private static readonly FileExtensionContentTypeProvider Types = new();
 
     private readonly string folder;
@@ -35,13 +40,15 @@ internal sealed partial class StudioPackage
     /// <summary>null: it was not installed.</summary>
     public static StudioPackage? Find(IWebHostEnvironment host)
     {
-        string[] places =
+        string[] folders =
         [
             Path.Combine(AppContext.BaseDirectory, "studio"),
             Path.Combine(host.ContentRootPath, "../../Designer/studio/node_modules/@elsa-workflows/elsa-studio-wasm"),
         ];
         return
-            places.Select(Path.GetFullPath).FirstOrDefault(place => File.Exists(Path.Combine(place, "package.json")))
+            folders
+                .Select(Path.GetFullPath)
+                .FirstOrDefault(candidate => File.Exists(Path.Combine(candidate, "package.json")))
                 is { } found
             ? new StudioPackage(found)
             : null;
@@ -56,10 +63,10 @@ internal sealed partial class StudioPackage
         if (!files.Contains(path))
             return TypedResults.NotFound();
         var accepted = http.Request.GetTypedHeaders().AcceptEncoding;
-        var (coding, ending) = Compressions.First(compression =>
-            compression.Ending.Length == 0
+        var (coding, extension) = Compressions.First(compression =>
+            compression.Extension.Length == 0
             || (
-                files.Contains(path + compression.Ending)
+                files.Contains(path + compression.Extension)
                 && accepted.Any(encoding => encoding.Value == compression.Coding && encoding.Quality is not 0)
             )
         );
@@ -69,9 +76,9 @@ internal sealed partial class StudioPackage
         if (coding.Length > 0)
             headers.ContentEncoding = coding;
         return TypedResults.PhysicalFile(
-            Path.Combine(folder, path + ending),
+            Path.Combine(folder, path + extension),
             Types.TryGetContentType(path, out var type) ? type : "application/octet-stream",
-            entityTag: new EntityTagHeaderValue($"\"{version}{ending}\"")
+            entityTag: new EntityTagHeaderValue($"\"{version}{extension}\"")
         );
     }
 

@@ -36,13 +36,15 @@ internal static class StudioPage
         studio.MapGet("workflows/instances", (HttpContext http) =>
             Page(http, "<elsa-workflow-instance-list></elsa-workflow-instance-list>")
         );
-        studio.MapGet("workflows/definitions/{id}/edit", async (string id, DefinitionCommands work, HttpContext http) =>
-            await work.FindAsync(id, VersionOptions.Latest) is null
-                ? TypedResults.NotFound()
-                : Page(
-                    http,
-                    $"""<elsa-workflow-definition-editor definition-id="{Encoded(id)}"></elsa-workflow-definition-editor>"""
-                )
+        studio.MapGet(
+            "workflows/definitions/{id}/edit",
+            async (string id, DefinitionCommands commands, HttpContext http) =>
+                await commands.FindAsync(id, VersionOptions.Latest) is null
+                    ? TypedResults.NotFound()
+                    : Page(
+                        http,
+                        $"""<elsa-workflow-definition-editor definition-id="{Encoded(id)}"></elsa-workflow-definition-editor>"""
+                    )
         );
         studio.MapGet("workflows/instances/{id}/view", async (string id, InstanceFinder finder, Caller caller) =>
             await finder.FindAsync(id, caller.Viewer.ForReads()) is null

@@ -3,7 +3,7 @@ using Procedures.Api.Host.Http.OpenApi;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>The OpenAPI document and its page. Both are made when somebody first asks, so they cost a start nothing.</summary>
+/// <summary>The OpenAPI document and its page. Both are built on first use, so they do not slow the start.</summary>
 internal static class ApiDescription
 {
     public static void AddApiDescription(this IServiceCollection services)

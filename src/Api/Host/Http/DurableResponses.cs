@@ -5,7 +5,7 @@ namespace Procedures.Api.Host.Http;
 /// <summary>A repeated request writes nothing, and answers from the rows of the first one. These must be as durable as a commit.</summary>
 internal static class DurableResponses
 {
-    /// <summary>For routes that recognise a repeated request.</summary>
+    /// <summary>Holds back the response to a write until the rows that it relies on are durable.</summary>
     public static TBuilder Confirmed<TBuilder>(this TBuilder routes)
         where TBuilder : IEndpointConventionBuilder => routes.AddEndpointFilter(ConfirmAsync);
 

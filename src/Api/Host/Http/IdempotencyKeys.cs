@@ -4,7 +4,7 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>Reads the body of a POST that carries an Idempotency-Key before it is bound, so that the key and the body's hash can travel with the step.</summary>
+/// <summary>Reads the body of a POST that carries an Idempotency-Key before it is bound, so that the key and the body's hash are stored in the same commit.</summary>
 internal static class IdempotencyKeys
 {
     public const string Header = "Idempotency-Key";
@@ -33,7 +33,7 @@ internal static class IdempotencyKeys
             }
         );
 
-    /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
+    /// <summary>The key of this request, if it has one; it is scoped to the caller and the path.</summary>
     public static Idempotency? Idempotency(this Caller caller) =>
         caller.Http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
         && caller.Http.Items.TryGetValue(typeof(Idempotency), out var hash)

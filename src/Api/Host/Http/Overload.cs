@@ -32,7 +32,7 @@ internal sealed class Overload
         slots = new(count);
 
         if (string.IsNullOrEmpty(configuration["Database:Postgres"]))
-            KeepThreadsFor(count);
+            ReserveThreadsFor(count);
     }
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
@@ -68,7 +68,7 @@ internal sealed class Overload
     }
 
     /// <summary>SQLite blocks its thread. Without spare threads, requests would queue in the thread pool, where nobody can refuse them.</summary>
-    private static void KeepThreadsFor(int requests)
+    private static void ReserveThreadsFor(int requests)
     {
         ThreadPool.GetMinThreads(out var workers, out var ports);
         ThreadPool.SetMinThreads(Math.Max(workers, requests + SpareThreads), ports);

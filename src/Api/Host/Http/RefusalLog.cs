@@ -36,7 +36,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     /// <summary>Counts a refusal, and says whether this minute has a line left for it.</summary>
     public bool TryReserveLine()
     {
-        var count = Count();
+        var count = CountRefusal();
         if (count == MaxPerMinute + 1)
             log.LogWarning(
                 "More than {Most} requests were refused within a minute. The rest are not logged.",
@@ -49,13 +49,15 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     {
         if (http.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false })
             return "old or forged form";
-        var leadsToNoRight = http.Response.Headers.Location.ToString().Contains("/no-right", StringComparison.Ordinal);
-        if (http.Response.StatusCode == StatusCodes.Status403Forbidden || leadsToNoRight)
+        var redirectsToAccessDenied = http
+            .Response.Headers.Location.ToString()
+            .Contains("/no-right", StringComparison.Ordinal);
+        if (http.Response.StatusCode == StatusCodes.Status403Forbidden || redirectsToAccessDenied)
             return "no right";
         return http.Response.StatusCode == StatusCodes.Status429TooManyRequests ? "too many tries" : null;
     }
 
-    private int Count()
+    private int CountRefusal()
     {
         var now = clock.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
         lock (gate)

@@ -2,7 +2,7 @@ using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>What a browser must not do with our pages: run foreign or inline scripts, frame them, guess types, keep answers of the API.</summary>
+/// <summary>What a browser must not do with our pages: run foreign or inline scripts, frame them, guess types, cache API responses.</summary>
 internal static class SecurityHeaders
 {
     private const string Policy =

@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// Reads the free JSON of a request, and refuses a text that was cut in the middle of an emoji. JSON allows such a
+/// Reads the untyped JSON values of a request, and refuses a text that was cut in the middle of an emoji. JSON allows such a
 /// text, but nothing can store or print it.
 /// </summary>
 internal sealed class WholeTextJson : JsonConverter<JsonElement>

@@ -17,7 +17,7 @@ internal sealed record CommandLine : IDisposable
 
     private CommandLine(ParseResult parsed) => this.parsed = parsed;
 
-    /// <summary>What to do instead of serving. Null for a host, and so for a demo.</summary>
+    /// <summary>What to do instead of serving. Null when the program runs as a server, as the demo does.</summary>
     public string? Command => parsed.CommandResult.Parent is null || IsDemo ? null : parsed.CommandResult.Command.Name;
 
     public bool IsDemo => parsed.CommandResult.Command.Name == CommandList.Demo;
@@ -54,7 +54,7 @@ internal sealed record CommandLine : IDisposable
     /// <summary>The program's folder. With it a demo reads no settings of an installation, and pages are found from any working folder.</summary>
     private static string ProgramFolder => AppContext.BaseDirectory;
 
-    /// <summary>The temporary folder into which a backup is unpacked for viewing. It is deleted when the program ends.</summary>
+    /// <summary>The temporary folder into which a backup is unpacked for verification. It is deleted when the program ends.</summary>
     private string? UnpackFolder { get; init; }
 
     /// <exception cref="ConfigurationFaultException">The command or one of its options is unknown or incomplete.</exception>

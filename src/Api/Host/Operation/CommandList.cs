@@ -3,7 +3,7 @@ using System.CommandLine.Help;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>The program's commands and their options. <c>--help</c> prints this list, and <see cref="CommandLine"/> reads by it.</summary>
+/// <summary>The program's commands and their options. <c>--help</c> prints this list, and <see cref="CommandLine"/> parses with it.</summary>
 internal static class CommandList
 {
     public const string Demo = "demo";

@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>What an administrator does at the server, with the host's own settings. The exit code says whether it was done.</summary>
 internal static class Commands
 {
-    /// <summary>A command reads or writes the whole database, and takes as long as that takes.</summary>
+    /// <summary>A command reads or writes the whole database, which may take longer than any timeout.</summary>
     public static void RemoveDatabaseTimeout(this IConfiguration configuration)
     {
         const string setting = "Database:Postgres";
@@ -115,7 +115,7 @@ internal static class Commands
             return 0;
         }
 
-        await services.NoteBackupAsync(errors);
+        await services.RecordBackupAsync(errors);
         await output.WriteBilingualAsync(
             $"Đã sao lưu vào {line.File}. {key.Vi}",
             $"Backed up to {line.File}. {key.En}"
@@ -178,7 +178,7 @@ internal static class Commands
     }
 
     /// <summary>Records the time of the backup. The backup is valid even if this fails.</summary>
-    private static async Task NoteBackupAsync(this IServiceProvider services, TextWriter errors)
+    private static async Task RecordBackupAsync(this IServiceProvider services, TextWriter errors)
     {
         try
         {

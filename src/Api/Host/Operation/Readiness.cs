@@ -21,7 +21,7 @@ internal sealed class Readiness(
 {
     public const string Ready = "ok";
     private const string TimersStopped = "timers stopped";
-    private static readonly TimeSpan OldestTick = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxTimeSinceTick = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
 
     private (long At, Task<string> Answer)? last;
@@ -43,10 +43,10 @@ internal sealed class Readiness(
         try
         {
             await referenceData.RefreshAsync();
-            if (database.FreeBytes is { } free && free >> 20 < ServerChecks.LeastFreeMegabytes(configuration))
+            if (database.FreeBytes is { } free && free / (1024 * 1024) < ServerChecks.LeastFreeMegabytes(configuration))
                 return "disk full";
             await settings.SetAsync("ready", "");
-            return scheduler?.SinceLastTick > OldestTick ? TimersStopped : Ready;
+            return scheduler?.SinceLastTick > MaxTimeSinceTick ? TimersStopped : Ready;
         }
         catch (Exception outage) when (DatabaseFaults.IsUnavailable(outage))
         {

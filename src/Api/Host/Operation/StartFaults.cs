@@ -132,6 +132,7 @@ internal static partial class StartFaults
     private static string SqliteMessage(SqliteException fault) =>
         fault.SqliteErrorCode switch
         {
+            // SQLite's result codes: READONLY, CANTOPEN; CORRUPT, NOTADB; FULL; BUSY, LOCKED
             8 or 14 => Bilingual(
                 "Database:Sqlite: không mở được tệp để ghi. Đề nghị ghi tên tệp trong thư mục mà người dùng này ghi được.",
                 "Database:Sqlite: the file cannot be opened for writing. Choose a folder that this user can write to."

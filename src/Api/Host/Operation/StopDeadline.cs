@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>
-/// Ends the process if it still runs 20 seconds after it was asked to stop. Requests, jobs and Quartz wait for a silent database much
+/// Ends the process if it still runs 20 seconds after it was asked to stop. Requests, jobs and Quartz wait for an unresponsive database much
 /// longer. Nothing is lost, because every write is atomic and all unfinished work is in the tables.
 /// </summary>
 internal sealed class StopDeadline : IDisposable

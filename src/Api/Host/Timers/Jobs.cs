@@ -71,7 +71,7 @@ internal sealed class FreezeJob(FrozenPapers papers) : IJob
         await papers.FreezeWaitingAsync(cancellationToken);
 }
 
-/// <summary>Sends what waits in the outbox.</summary>
+/// <summary>Sends the queued emails.</summary>
 [DisallowConcurrentExecution]
 internal sealed class OutboxJob(OutboxSender sender) : IJob
 {
@@ -87,7 +87,7 @@ internal sealed class MessageJob(MessageSender sender) : IJob
         await sender.SendDueAsync(cancellationToken);
 }
 
-/// <summary>Sends what waits for other systems.</summary>
+/// <summary>Sends the queued webhooks to other systems.</summary>
 [DisallowConcurrentExecution]
 internal sealed class WebhookJob(WebhookSender sender) : IJob
 {
@@ -95,7 +95,7 @@ internal sealed class WebhookJob(WebhookSender sender) : IJob
         await sender.SendDueAsync(cancellationToken);
 }
 
-/// <summary>Tells the administrators when a check of the installation has turned bad.</summary>
+/// <summary>Notifies the administrators when a health check starts to fail.</summary>
 [DisallowConcurrentExecution]
 internal sealed class HealthJob(HealthWatch watch) : IJob
 {

@@ -31,7 +31,7 @@ internal static class JobsRegistration
             quartz.ConfigureScheduler(options =>
             {
                 options.InstanceName = "procedures";
-                // nothing tells this host when the jobs of a silent one have become free
+                // poll often, because nothing notifies this host when a failed host's jobs become free
                 options.IdleWaitTime = Tick;
                 // an interrupted job stops at the next safe point, so the host need not wait until it has processed a whole province
                 options.ShutdownJobInterruption = ShutdownJobInterruption.WhenWaitingForJobs;

@@ -10,8 +10,8 @@ namespace Procedures.Api.OfficeFiles.Excel;
 /// </summary>
 internal sealed class BoundedXml : Stream
 {
-    private const int MostNodeBytes = 2_000_000;
-    private const int MostNameCharacters = 1_000_000;
+    private const int MaxNodeBytes = 2_000_000;
+    private const int MaxNameCharacters = 1_000_000;
 
     private readonly Stream content;
     private XmlReader? reader;
@@ -43,7 +43,7 @@ internal sealed class BoundedXml : Stream
             node = (position.LineNumber, position.LinePosition);
             nodeBytes = 0;
         }
-        if (nodeBytes > MostNodeBytes)
+        if (nodeBytes > MaxNodeBytes)
             throw new UnreadableException(ReadRefusals.TagTooLarge);
         if (reader?.Depth > ListFiles.MaxDepth)
             throw new UnreadableException(ReadRefusals.TooDeep);
@@ -89,7 +89,7 @@ internal sealed class BoundedXml : Stream
         private string Count(string name)
         {
             characters += name.Length;
-            return characters > MostNameCharacters ? throw new UnreadableException(ReadRefusals.TooManyNames) : name;
+            return characters > MaxNameCharacters ? throw new UnreadableException(ReadRefusals.TooManyNames) : name;
         }
     }
 }

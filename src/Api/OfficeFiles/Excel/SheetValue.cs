@@ -34,7 +34,7 @@ public readonly record struct SheetValue
             Style = SheetStyle.Moment,
         };
 
-    /// <summary>A day that is known in part only is written as it is known: 1961.</summary>
+    /// <summary>A partial date is written as text, such as 1961.</summary>
     public static implicit operator SheetValue(KnownDay? day) =>
         day switch
         {

@@ -10,7 +10,7 @@ namespace Procedures.Api.OfficeFiles.Excel;
 /// <param name="HeaderRow">counted from 1; it is frozen, and repeats on each printed page</param>
 public sealed record SheetSetup(IReadOnlyList<double> Widths, int HeaderRow)
 {
-    /// <summary>A list has a filter and is printed in landscape. A form is printed upright, with a margin for binding.</summary>
+    /// <summary>A list has a filter and is printed in landscape. A form is printed in portrait, with a margin for binding.</summary>
     public bool IsList { get; init; }
 }
 

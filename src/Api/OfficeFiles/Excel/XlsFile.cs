@@ -21,7 +21,7 @@ internal sealed class XlsFile : TableFile
     {
         this.path = path;
         using var file = File.OpenRead(path);
-        using var reader = Guarded(() => ExcelReaderFactory.CreateBinaryReader(file));
+        using var reader = ReadOrRefuse(() => ExcelReaderFactory.CreateBinaryReader(file));
         if (reader.ResultsCount == 0)
             throw new UnreadableException(ReadRefusals.OldExcel);
         do
@@ -29,7 +29,7 @@ internal sealed class XlsFile : TableFile
             sheets.Add(new(reader.Name ?? "", Hidden: reader.VisibleState is "hidden" or "veryhidden"));
             merges.Add([.. (reader.MergeCells ?? []).Select(MergeOf)]);
             headers.Add($"{reader.HeaderFooter?.OddHeader} {reader.HeaderFooter?.FirstHeader}");
-        } while (Guarded(reader.NextResult));
+        } while (ReadOrRefuse(reader.NextResult));
     }
 
     public override IReadOnlyList<SheetName> Sheets => sheets;
@@ -41,11 +41,11 @@ internal sealed class XlsFile : TableFile
     public override IEnumerable<TableFileRow> Rows(int sheet)
     {
         using var file = File.OpenRead(path);
-        using var reader = Guarded(() => ExcelReaderFactory.CreateBinaryReader(file));
+        using var reader = ReadOrRefuse(() => ExcelReaderFactory.CreateBinaryReader(file));
         for (var skipped = 0; skipped < sheet; skipped++)
-            Guarded(reader.NextResult);
+            ReadOrRefuse(reader.NextResult);
         var row = new TableFileRow();
-        while (Guarded(() => ReadRow(reader, row)))
+        while (ReadOrRefuse(() => ReadRow(reader, row)))
             if (row.Width > 0)
                 yield return row;
     }
@@ -91,8 +91,8 @@ internal sealed class XlsFile : TableFile
     private static Merge MergeOf(CellRange range) =>
         new(range.FromRow + 1, range.FromColumn, range.ToRow + 1, range.ToColumn);
 
-    /// <summary>The library throws exceptions of many kinds for a damaged file. Each becomes a refusal in words.</summary>
-    private static T Guarded<T>(Func<T> read)
+    /// <summary>The library throws exceptions of many kinds for a damaged file. Each becomes a refusal.</summary>
+    private static T ReadOrRefuse<T>(Func<T> read)
     {
         try
         {

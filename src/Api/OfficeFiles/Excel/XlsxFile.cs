@@ -11,7 +11,8 @@ namespace Procedures.Api.OfficeFiles.Excel;
 /// </summary>
 internal sealed partial class XlsxFile : TableFile
 {
-    private const int MostMerges = 3_000_000;
+    private const int MaxMerges = 3_000_000;
+    private const int DaysFrom1900To1904 = 1462;
 
     private readonly string path;
     private readonly List<(SheetName Name, string Entry)> sheets = [];
@@ -101,7 +102,7 @@ internal sealed partial class XlsxFile : TableFile
                 sheetMerges.Add(merge);
             else if (xml.LocalName is "oddHeader" or "firstHeader")
                 headers[sheet] = header = $"{header} {text.Of(xml)}";
-            if (sheetMerges.Count > MostMerges)
+            if (sheetMerges.Count > MaxMerges)
                 throw new UnreadableException(ReadRefusals.TooManyMerges);
             if (header.Length > XmlText.Longest)
                 throw new UnreadableException(ReadRefusals.TextTooLong);
@@ -166,7 +167,7 @@ internal sealed partial class XlsxFile : TableFile
             )
                 cell = new Cell(CellKind.Text, Unescaped(raw.ToString()), Indent: style.Indent);
             else if (style.Day is { } shown)
-                cell = new Cell(CellKind.Day, raw.ToString(), value + (since1904 ? 1462 : 0), shown);
+                cell = new Cell(CellKind.Day, raw.ToString(), value + (since1904 ? DaysFrom1900To1904 : 0), shown);
             else
                 cell = new Cell(CellKind.Number, Digits(raw, value), value, Indent: style.Indent)
                 {

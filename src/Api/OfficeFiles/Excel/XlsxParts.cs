@@ -4,15 +4,15 @@ using Procedures.Api.OfficeFiles.Imports;
 
 namespace Procedures.Api.OfficeFiles.Excel;
 
-/// <summary>Finds the parts of a workbook as its relationships name them. Other programs than Excel choose other names and capitals.</summary>
+/// <summary>Finds the parts of a workbook as its relationships name them. Their names and case vary between programs.</summary>
 internal static class XlsxParts
 {
     private const string UsualWorkbook = "xl/workbook.xml";
-    private const int MostKeptBytes = 50_000_000;
+    private const int MaxInMemoryBytes = 50_000_000;
 
     /// <summary>Opens a part whose content stays in memory: the list of sheets, the relationships, the styles.</summary>
     public static XmlReader OpenKept(ZipArchiveEntry part) =>
-        part.Length > MostKeptBytes
+        part.Length > MaxInMemoryBytes
             ? throw new UnreadableException(ReadRefusals.LayoutTooLarge)
             : BoundedXml.Open(part);
 
@@ -22,7 +22,7 @@ internal static class XlsxParts
             entry.FullName.Replace('\\', '/').Equals(name, StringComparison.OrdinalIgnoreCase)
         );
 
-    /// <summary>The name of the main part; null when the file is no workbook in XML.</summary>
+    /// <summary>The name of the main part; null when the file is not an XML workbook.</summary>
     public static string? Workbook(ZipArchive zip)
     {
         if (Find(zip, UsualWorkbook) is not null)

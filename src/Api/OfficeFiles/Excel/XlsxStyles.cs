@@ -48,7 +48,7 @@ internal sealed partial class XlsxStyles
             else if (isInCellStyles && xml.LocalName == "xf")
             {
                 var format = Number(xml, "numFmtId");
-                var day = formats.TryGetValue(format, out var code) ? DatePartOf(code) : BuiltIn(format);
+                var day = formats.TryGetValue(format, out var code) ? DatePartOf(code) : DatePartOfBuiltIn(format);
                 result.styles.Add(new(day, Indent: 0, (ushort)Math.Clamp(format, 0, ushort.MaxValue)));
             }
             else if (isInCellStyles && xml.LocalName == "alignment" && result.styles.Count > 0)
@@ -77,7 +77,7 @@ internal sealed partial class XlsxStyles
     internal static string WithoutLiterals(string format) =>
         Literal().Replace(format.Split(';')[0], "").ToLowerInvariant();
 
-    private static KnownPart? BuiltIn(int format) =>
+    private static KnownPart? DatePartOfBuiltIn(int format) =>
         format switch
         {
             17 => KnownPart.Month,

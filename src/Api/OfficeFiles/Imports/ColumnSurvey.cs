@@ -13,7 +13,7 @@ public sealed record SheetPlan(
     string? TitleWords
 )
 {
-    /// <summary>The last row that has a date. The rows below it are the signature block.</summary>
+    /// <summary>The last row of the list. The rows below it are the signature block.</summary>
     public int LastRow { get; set; }
 
     /// <summary>Columns where Excel may have taken the day for the month.</summary>
@@ -24,6 +24,8 @@ public sealed record SheetPlan(
 
     /// <summary>Columns of two-digit numbers: years of birth, or ages.</summary>
     public HashSet<int> TwoDigitColumns { get; } = [];
+
+    /// <summary>A column has a tick for each woman, so the other people are men.</summary>
     public bool MarksWomen { get; set; }
     public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(merge => merge.Row);
 
@@ -33,7 +35,7 @@ public sealed record SheetPlan(
 /// <summary>The first pass over the rows below a header. It collects the facts that only a whole column reveals.</summary>
 public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
 {
-    private sealed class DayColumn
+    private sealed class DateColumn
     {
         public int Swappable,
             Differing,
@@ -43,20 +45,20 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             AmbiguousTexts,
             DayFirst,
             MonthFirst,
-            TwoFigures,
+            TwoDigits,
             Filled;
         public (string Name, KnownDay Day, Field Field)? Example,
             TextExample;
     }
 
-    private readonly Dictionary<int, DayColumn> columns = [];
+    private readonly Dictionary<int, DateColumn> columns = [];
 
     public int ExchangedCells { get; private set; }
     public (string Name, KnownDay Day, Field Field)? Example { get; private set; }
     public bool MarksFullMembers { get; private set; }
     public int Rows { get; private set; }
 
-    private static readonly Field[] DayFields =
+    private static readonly Field[] DateFields =
     [
         Field.BirthDate,
         Field.Male,
@@ -76,7 +78,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
         for (var column = 0; column < row.Width; column++)
             filled += row[column].IsEmpty ? 0 : 1;
         var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);
-        foreach (var field in DayFields)
+        foreach (var field in DateFields)
         {
             if (
                 header[field] is not (>= 0 and var column)
@@ -89,11 +91,12 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
                 plan.MarksWomen = true;
                 continue;
             }
-            var isDay = Count(column, cell, text, field, name);
-            hasDateInWords |= isDay && text.Any(char.IsLetter);
+            var isDate = TryCountDate(column, cell, text, field, name);
+            hasDateInWords |= isDate && text.Any(char.IsLetter);
             hasDateInDigits |=
-                (isDay && !text.Any(char.IsLetter)) || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
-            MarksFullMembers |= isDay && field == Field.OfficialDate;
+                (isDate && !text.Any(char.IsLetter))
+                || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
+            MarksFullMembers |= isDate && field == Field.OfficialDate;
         }
         if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
             MarksFullMembers |= MemberWords.State(plan.Text(row[state])) is { State: not null };
@@ -110,13 +113,13 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
             plan.LastRow = row.Number;
     }
 
-    private bool Count(int number, in Cell cell, string text, Field field, string name)
+    private bool TryCountDate(int number, in Cell cell, string text, Field field, string name)
     {
         if (!columns.TryGetValue(number, out var column))
-            columns[number] = column = new DayColumn();
+            columns[number] = column = new DateColumn();
         column.Filled++;
         if (text.Length == 2 && text.All(char.IsAsciiDigit))
-            column.TwoFigures++;
+            column.TwoDigits++;
         ImmutableArray<KnownDay>? days =
             cell.Kind == CellKind.Day
                 ? DateParser.OfNumber(cell.Number, cell.Shown) is { } known
@@ -164,7 +167,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
     }
 
     /// <summary>
-    /// One program wrote all days of a file. If some can only have the month first and none can only have the day first,
+    /// One program wrote all dates of a file. If some can only have the month first and none can only have the day first,
     /// every column is read with the month first, and the office is asked once.
     /// </summary>
     public static void AgreeOnOrder(IReadOnlyCollection<ColumnSurvey> sheets)
@@ -172,7 +175,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
         var all = sheets.SelectMany(sheet => sheet.columns.Values).ToArray();
         var hasMonthFirst = all.Any(column => column.MonthFirst > 0);
         var hasDayFirst = all.Any(column => column.DayFirst > 0);
-        // without a day that can be read both ways there is nothing to ask, and a lone odd day stays an error
+        // without an ambiguous date there is nothing to ask, and a single month-first date stays an error
         var canAsk = all.Any(column => column.TextExample is not null);
         if (!hasMonthFirst || hasDayFirst || !canAsk)
             return;
@@ -221,7 +224,7 @@ public sealed class ColumnSurvey(SheetPlan plan, DateOnly today)
                 Example ??= column.TextExample ?? column.Example;
             }
             if (
-                column.TwoFigures == column.Filled
+                column.TwoDigits == column.Filled
                 && (
                     number == plan.Header[Field.BirthDate]
                     || number == plan.Header[Field.Male]

@@ -66,7 +66,7 @@ internal static partial class DateParser
             ? new KnownDay(new DateOnly(day.First.Year, day.First.Day, day.First.Month))
             : null;
 
-    /// <summary>A day that can only have been written with the month first, as Excel does in other countries: "6/14/1966".</summary>
+    /// <summary>A date that can only have been written with the month first, as Excel does in other countries: "6/14/1966".</summary>
     public static KnownDay? MonthFirst(string text, DateOnly today)
     {
         var parts = text.Split(' ')[0].Split('/', '-', '.');
@@ -83,17 +83,17 @@ internal static partial class DateParser
     /// <summary>
     /// Checks whether the order of day and month is the writer's choice: true for "4/3/1970", false for "1970-03-04" or "4 tháng 3".
     /// </summary>
-    public static bool IsNumeric(string text) => InFigures().IsMatch(text);
+    public static bool IsNumeric(string text) => NumericDate().IsMatch(text);
 
     /// <summary>Returns the dates in a cell, read with the month first. Null if they are not valid dates in that order.</summary>
     public static ImmutableArray<KnownDay>? OfMonthFirst(string text, DateOnly today) =>
-        Of(InFigures().Replace(text, "${second}/${first}/${year}"), today);
+        Of(NumericDate().Replace(text, "${second}/${first}/${year}"), today);
 
     [GeneratedRegex(
         "(?<![0-9])(?<first>[0-9]{1,2})[/.-](?<second>[0-9]{1,2})[/.-](?<year>[0-9]{2,4})",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex InFigures();
+    private static partial Regex NumericDate();
 
     private static KnownDay? ParseDate(string text, DateOnly today)
     {

@@ -2,16 +2,16 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>How often something occurs in a file, and where it first occurs.</summary>
+/// <summary>How often something occurs in a file, and the first example.</summary>
 public sealed class Occurrences
 {
     public int Times { get; private set; }
     public string First { get; private set; } = "";
 
-    public void Add(string first)
+    public void Add(string example = "")
     {
         if (Times++ == 0)
-            First = first;
+            First = example;
     }
 }
 
@@ -25,6 +25,8 @@ public sealed class Findings
     public Occurrences Capitals { get; } = new();
     public Occurrences PartialBirth { get; } = new();
     public Occurrences PartialJoin { get; } = new();
+
+    /// <summary>Identity numbers whose leading zeros were restored.</summary>
     public Occurrences PersonalZeros { get; } = new();
     public Occurrences CardZeros { get; } = new();
     public Occurrences CutNumbers { get; } = new();
@@ -57,9 +59,9 @@ public sealed class Findings
             if (count.Times > 0)
                 notes.Add(new ReadNote(id, new Text(vi, en)));
         }
-        const int MostNamed = 50;
+        const int MaxNamed = 50;
         var mismatches =
-            string.Join(", ", NumberWrongRows.Take(MostNamed)) + (NumberWrongRows.Count > MostNamed ? " …" : "");
+            string.Join(", ", NumberWrongRows.Take(MaxNamed)) + (NumberWrongRows.Count > MaxNamed ? " …" : "");
         var font = Letters == FontEncoding.Vni ? "VNI" : "ABC";
         Note(
             OldFont,

@@ -8,6 +8,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <param name="Columns">by field</param>
 /// <param name="Unused">the titles of columns that are not imported</param>
 /// <param name="Letters">the font encoding of the titles</param>
+/// <param name="Known">how many titles were recognised</param>
 /// <param name="Titles">the titles of all columns</param>
 public sealed record Header(
     int Row,
@@ -26,7 +27,7 @@ internal static class Headers
 {
     public const int SearchedRows = 30;
     private const int NeededTitles = 3,
-        MostRows = 3;
+        MaxHeaderRows = 3;
 
     /// <summary>
     /// Finds the header: the row near the top with the most known titles. It needs at least three, including the name.
@@ -43,12 +44,13 @@ internal static class Headers
                 continue;
             for (
                 var last = first;
-                last < Math.Min(first + MostRows, rows.Count) && rows[last].Number - rows[first].Number == last - first;
+                last < Math.Min(first + MaxHeaderRows, rows.Count)
+                    && rows[last].Number - rows[first].Number == last - first;
                 last++
             )
-                foreach (var letters in (FontEncoding[])[FontEncoding.Unicode, FontEncoding.Tcvn3, FontEncoding.Vni])
+                foreach (var encoding in (FontEncoding[])[FontEncoding.Unicode, FontEncoding.Tcvn3, FontEncoding.Vni])
                     if (
-                        Of(rows, first, last, kind, letters) is { } found
+                        Of(rows, first, last, kind, encoding) is { } found
                         && (best is null || found.Known > best.Known)
                         && (chosen is not null || found.Known >= NeededTitles)
                     )
@@ -62,13 +64,13 @@ internal static class Headers
         int first,
         int last,
         ListKind kind,
-        FontEncoding letters
+        FontEncoding encoding
     )
     {
         var columns = new Dictionary<Field, (int Column, int Rank)>();
         var titles = new SortedDictionary<int, string>();
         var known = 0;
-        foreach (var (column, title) in JoinTitles(rows, first, last, letters))
+        foreach (var (column, title) in JoinTitles(rows, first, last, encoding))
         {
             titles[column] = title;
             var (field, rank) = ColumnTitles.Of(title, kind);
@@ -92,7 +94,7 @@ internal static class Headers
             rows[last].Number,
             columns.ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value.Column),
             [.. unused],
-            letters,
+            encoding,
             known,
             [
                 .. Enumerable
@@ -110,7 +112,7 @@ internal static class Headers
         IReadOnlyList<TableFileRow> rows,
         int first,
         int last,
-        FontEncoding letters
+        FontEncoding encoding
     )
     {
         var width = Enumerable.Range(first, last - first + 1).Max(rowIndex => rows[rowIndex].Width);
@@ -120,7 +122,7 @@ internal static class Headers
             var title = "";
             for (var row = first; row <= last; row++)
             {
-                var text = CellText.Clean(OldFonts.Decode(rows[row][column].Text, letters));
+                var text = CellText.Clean(OldFonts.Decode(rows[row][column].Text, encoding));
                 var hasTitleBelow = Enumerable
                     .Range(row + 1, last - row)
                     .Any(rowIndex => !rows[rowIndex][column].IsEmpty);

@@ -13,7 +13,7 @@ public sealed class LabelledTable
         "The list has too much text to save as a draft. Shorten the long entries or remove some rows."
     );
 
-    private readonly FontEncoding letters;
+    private readonly FontEncoding encoding;
     private readonly TableFileRow header;
 
     /// <summary>For each label, the columns that have it.</summary>
@@ -22,10 +22,10 @@ public sealed class LabelledTable
     private readonly List<int> hidden = [];
     private readonly List<int> skipped = [];
 
-    private LabelledTable(TableFileRow header, FontEncoding letters, IReadOnlyList<string> labels)
+    private LabelledTable(TableFileRow header, FontEncoding encoding, IReadOnlyList<string> labels)
     {
         this.header = header;
-        this.letters = letters;
+        this.encoding = encoding;
         var wanted = labels.Select(CellText.Key).ToArray();
         var titled = Enumerable.Range(0, header.Width).ToLookup(column => TitleKey(TextOf(header[column]), wanted));
         columns = [.. wanted.Select(key => titled[key].ToArray())];
@@ -57,9 +57,9 @@ public sealed class LabelledTable
     {
         try
         {
-            var book = FileKinds.Open(path, "");
-            var (sheet, table) = Find(book, labels);
-            table.ReadRows(book, sheet, mostRows);
+            var source = FileKinds.Open(path, "");
+            var (sheet, table) = Find(source, labels);
+            table.ReadRows(source, sheet, mostRows);
             // a small workbook can show one long text in every cell
             var characters = table.rows.Sum(row => table.FoundColumns.Sum(column => (long)row[column].Text.Length));
             return characters > mostCharacters ? (null, TooMuchText) : (table, null);
@@ -95,14 +95,14 @@ public sealed class LabelledTable
         }
     }
 
-    private static (int Sheet, LabelledTable Table) Find(TableFile book, IReadOnlyList<string> labels)
+    private static (int Sheet, LabelledTable Table) Find(TableFile source, IReadOnlyList<string> labels)
     {
         var headers =
-            from sheet in Enumerable.Range(0, book.Sheets.Count)
-            where !book.Sheets[sheet].Hidden
-            from row in book.Rows(sheet).Take(Headers.SearchedRows)
-            from letters in Enum.GetValues<FontEncoding>()
-            select (Sheet: sheet, Table: new LabelledTable(row.Copy(), letters, labels));
+            from sheet in Enumerable.Range(0, source.Sheets.Count)
+            where !source.Sheets[sheet].Hidden
+            from row in source.Rows(sheet).Take(Headers.SearchedRows)
+            from encoding in Enum.GetValues<FontEncoding>()
+            select (Sheet: sheet, Table: new LabelledTable(row.Copy(), encoding, labels));
         var best = headers.GroupBy(header => header.Table.FoundColumns.Count()).MaxBy(group => group.Key);
         if (best is null || best.Key < Math.Min(2, labels.Count))
             throw Unreadable(
@@ -123,11 +123,11 @@ public sealed class LabelledTable
         return best.First();
     }
 
-    private void ReadRows(TableFile book, int sheet, int mostRows)
+    private void ReadRows(TableFile source, int sheet, int mostRows)
     {
         var titles = new List<string>();
         var followsHeader = false;
-        foreach (var row in book.Rows(sheet))
+        foreach (var row in source.Rows(sheet))
         {
             if (row.Number < header.Number)
             {
@@ -150,17 +150,17 @@ public sealed class LabelledTable
                     $"The file has more than {Plural.Of(mostRows, "row")}."
                 );
         }
-        if (TitleRows.IsSecret([.. titles, book.PageHeader(sheet)]))
+        if (TitleRows.IsSecret([.. titles, source.PageHeader(sheet)]))
             throw new UnreadableException(ReadRefusals.Secret);
         if (rows.Count == 0)
             throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no rows below the header.");
         // between commas, 72,5 without quotes would be read as 72
-        if (book is DelimitedFile && rows.Find(row => row.Width > header.Width) is { } wide)
+        if (source is DelimitedFile && rows.Find(row => row.Width > header.Width) is { } wide)
             throw Unreadable(
                 $"Dòng {wide.Number} của tệp có nhiều ô hơn dòng tiêu đề. Đề nghị xem lại dấu phẩy, hoặc lưu thành .xlsx.",
                 $"Row {wide.Number} has more columns than the header. Check the commas, or save the file as .xlsx."
             );
-        FillMerged(book.Merges(sheet));
+        FillMerged(source.Merges(sheet));
         // a merged cell may begin in a hidden row, so these rows are removed last
         hidden.AddRange(rows.Where(row => row.Hidden).Select(row => row.Number));
         rows.RemoveAll(row => row.Hidden);
@@ -194,7 +194,7 @@ public sealed class LabelledTable
         }
     }
 
-    private string TextOf(Cell cell) => CellText.Clean(OldFonts.Decode(cell.Text, letters));
+    private string TextOf(Cell cell) => CellText.Clean(OldFonts.Decode(cell.Text, encoding));
 
     /// <summary>A title may add a note to its label: "Ngày sinh (ngày/tháng/năm)".</summary>
     private static string TitleKey(string title, string[] wanted) =>

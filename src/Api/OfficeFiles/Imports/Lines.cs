@@ -43,7 +43,7 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
     public KnownDay? OfficialDate { get; init; }
     public DateOnly? DecisionDate { get; init; }
 
-    /// <summary>One of <see cref="MemberStates"/>: probationary, official, or how membership ended; null: not said.</summary>
+    /// <summary>One of <see cref="MemberStates"/>: probationary, official, or how membership ended; null: not given.</summary>
     public string? State { get; init; }
 
     /// <summary>exempt, suspended, temporary-elsewhere, temporary-here, transfer-pending.</summary>

@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>A list that has been scanned once. The facts that depend on whole columns are known, so its lines can be read one by one.</summary>
 internal sealed class ListFile : IListFile
 {
-    private readonly TableFile book;
+    private readonly TableFile file;
     private readonly ReadContext context;
     private readonly ImmutableArray<SheetPlan> plans;
     private readonly OrganisationNames names;
@@ -16,7 +16,7 @@ internal sealed class ListFile : IListFile
     private readonly ImmutableArray<OrganisationLine> organisations = [];
 
     private ListFile(
-        TableFile book,
+        TableFile file,
         ListKind kind,
         ReadContext context,
         ImmutableArray<ReadSheet> sheets,
@@ -25,16 +25,16 @@ internal sealed class ListFile : IListFile
         DateOnly? asOf
     )
     {
-        (this.book, this.context, this.names, this.asOf) = (book, context, names, asOf ?? context.Today);
+        (this.file, this.context, this.names, this.asOf) = (file, context, names, asOf ?? context.Today);
         plans = [.. scans.Select(scanned => scanned.Plan)];
         marksFullMembers = scans.Any(scanned => scanned.Survey.MarksFullMembers);
         var findings = new Findings
         {
-            Letters = plans.Select(plan => plan.Letters).FirstOrDefault(letters => letters != FontEncoding.Unicode),
+            Letters = plans.Select(plan => plan.Letters).FirstOrDefault(encoding => encoding != FontEncoding.Unicode),
         };
         var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
-            organisations = new OrganisationReader(book, context, names, this.asOf, findings).Read(plans);
+            organisations = new OrganisationReader(file, context, names, this.asOf, findings).Read(plans);
         else
         {
             foreach (var _ in Members(findings)) { }
@@ -75,7 +75,7 @@ internal sealed class ListFile : IListFile
     public IEnumerable<ListRow> Rows(Func<LinePlace, bool> wanted)
     {
         foreach (var plan in plans)
-        foreach (var row in book.Rows(plan.Sheet))
+        foreach (var row in file.Rows(plan.Sheet))
             if (row.Number > plan.Header.LastRow && wanted(new LinePlace(plan.Name, row.Number)))
                 yield return new ListRow(
                     new LinePlace(plan.Name, row.Number),
@@ -91,11 +91,11 @@ internal sealed class ListFile : IListFile
 
     private IEnumerable<MemberLine> Members(Findings findings)
     {
-        var reader = new MemberReader(book, context, names, asOf, marksFullMembers, findings);
+        var reader = new MemberReader(file, context, names, asOf, marksFullMembers, findings);
         return plans.SelectMany(reader.Read);
     }
 
-    public static IListFile Read(TableFile book, ListKind kind, ReadContext context)
+    public static IListFile Read(TableFile file, ListKind kind, ReadContext context)
     {
         var names = new OrganisationNames(
             context.Directory,
@@ -107,17 +107,17 @@ internal sealed class ListFile : IListFile
         var asOf = (DateOnly?)null;
         var otherKind = false;
         var firstRows = ImmutableArray<ImmutableArray<string>>.Empty;
-        for (var sheet = 0; sheet < book.Sheets.Count; sheet++)
+        for (var sheet = 0; sheet < file.Sheets.Count; sheet++)
         {
-            var scan = new SheetScan(book, sheet, kind, context, names);
+            var scan = new SheetScan(file, sheet, kind, context, names);
             if (scan.IsSecret)
                 throw new UnreadableException(ReadRefusals.Secret);
-            var used = scan.Plan is not null && (!book.Sheets[sheet].Hidden || book.Sheets.All(name => name.Hidden));
+            var used = scan.Plan is not null && (!file.Sheets[sheet].Hidden || file.Sheets.All(name => name.Hidden));
             sheets.Add(
-                new ReadSheet(book.Sheets[sheet].Name, used ? scan.Plan!.Header.Row : null, book.Sheets[sheet].Hidden)
+                new ReadSheet(file.Sheets[sheet].Name, used ? scan.Plan!.Header.Row : null, file.Sheets[sheet].Hidden)
             );
             otherKind |= scan.IsOtherKind;
-            if (firstRows.IsEmpty && !book.Sheets[sheet].Hidden)
+            if (firstRows.IsEmpty && !file.Sheets[sheet].Hidden)
                 firstRows = scan.FirstRows;
             if (!used)
                 continue;
@@ -126,7 +126,7 @@ internal sealed class ListFile : IListFile
         }
         ColumnSurvey.AgreeOnOrder([.. scans.Select(sheet => sheet.Survey)]);
         if (scans.Count > 0)
-            return new ListFile(book, kind, context, sheets.ToImmutable(), scans, names, asOf);
+            return new ListFile(file, kind, context, sheets.ToImmutable(), scans, names, asOf);
         if (otherKind)
             return new RefusedFile(
                 kind,

@@ -4,7 +4,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Turns the rows of a members' list into lines: finds the headings, sums and signatures between the people.</summary>
 internal sealed class MemberReader(
-    TableFile book,
+    TableFile file,
     ReadContext context,
     OrganisationNames names,
     DateOnly asOf,
@@ -20,7 +20,7 @@ internal sealed class MemberReader(
         var group = new HeadingTracker(names, plan.Scope);
         var rowReader = new PersonRowReader(plan, context, names, group, asOf, marksFullMembers, findings);
         var merged = new MergedCells(plan.Merges);
-        foreach (var row in book.Rows(plan.Sheet))
+        foreach (var row in file.Rows(plan.Sheet))
         {
             if (row.Number <= plan.Header.LastRow)
                 continue;
@@ -38,7 +38,7 @@ internal sealed class MemberReader(
             }
             merged.Fill(row);
             if (row.Hidden)
-                findings.Hidden.Add("");
+                findings.Hidden.Add();
             if (row.Hidden && skipsHidden)
                 continue;
             findings.Lines++;
@@ -103,7 +103,7 @@ internal sealed class MergedCells(ILookup<int, Merge> merges)
     }
 }
 
-/// <summary>Hashes the content of a line, to detect duplicate rows without keeping the rows.</summary>
+/// <summary>Hashes the content of a line with FNV-1a, to detect duplicate rows without keeping the rows.</summary>
 internal static class MemberLineHash
 {
     public static ulong Of(MemberLine line)

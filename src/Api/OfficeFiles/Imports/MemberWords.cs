@@ -127,12 +127,12 @@ internal static class MemberWords
             var isOfCommittee = level is PostLevel.Committee or PostLevel.Province;
             var above = level == PostLevel.Province ? PostLevel.Province : PostLevel.Committee;
             var isStanding = key[..place].Contains("thuong truc", StringComparison.Ordinal);
-            var rest = key[..place].Replace(" thuong truc", "", StringComparison.Ordinal);
-            if (rest is "bi thu" or "bt")
+            var postName = key[..place].Replace(" thuong truc", "", StringComparison.Ordinal);
+            if (postName is "bi thu" or "bt")
                 return isOfCommittee ? (Roles.CommitteeSecretary, above) : (Roles.CellSecretary, PostLevel.Cell);
-            if (rest is "pho bi thu" or "pbt" && !isOfCommittee && !isStanding)
+            if (postName is "pho bi thu" or "pbt" && !isOfCommittee && !isStanding)
                 return (Roles.CellDeputy, PostLevel.Cell);
-            if (rest is "pho bi thu" or "pbt" && isStanding)
+            if (postName is "pho bi thu" or "pbt" && isStanding)
                 return (Roles.StandingDeputySecretary, above);
             if ((PostNamed(key, roles) ?? PostNamed(key[..place], roles)) is { } known)
             {

@@ -3,11 +3,11 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>
-/// Converts the rows of a list of organisations into lines.
+/// Converts the rows of a list of organisations into <see cref="OrganisationLine"/> records.
 /// It keeps all rows (a few thousand for a province), because a parent may come after its child.
 /// </summary>
 internal sealed class OrganisationReader(
-    TableFile book,
+    TableFile file,
     ReadContext context,
     OrganisationNames names,
     DateOnly asOf,
@@ -16,20 +16,20 @@ internal sealed class OrganisationReader(
 {
     /// <summary>A row whose parent is not known yet.</summary>
     /// <param name="Level">its depth, from its number or indentation</param>
-    private sealed record Draft(
+    private sealed record UnlinkedRow(
         LinePlace At,
         string Name,
         string? Code,
         string? Parent,
         int? Level,
-        OrganisationId Scope,
+        OrganisationId ListOwner,
         OrganisationLine Line
     );
 
     public ImmutableArray<OrganisationLine> Read(IEnumerable<SheetPlan> plans)
     {
-        var drafts = plans.SelectMany(Drafts).ToList();
-        var next =
+        var rows = plans.SelectMany(ReadRows).ToList();
+        var nextNumber =
             1
             + context
                 .Directory.All.Select(organisation =>
@@ -37,43 +37,43 @@ internal sealed class OrganisationReader(
                 )
                 .DefaultIfEmpty(0)
                 .Max();
-        for (var i = 0; i < drafts.Count; i++)
-            if (drafts[i].Code is null)
+        for (var i = 0; i < rows.Count; i++)
+            if (rows[i].Code is null)
             {
-                drafts[i] = drafts[i] with
+                rows[i] = rows[i] with
                 {
-                    Line = drafts[i].Line with
+                    Line = rows[i].Line with
                     {
-                        Code = string.Create(CultureInfo.InvariantCulture, $"T{next++:0000}"),
+                        Code = string.Create(CultureInfo.InvariantCulture, $"T{nextNumber++:0000}"),
                         Provisional = true,
                     },
                 };
-                findings.Provisional.Add("");
+                findings.Provisional.Add();
             }
-        var codes = drafts.Select(draft => draft.Line.Code).ToHashSet();
-        var byName = drafts.ToLookup(draft => OrganisationNames.Key(draft.Name), draft => draft.Line.Code);
-        var above = new Stack<Draft>();
-        var lines = new List<OrganisationLine>(drafts.Count);
-        foreach (var draft in drafts)
+        var codes = rows.Select(row => row.Line.Code).ToHashSet();
+        var byName = rows.ToLookup(row => OrganisationNames.Key(row.Name), row => row.Line.Code);
+        var above = new Stack<UnlinkedRow>();
+        var lines = new List<OrganisationLine>(rows.Count);
+        foreach (var row in rows)
         {
-            while (draft.Level is { } level && above.TryPeek(out var last) && last.Level >= level)
+            while (row.Level is { } level && above.TryPeek(out var last) && last.Level >= level)
                 above.Pop();
-            var (parent, known) = FindParent(draft, codes, byName, above);
-            if (draft.Level is not null)
-                above.Push(draft);
+            var (parent, known) = FindParent(row, codes, byName, above);
+            if (row.Level is not null)
+                above.Push(row);
             lines.Add(
-                draft.Line with
+                row.Line with
                 {
                     Parent = parent,
                     Faults = known
-                        ? draft.Line.Faults
-                        : draft.Line.Faults.Add(
+                        ? row.Line.Faults
+                        : row.Line.Faults.Add(
                             new LineFault(
                                 "unknown-parent",
                                 "parent",
                                 new Text(
-                                    $"Không tìm thấy cấp trên “{draft.Parent}”.",
-                                    $"The parent organisation “{draft.Parent}” was not found."
+                                    $"Không tìm thấy cấp trên “{row.Parent}”.",
+                                    $"The parent organisation “{row.Parent}” was not found."
                                 )
                             )
                         ),
@@ -83,22 +83,22 @@ internal sealed class OrganisationReader(
         return InferTypes(lines);
     }
 
-    private IEnumerable<Draft> Drafts(SheetPlan plan)
+    private IEnumerable<UnlinkedRow> ReadRows(SheetPlan plan)
     {
         var header = plan.Header;
-        var rows = new List<(TableFileRow Row, int? Number, int Indent)>();
-        foreach (var row in book.Rows(plan.Sheet))
+        var rows = new List<(TableFileRow Row, int? Depth, int Indent)>();
+        foreach (var row in file.Rows(plan.Sheet))
         {
             if (row.Number <= header.LastRow)
                 continue;
             var name = plan.Text(row[header[Field.Name]]);
-            if (!IsLine(plan, row, name))
+            if (!IsDataRow(plan, row, name))
             {
                 findings.Skipped++;
                 continue;
             }
             if (row.Hidden)
-                findings.Hidden.Add("");
+                findings.Hidden.Add();
             if (row.Hidden && context.Answers.GetValueOrDefault(Questions.HiddenRows) == Questions.Skip)
                 continue;
             rows.Add(
@@ -110,17 +110,17 @@ internal sealed class OrganisationReader(
             );
         }
         findings.Lines += rows.Count;
-        var numbered = rows.Select(entry => entry.Number).Distinct().Count() > 1;
+        var numbered = rows.Select(entry => entry.Depth).Distinct().Count() > 1;
         var indented = rows.Select(entry => entry.Indent).Distinct().Count() > 1;
-        foreach (var (row, number, indent) in rows)
+        foreach (var (row, depth, indent) in rows)
         {
             var line = OrganisationRowReader.Read(plan, row, context.Today, findings);
-            yield return new Draft(
+            yield return new UnlinkedRow(
                 line.At,
                 line.Name,
                 line.Code.Length == 0 ? null : line.Code,
                 line.Parent,
-                numbered ? number
+                numbered ? depth
                     : indented ? indent
                     : null,
                 plan.Scope,
@@ -130,17 +130,18 @@ internal sealed class OrganisationReader(
     }
 
     /// <summary>False for totals, column numbers and signatures.</summary>
-    private static bool IsLine(SheetPlan plan, TableFileRow row, string name)
+    private static bool IsDataRow(SheetPlan plan, TableFileRow row, string name)
     {
         if (RowWords.IsNumbering(row) || RowWords.IsSum(name))
             return false;
         var code = plan.Header[Field.Code];
         return (code >= 0 && !row[code].IsEmpty)
             || OrganisationNames.IsName(name)
-            || (name.Length > 0 && Filled(row) > 1);
+            || (name.Length > 0 && CountFilled(row) > 1);
     }
 
-    private static int Filled(TableFileRow row) => Enumerable.Range(0, row.Width).Count(column => !row[column].IsEmpty);
+    private static int CountFilled(TableFileRow row) =>
+        Enumerable.Range(0, row.Width).Count(column => !row[column].IsEmpty);
 
     private static int Indent(in Cell cell) =>
         cell.Indent > 0 ? cell.Indent : cell.Text.TakeWhile(char.IsWhiteSpace).Count();
@@ -154,38 +155,42 @@ internal sealed class OrganisationReader(
             var roman when roman.All("IVXLC".Contains) => 1,
             var digits when digits.All(character => char.IsAsciiDigit(character) || character is '.' or ',') => 2
                 + digits.Count(character => character is '.' or ','),
-            [>= 'a' and <= 'z'] => 9,
+            [>= 'a' and <= 'z'] => 9, // below any level of digits
             _ => null,
         };
 
     /// <summary>
     /// Finds the parent. It uses the given code or name, or else the longest code that is a prefix of this one, or else the row above by
-    /// number or indentation, or else the organisation that the list belongs to.
+    /// number or indentation, or else the organisation that the list belongs to. A row that names no parent
+    /// and whose code has no dot is a root.
     /// </summary>
     private (string? Code, bool Known) FindParent(
-        Draft draft,
+        UnlinkedRow row,
         HashSet<string> codes,
         ILookup<string, string> byName,
-        Stack<Draft> above
+        Stack<UnlinkedRow> above
     )
     {
-        if (draft.Parent is { } parent)
+        if (row.Parent is { } parent)
         {
             if (OrganisationNames.Code(parent) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
                 return (code, true);
-            return byName[OrganisationNames.Key(parent)].Distinct().ToArray() is [var line] ? (line, true)
+            return byName[OrganisationNames.Key(parent)].Distinct().ToArray() is [var codeInFile] ? (codeInFile, true)
                 : names.Anywhere(parent) is [var organisation] ? (context.Directory.Get(organisation).Code, true)
                 : (null, false);
         }
-        if (draft.Code is { } own)
+        if (row.Code is { } ownCode)
         {
-            for (var dot = own.LastIndexOf('.'); dot > 0; dot = own.LastIndexOf('.', dot - 1))
-                if (codes.Contains(own[..dot]) || names.ByCode(own[..dot]) is not null)
-                    return (own[..dot], true);
-            if (!own.Contains('.', StringComparison.Ordinal))
+            for (var dot = ownCode.LastIndexOf('.'); dot > 0; dot = ownCode.LastIndexOf('.', dot - 1))
+                if (codes.Contains(ownCode[..dot]) || names.ByCode(ownCode[..dot]) is not null)
+                    return (ownCode[..dot], true);
+            if (!ownCode.Contains('.', StringComparison.Ordinal))
                 return (null, true);
         }
-        return (above.TryPeek(out var parentRow) ? parentRow.Line.Code : context.Directory.Get(draft.Scope).Code, true);
+        return (
+            above.TryPeek(out var parentRow) ? parentRow.Line.Code : context.Directory.Get(row.ListOwner).Code,
+            true
+        );
     }
 
     private ImmutableArray<OrganisationLine> InferTypes(List<OrganisationLine> lines)

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Converts the words that lists use about an organisation into the register's ids.</summary>
 internal static class OrganisationWords
 {
-    /// <summary>208-QĐ/TW.</summary>
+    /// <summary>From this date, regulation 208-QĐ/TW makes the commune's committee the grassroots level.</summary>
     private static readonly DateOnly CommuneIsGrassroots = new(2026, 7, 26);
 
     private static readonly FrozenDictionary<string, string> Types = OrganisationTypes.All.ToFrozenDictionary(type =>
@@ -14,7 +14,7 @@ internal static class OrganisationWords
     );
 
     // words that stay in lower case when a name in capitals is converted
-    private static readonly FrozenSet<string> Common =
+    private static readonly FrozenSet<string> LowerCaseWords =
         "bộ xã phường thị trấn tỉnh thành phố quận huyện đặc khu thôn bản làng ấp buôn tổ dân trường tiểu học trung cơ sở phổ thông mầm non công an quân sự trạm y tế khối quan doanh nghiệp và trực thuộc ủy ban nhân văn phòng"
             .Split(' ')
             .ToFrozenSet();
@@ -79,7 +79,7 @@ internal static class OrganisationWords
             return name;
         var words = written.Split(' ');
         for (var i = 1; i < words.Length; i++)
-            if (Common.Contains(words[i].ToLowerInvariant()))
+            if (LowerCaseWords.Contains(words[i].ToLowerInvariant()))
                 words[i] = words[i].ToLowerInvariant();
         return string.Join(' ', words);
     }

@@ -18,8 +18,9 @@ internal sealed class PersonRowReader(
     private readonly Header header = plan.Header;
     private readonly bool swapsDayAndMonth = context.Answers.GetValueOrDefault(Questions.DayMonth) != Questions.Keep;
     private readonly bool areAges = context.Answers.GetValueOrDefault(Questions.AgeOrYear) == Questions.Age;
-    private readonly bool leavesOpen = context.Answers.GetValueOrDefault(Questions.OfficialUnknown) == Questions.Leave;
-    private readonly ImmutableArray<OrganisationId> ofSheet = plan.TitleCells.IsEmpty
+    private readonly bool leavesStateBlank =
+        context.Answers.GetValueOrDefault(Questions.OfficialUnknown) == Questions.Leave;
+    private readonly ImmutableArray<OrganisationId> cellsOfSheet = plan.TitleCells.IsEmpty
         ? names.Within(plan.Scope, plan.Name, cells: true)
         : plan.TitleCells;
     private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
@@ -46,9 +47,9 @@ internal sealed class PersonRowReader(
             );
         var (birth, sex) = ReadBirth();
         var (cells, words) = FindCells();
-        var joined = DaysOf(Field.JoinDate, "joinDate");
+        var joined = DatesOf(Field.JoinDate, "joinDate");
         var official =
-            DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
+            DatesOf(Field.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
             : joined.Length > 1 ? joined[^1]
             : (KnownDay?)null;
         KnownDay? join = joined.Length > 0 ? joined[0] : null;
@@ -64,7 +65,7 @@ internal sealed class PersonRowReader(
             OfficialDate = official,
             State = state,
             Marks = marks,
-            DecisionDate = DaysOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
+            DecisionDate = DatesOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
                 ? decided.First
                 : null,
             Ethnicity = Text(Field.Ethnicity) is { } ethnicity ? MemberWords.Ethnicity(ethnicity) : null,
@@ -111,12 +112,12 @@ internal sealed class PersonRowReader(
                 continue;
             sex ??= impliedSex;
             if (Cell(field).Kind == CellKind.Day || !MemberWords.IsMark(text))
-                days = DaysOf(field, "birthDate");
+                days = DatesOf(field, "birthDate");
         }
         if (sex is null && plan.MarksWomen)
             sex = "male";
         if (days.IsEmpty)
-            days = DaysOf(Field.BirthDate, "birthDate");
+            days = DatesOf(Field.BirthDate, "birthDate");
         if (days.IsEmpty)
         {
             if (!faults.Any(fault => fault.Field == "birthDate"))
@@ -134,7 +135,7 @@ internal sealed class PersonRowReader(
             return (null, sex);
         }
         if (days[0].Part != KnownPart.Day)
-            findings.PartialBirth.Add("");
+            findings.PartialBirth.Add();
         return (days[0], sex);
     }
 
@@ -156,8 +157,8 @@ internal sealed class PersonRowReader(
             cellName is not null ? group.Find(cellName)
             : code is not null ? []
             : group.Words is not null ? group.Cells
-            : ofSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope]
-            : ofSheet;
+            : cellsOfSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope]
+            : cellsOfSheet;
         if (found.IsEmpty)
         {
             var typed = string.Join(" ", new[] { code, words }.OfType<string>());
@@ -209,14 +210,14 @@ internal sealed class PersonRowReader(
             if (!isPastProbation)
                 findings.Probationers++;
             return (
-                leavesOpen ? null
+                leavesStateBlank ? null
                 : isPastProbation ? MemberStates.Official
                 : MemberStates.Probationary,
                 marks,
                 false
             );
         }
-        // an empty official date means a probationer only if the member joined recently enough
+        // a missing date of full membership means a probationary member only if the member joined recently enough
         if (join.Last > asOf.AddMonths(-24))
             return (MemberStates.Probationary, marks, false);
         AddFault(
@@ -304,7 +305,7 @@ internal sealed class PersonRowReader(
     }
 
     /// <summary>Returns the dates in a cell, the earliest first. Records a fault if the cell contains something else.</summary>
-    private ImmutableArray<KnownDay> DaysOf(Field field, string id)
+    private ImmutableArray<KnownDay> DatesOf(Field field, string id)
     {
         if (Text(field) is not { } text)
             return [];

@@ -8,11 +8,11 @@ internal sealed class SheetScan
     private const int ShownRows = 15,
         SampleRows = 200;
 
-    public SheetScan(TableFile book, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
+    public SheetScan(TableFile file, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
     {
         var top = new List<TableFileRow>();
         var isHeaderRead = false;
-        foreach (var row in book.Rows(sheet))
+        foreach (var row in file.Rows(sheet))
         {
             if (!isHeaderRead && top.Count < SampleRows)
             {
@@ -30,17 +30,17 @@ internal sealed class SheetScan
         }
         if (!isHeaderRead)
             ReadHeader();
-        Survey?.End(book.Merges(sheet));
-        IsSecret |= TitleRows.IsSecret([book.PageHeader(sheet)]);
+        Survey?.End(file.Merges(sheet));
+        IsSecret |= TitleRows.IsSecret([file.PageHeader(sheet)]);
 
         void ReadHeader()
         {
             var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
             var header = Headers.Find(first, kind, context.HeaderRow);
-            var letters = header?.Letters ?? FontEncoding.Unicode;
+            var encoding = header?.Letters ?? FontEncoding.Unicode;
             var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue))
                 .Take(Headers.SearchedRows)
-                .SelectMany(row => Texts(row, letters))
+                .SelectMany(row => Texts(row, encoding))
                 .ToList();
             IsSecret = TitleRows.IsSecret(titles);
             FirstRows =
@@ -61,8 +61,8 @@ internal sealed class SheetScan
                 return;
             }
             var below = top.Where(row => row.Number > header.LastRow).ToList();
-            if (letters == FontEncoding.Unicode)
-                letters = OldFonts.Of([
+            if (encoding == FontEncoding.Unicode)
+                encoding = OldFonts.Of([
                     .. below
                         .Select(row =>
                             row[header[Field.Name] >= 0 ? header[Field.Name] : header[Field.FamilyName]].Text
@@ -71,7 +71,7 @@ internal sealed class SheetScan
                 ]);
             var (scope, cells, words) = TitleRows.Scope(titles, names, context.Scope);
             AsOf = TitleRows.AsOf(titles, context.Today);
-            Plan = new SheetPlan(sheet, book.Sheets[sheet].Name, header, letters, scope, cells, words);
+            Plan = new SheetPlan(sheet, file.Sheets[sheet].Name, header, encoding, scope, cells, words);
             Survey = new ColumnSurvey(Plan, context.Today);
             foreach (var row in below)
                 Survey.Inspect(row);
@@ -88,9 +88,9 @@ internal sealed class SheetScan
     public bool IsOtherKind { get; private set; }
     public ImmutableArray<ImmutableArray<string>> FirstRows { get; private set; } = [];
 
-    private static IEnumerable<string> Texts(TableFileRow row, FontEncoding letters) =>
+    private static IEnumerable<string> Texts(TableFileRow row, FontEncoding encoding) =>
         Enumerable
             .Range(0, row.Width)
             .Where(column => row[column].Kind == CellKind.Text)
-            .Select(column => CellText.Clean(OldFonts.Decode(row[column].Text, letters)));
+            .Select(column => CellText.Clean(OldFonts.Decode(row[column].Text, encoding)));
 }

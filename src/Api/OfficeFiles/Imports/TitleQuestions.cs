@@ -9,12 +9,12 @@ public sealed class TitleQuestions
     public const string Commune = "commune";
 
     /// <summary>A column of jobs can have thousands of different titles. The lines of the rarer ones get a note.</summary>
-    private const int MostAsked = 20;
+    private const int MaxAsked = 20;
 
     private readonly Dictionary<string, (ReadQuestion Question, int People)> found = [];
 
     internal IEnumerable<ReadQuestion> MostFrequent =>
-        found.Values.OrderByDescending(title => title.People).Take(MostAsked).Select(title => title.Question);
+        found.Values.OrderByDescending(title => title.People).Take(MaxAsked).Select(title => title.Question);
 
     internal void Add(ReadQuestion question) =>
         found[question.Id] = (question, found.GetValueOrDefault(question.Id).People + 1);

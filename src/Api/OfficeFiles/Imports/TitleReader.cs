@@ -14,7 +14,7 @@ public sealed record TitleMeaning(PartyTitle Title)
     /// <summary>What to ask about the title. Null if it is clear.</summary>
     public ReadQuestion? Question { get; init; }
 
-    /// <summary>It is no known post or seat, and nobody has said what it means.</summary>
+    /// <summary>The title matches no post or seat, and the question about it is unanswered.</summary>
     public bool IsUnknown { get; init; }
 }
 
@@ -88,7 +88,7 @@ public sealed partial class TitleReader(
         OrganisationId[] committees = [.. directory.AncestorsAt(cell, day).SkipLast(1)];
         if (committees.Length < 2)
             return committees;
-        var matches = committees.Where(committee => Mentions(OwnName(committee)));
+        var matches = committees.Where(committee => Mentions(NameWithoutPrefix(committee)));
         if (OfCommune().IsMatch(title.Key))
             matches = matches.Append(committees[^1]);
         if (Mentions("bo phan"))
@@ -103,7 +103,7 @@ public sealed partial class TitleReader(
             committees.Where(committee => fits(directory.TypeAt(committee, day)));
     }
 
-    private string OwnName(OrganisationId committee) =>
+    private string NameWithoutPrefix(OrganisationId committee) =>
         OrganisationNames.Key(directory.NameOf(committee)).Replace("dang bo ", "", StringComparison.Ordinal);
 
     [GeneratedRegex(

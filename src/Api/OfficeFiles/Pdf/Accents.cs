@@ -22,7 +22,7 @@ internal static class Accents
     public static IEnumerable<PlacedAccent> On(string letter, FontFile font)
     {
         var (_, _, bottom, top) = font.InkOf(letter[0]);
-        // the horn of ơ is no part of its body, so the breve stands above the o
+        // the horn of ơ is not part of its body, so the breve goes above the o
         var body = font.InkOf(letter.Normalize(NormalizationForm.FormD)[0]);
         foreach (var accent in letter[1..])
         {

@@ -26,7 +26,7 @@ internal static class ArchiveFormat
         to.Write(bytes);
     }
 
-    /// <summary>PDFsharp copies the title into the file's XML without escaping it. So the signs of XML get their wide forms.</summary>
+    /// <summary>PDFsharp copies the title into the file's XML without escaping it. So the special characters become full-width ones.</summary>
     private static string FitForXml(string title)
     {
         var allowed = title.EnumerateRunes().Where(sign => !sign.IsBmp || XmlConvert.IsXmlChar((char)sign.Value));

@@ -36,7 +36,7 @@ internal static class PageBreaks
             if (!above.StaysWithNext)
                 lastBreak = next;
             used += strips[next].GapAfter(above) + strips[next].Height;
-            // strips that should stay together are parted when they fill a whole page
+            // strips that should stay together are split when they fill a whole page
             if (used > room)
                 return lastBreak ?? next;
         }

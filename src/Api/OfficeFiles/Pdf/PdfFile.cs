@@ -24,7 +24,7 @@ public static class PdfFile
                 new PaperPages(paper, typeface).AddTo(file);
         });
 
-    /// <summary>The papers behind a table of contents. Each has a bookmark, and a footer counts the pages of the whole file.</summary>
+    /// <summary>Writes the papers after a table of contents. Each has a bookmark, and a footer counts the pages of the whole file.</summary>
     /// <param name="contents">prints the table of contents, given the first page of each paper</param>
     public static void WriteWithContents(
         Stream to,
@@ -34,7 +34,7 @@ public static class PdfFile
     ) => Save(to, title, (file, typeface) =>
         {
             var parts = papers.Select(named => new PaperPages(named.Paper, typeface)).ToList();
-            var front = FrontOf(parts, firstPages => new PaperPages(contents(firstPages), typeface));
+            var front = LayOutContents(parts, firstPages => new PaperPages(contents(firstPages), typeface));
             var total = front.Count + parts.Sum(part => part.Count);
             front.AddTo(file, Footer);
             foreach (var (at, part) in parts.Index())
@@ -47,7 +47,7 @@ public static class PdfFile
         });
 
     /// <summary>The page numbers in a table of contents depend on its own length.</summary>
-    private static PaperPages FrontOf(
+    private static PaperPages LayOutContents(
         List<PaperPages> parts,
         Func<IReadOnlyList<int>, PaperPages> contents,
         int length = 1
@@ -61,7 +61,7 @@ public static class PdfFile
             page += part.Count;
         }
         var front = contents(firstPages);
-        return front.Count > length ? FrontOf(parts, contents, front.Count) : front;
+        return front.Count > length ? LayOutContents(parts, contents, front.Count) : front;
     }
 
     private static void Save(Stream to, string title, Action<PdfDocument, Typeface> fill)

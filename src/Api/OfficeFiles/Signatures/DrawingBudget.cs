@@ -19,9 +19,9 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 internal static class DrawingBudget
 {
     /// <summary>A mark is one operation, or one byte of an operation that shows text.</summary>
-    private const int MostMarksOnPage = 200_000;
-    private const int MostMarksInFile = 4_000_000;
-    private const int MostBytesOfPage = 2 * 1024 * 1024;
+    private const int MaxMarksOnPage = 200_000;
+    private const int MaxMarksInFile = 4_000_000;
+    private const int MaxBytesOfPage = 2 * 1024 * 1024;
     private const int DeepestForm = 16;
 
     /// <exception cref="InvalidDataException">The file draws too much.</exception>
@@ -30,7 +30,7 @@ internal static class DrawingBudget
         pdf.AddPageFactory<MeasuredPage, PageMeter>();
         var marks = 0;
         foreach (var page in pdf.GetPages<MeasuredPage>())
-            Require((marks += page.Marks) <= MostMarksInFile);
+            Require((marks += page.Marks) <= MaxMarksInFile);
     }
 
     private static void Require(bool fits)
@@ -83,7 +83,7 @@ internal static class DrawingBudget
             Require(depth <= DeepestForm);
             foreach (var operation in operations)
             {
-                Require((marks += MarksOf(operation)) <= MostMarksOnPage);
+                Require((marks += MarksOf(operation)) <= MaxMarksOnPage);
                 if (
                     operation is InvokeNamedXObject invocation
                     && ResourceStore.TryGetXObject(invocation.Name, out var form)
@@ -117,7 +117,7 @@ internal static class DrawingBudget
         {
             parsed = inputBytes.Length + (pageNumber == page ? parsed : 0);
             page = pageNumber;
-            Require(parsed <= MostBytesOfPage);
+            Require(parsed <= MaxBytesOfPage);
             return parser.Parse(pageNumber, inputBytes, log);
         }
     }

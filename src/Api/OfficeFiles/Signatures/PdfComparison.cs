@@ -11,8 +11,16 @@ internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
     private const double Rounding = 0.001;
 
     // Signing tools write these entries. PdfUpdateCheck checks the form and the annotations; the others draw nothing.
-    private static readonly string[] FreeInCatalog = ["AcroForm", "DSS", "Extensions", "Metadata", "Perms", "Version"];
-    private static readonly string[] FreeInPage = ["Annots", "Tabs"];
+    private static readonly string[] IgnoredInCatalog =
+    [
+        "AcroForm",
+        "DSS",
+        "Extensions",
+        "Metadata",
+        "Perms",
+        "Version",
+    ];
+    private static readonly string[] IgnoredInPage = ["Annots", "Tabs"];
 
     private readonly HashSet<(IndirectReference, IndirectReference)> provedSame = [];
 
@@ -65,15 +73,15 @@ internal sealed class PdfComparison(PdfDocument original, PdfDocument revised)
 
     private IEnumerable<(IToken?, IToken?)> EntriesOf(DictionaryToken before, DictionaryToken after)
     {
-        var free = original.NameAt(before, "Type") switch
+        var ignored = original.NameAt(before, "Type") switch
         {
-            "Catalog" => FreeInCatalog,
-            "Page" => FreeInPage,
+            "Catalog" => IgnoredInCatalog,
+            "Page" => IgnoredInPage,
             // in a tagged PDF, a tool adds its signature to the tags
             "StructTreeRoot" => before.Data.Keys.Union(after.Data.Keys),
             _ => [],
         };
-        var keys = before.Data.Keys.Union(after.Data.Keys).Except(free);
+        var keys = before.Data.Keys.Union(after.Data.Keys).Except(ignored);
         return keys.Select(key => (before.Data.GetValueOrDefault(key), after.Data.GetValueOrDefault(key)));
     }
 }

@@ -11,7 +11,7 @@ public sealed record PdfWord(string Text, bool IsCovered = false);
 /// <summary>Reads the text of a PDF in the order in which it was written, so that the cells of a table stay whole.</summary>
 public static partial class PdfWords
 {
-    /// <summary>A wider gap between two letters parts two words. It is a share of the font's size.</summary>
+    /// <summary>A wider gap between two letters separates two words. It is a share of the font's size.</summary>
     private const double WidestGap = 0.2;
 
     /// <summary>Leaves out page numbers. Empty: the file has no text that can be read, or draws more than any paper does.</summary>

@@ -56,7 +56,7 @@ public sealed record CertificateHolder(
     /// <summary>The time of signing by a time stamp that verifies. Null: there is none.</summary>
     public DateTimeOffset? StampedAt { get; init; }
 
-    /// <summary>A current revocation list of the certificate's issuer was at hand.</summary>
+    /// <summary>A current revocation list of the certificate's issuer was available.</summary>
     public bool RevocationChecked { get; init; }
 
     /// <summary>When the certificate, or one above it, was revoked. In an accepted file that is after the signing.</summary>
@@ -73,5 +73,5 @@ public sealed record CertificateHolder(
 }
 
 /// <param name="Fault">null: the file is accepted</param>
-/// <param name="Holders">in the order of signing; with the fault of a certificate, its holder alone</param>
+/// <param name="Holders">in the order of signing; if a certificate is rejected, only its holder</param>
 public sealed record SignatureVerdict(SignatureFault? Fault, IReadOnlyList<CertificateHolder> Holders);

@@ -3,7 +3,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 /// <summary>Checks the signatures of a PDF, and that nothing but signatures and validation data was added to it.</summary>
 public static class SignedPdf
 {
-    private const int MostSignatures = 10;
+    private const int MaxSignatures = 10;
 
     /// <summary>Checks a file that must be a PDF of ours with signatures appended.</summary>
     /// <param name="signatureBlocks">the texts over which a signature or a seal may lie</param>
@@ -37,7 +37,7 @@ public static class SignedPdf
     private static (SignatureFault? Fault, List<SignedRevision> Revisions) ReadIntact(byte[] file)
     {
         var ranges = SignedRange.In(file);
-        if (ranges.Count > MostSignatures)
+        if (ranges.Count > MaxSignatures)
             return (SignatureFault.Unsupported, []);
         if (!ranges.All(range => range.Fits(file)))
             return (SignatureFault.Altered, []);

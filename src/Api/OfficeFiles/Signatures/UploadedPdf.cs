@@ -8,7 +8,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 /// <summary>Opens a PDF that somebody has uploaded. A small file must not unpack into all of the host's memory.</summary>
 internal static class UploadedPdf
 {
-    private const int MostUnpackedBytes = 32 * 1024 * 1024;
+    private const int MaxUnpackedBytes = 32 * 1024 * 1024;
 
     /// <param name="repairs">the parser may guess what a damaged file means</param>
     public static PdfDocument Open(byte[] file, bool repairs) =>
@@ -57,7 +57,7 @@ internal static class UploadedPdf
             for (var read = stream.Read(buffer); read > 0; read = stream.Read(buffer))
             {
                 unpacked += read;
-                if (unpacked > MostUnpackedBytes)
+                if (unpacked > MaxUnpackedBytes)
                     throw new InvalidDataException("The file is too large when uncompressed.");
             }
         }
@@ -75,7 +75,7 @@ internal static class UploadedPdf
             ];
     }
 
-    /// <summary>The other kinds of packing cannot be measured first. Today only pictures use them, and we unpack no picture.</summary>
+    /// <summary>The other compression methods cannot be measured first. Today only pictures use them, and we unpack no picture.</summary>
     private sealed class RefusedFilter : IFilter
     {
         public bool IsSupported => false;

@@ -19,7 +19,7 @@ internal static class PaperLayout
     /// <summary>What is left between the margins.</summary>
     public const int TextWidth = Width - Left - Right;
 
-    /// <summary>The width between the margins on a landscape page, which books use.</summary>
+    /// <summary>The width between the margins on a landscape page, which paper registers use.</summary>
     public const int LandscapeTextWidth = Height - Left - Right;
 
     /// <summary>The left half of the letterhead, 75 mm. The right half takes the rest, 90 mm on a portrait page.</summary>

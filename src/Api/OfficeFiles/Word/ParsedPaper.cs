@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>A paper as both the Word file and the PDF file read it.</summary>
 internal sealed class ParsedPaper
 {
-    /// <summary>Finds a table of eight columns or more, or one that asks for room. The style sheet has the same rule for the printed page.</summary>
+    /// <summary>Finds a table of eight columns or more, or one marked as landscape. The style sheet has the same rule for the printed page.</summary>
     private const string WideTable = "tr > :nth-child(8), table.landscape";
 
     private readonly IElement body;

@@ -19,7 +19,7 @@ internal readonly record struct TextFormat(
     /// <summary>Returns the formatting that applies inside an element.</summary>
     public TextFormat Within(IElement element)
     {
-        var face = element.LocalName switch
+        var format = element.LocalName switch
         {
             "strong" or "b" => this with { Bold = true },
             "em" or "i" => this with { Italic = true },
@@ -30,8 +30,8 @@ internal readonly record struct TextFormat(
             _ => this,
         };
         if (element.ClassList.Contains("ruled"))
-            face = face with { Style = WordStyles.Nation };
-        return element.ClassList.Contains("words") ? face with { KeepsLines = true } : face;
+            format = format with { Style = WordStyles.Nation };
+        return element.ClassList.Contains("words") ? format with { KeepsLines = true } : format;
     }
 
     public W.RunProperties? Properties

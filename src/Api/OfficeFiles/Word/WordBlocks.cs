@@ -35,12 +35,12 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
     {
         var blocks = new List<Block>();
         var inlineText = new WordLine();
-        var face = new TextFormat { KeepsLines = parent is IElement around && around.ClassList.Contains("words") };
+        var format = new TextFormat { KeepsLines = parent is IElement around && around.ClassList.Contains("words") };
         foreach (var node in parent.ChildNodes)
         {
             if (node is not IElement element || !Blocks.Contains(element.LocalName))
             {
-                inlineText.Add(node, face);
+                inlineText.Add(node, format);
                 continue;
             }
             if (inlineText.InStyle(style) is { } before)
@@ -70,6 +70,7 @@ internal sealed class WordBlocks(WordLists lists, int lineWidth)
         {
             case IHtmlTableElement table:
                 return [WordTable.Of(table, this), Spacer];
+            // in templates, "heads" is the letterhead, and "ends" holds the recipients and signatures
             case var _ when classes.Contains("heads"):
                 return
                 [

@@ -15,8 +15,8 @@ internal sealed class WordLine
 
     private readonly List<OpenXmlElement> runs = [];
     private readonly StringBuilder words = new();
-    private TextFormat face,
-        spaceFace;
+    private TextFormat format,
+        spaceFormat;
     private bool hasText,
         hasPendingSpace;
     private int pendingBreaks;
@@ -59,14 +59,14 @@ internal sealed class WordLine
 
     private void Add(string text, TextFormat within)
     {
-        // half an emoji, and signs that no file of this kind can hold, are left out
+        // half an emoji, and characters that XML does not allow, are left out
         foreach (var letter in text.EnumerateRunes())
             if (letter.Value == '\n' && within.KeepsLines)
                 Break();
             else if (letter.Value is ' ' or '\t' or '\n' or '\r' or '\f')
             {
                 if (hasText && !hasPendingSpace)
-                    (hasPendingSpace, spaceFace) = (true, within);
+                    (hasPendingSpace, spaceFormat) = (true, within);
             }
             else if (!letter.IsBmp || letter != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)letter.Value))
                 Put(letter, within);
@@ -93,16 +93,16 @@ internal sealed class WordLine
             runs.Add(new W.Run(new W.Break()));
         }
         if (hasPendingSpace)
-            Write(new Rune(' '), spaceFace);
+            Write(new Rune(' '), spaceFormat);
         (hasText, hasPendingSpace) = (true, false);
     }
 
     private void Write(Rune letter, TextFormat within)
     {
-        if (within != face)
+        if (within != format)
         {
             EndRun();
-            face = within;
+            format = within;
         }
         Span<char> units = stackalloc char[2];
         words.Append(units[..letter.EncodeToUtf16(units)]);
@@ -112,7 +112,7 @@ internal sealed class WordLine
     {
         if (words.Length == 0)
             return;
-        var run = new W.Run { RunProperties = face.Properties };
+        var run = new W.Run { RunProperties = format.Properties };
         run.Append(new W.Text(words.ToString()) { Space = SpaceProcessingModeValues.Preserve });
         runs.Add(run);
         words.Clear();

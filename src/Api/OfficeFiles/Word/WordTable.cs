@@ -7,7 +7,7 @@ namespace Procedures.Api.OfficeFiles.Word;
 internal sealed class WordTable
 {
     /// <summary>Word cannot open a table with more columns.</summary>
-    private const int MostColumns = 63;
+    private const int MaxColumns = 63;
 
     /// <summary>A table with this many columns or more uses a smaller font, as on the printed page.</summary>
     private const int ColumnsForSmallFont = 7;
@@ -24,8 +24,8 @@ internal sealed class WordTable
         ["is-fine"] = "E8F2EC",
     };
 
-    /// <param name="Down">how many rows the cell spans, including its own</param>
-    private readonly record struct Placed(IHtmlTableCellElement Cell, int Column, int Across, int Down);
+    /// <param name="RowSpan">how many rows the cell spans, including its own</param>
+    private readonly record struct PlacedCell(IHtmlTableCellElement Cell, int Column, int ColumnSpan, int RowSpan);
 
     private readonly WordBlocks blocks;
     private readonly int[] widths;
@@ -33,7 +33,7 @@ internal sealed class WordTable
     private WordTable(IHtmlTableElement table, WordBlocks blocks)
     {
         this.blocks = blocks;
-        var measured = new ColumnWidths(MostColumns);
+        var measured = new ColumnWidths(MaxColumns);
         foreach (var row in Rows(table))
         foreach (var (cell, column, columnSpan, _) in row.Cells)
             measured.Measure(column, columnSpan, cell.TextContent);
@@ -48,7 +48,7 @@ internal sealed class WordTable
 
     private IEnumerable<W.TableRow> BuildRows(IHtmlTableElement table)
     {
-        var rowSpans = new Dictionary<int, (int Across, int Rows)>();
+        var rowSpans = new Dictionary<int, (int ColumnSpan, int Rows)>();
         foreach (var (isHead, cells) in Rows(table))
         {
             var properties = new W.TableRowProperties();
@@ -63,27 +63,27 @@ internal sealed class WordTable
                 var columnSpan = 1;
                 if (placed.TryGetValue(column, out var cell))
                 {
-                    columnSpan = Math.Min(cell.Across, widths.Length - column);
-                    var merge = cell.Down > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null;
+                    columnSpan = Math.Min(cell.ColumnSpan, widths.Length - column);
+                    var merge = cell.RowSpan > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null;
                     row.Append(Cell(cell.Cell, column, columnSpan, isHead, merge));
-                    if (cell.Down > 1)
-                        rowSpans[column] = (columnSpan, cell.Down - 1);
+                    if (cell.RowSpan > 1)
+                        rowSpans[column] = (columnSpan, cell.RowSpan - 1);
                 }
                 else if (rowSpans.TryGetValue(column, out var above))
                 {
-                    columnSpan = above.Across;
+                    columnSpan = above.ColumnSpan;
                     row.Append(Cell(null, column, columnSpan, isHead, new W.VerticalMerge()));
                     if (above.Rows == 1)
                         rowSpans.Remove(column);
                     else
-                        rowSpans[column] = (above.Across, above.Rows - 1);
+                        rowSpans[column] = (above.ColumnSpan, above.Rows - 1);
                 }
                 else
                     row.Append(Cell(null, column, 1, isHead, null));
                 column += columnSpan;
             }
             // a shaded row across the table is a heading
-            if (cells is [{ Across: > 1 } only] && only.Cell.ClassList.Contains("shut"))
+            if (cells is [{ ColumnSpan: > 1 } only] && only.Cell.ClassList.Contains("shut"))
                 Block.KeepWithNext(row);
             yield return row;
         }
@@ -115,9 +115,9 @@ internal sealed class WordTable
     }
 
     /// <summary>Assigns each cell its column. Cells that span down from the rows above occupy their columns.</summary>
-    private static IEnumerable<(bool IsHead, IReadOnlyList<Placed> Cells)> Rows(IHtmlTableElement table)
+    private static IEnumerable<(bool IsHead, IReadOnlyList<PlacedCell> Cells)> Rows(IHtmlTableElement table)
     {
-        var occupiedRows = new int[MostColumns];
+        var occupiedRows = new int[MaxColumns];
         var isHead = true;
         foreach (
             var row in table
@@ -125,21 +125,21 @@ internal sealed class WordTable
                 .OfType<IHtmlTableRowElement>()
         )
         {
-            var cells = new List<Placed>();
+            var cells = new List<PlacedCell>();
             var column = 0;
             foreach (var cell in row.Children.OfType<IHtmlTableCellElement>())
             {
-                while (column < MostColumns && occupiedRows[column] > 0)
+                while (column < MaxColumns && occupiedRows[column] > 0)
                     column++;
-                if (column == MostColumns)
+                if (column == MaxColumns)
                     break;
-                var columnSpan = Math.Clamp(cell.ColumnSpan, 1, MostColumns - column);
+                var columnSpan = Math.Clamp(cell.ColumnSpan, 1, MaxColumns - column);
                 var rowSpan = Math.Max(cell.RowSpan, 1);
                 cells.Add(new(cell, column, columnSpan, rowSpan));
                 for (; columnSpan > 0; columnSpan--)
                     occupiedRows[column++] = rowSpan;
             }
-            for (var at = 0; at < MostColumns; at++)
+            for (var at = 0; at < MaxColumns; at++)
                 occupiedRows[at] = Math.Max(occupiedRows[at] - 1, 0);
             // leading rows of headings are the head, also where a template has no <thead>
             isHead &=

@@ -94,7 +94,7 @@ internal static class PostEndpoints
         );
         if (result.Refusal is { } refusal)
             return caller.Refuse(refusal);
-        // passwords that are in the answer stay out of every cache on the way
+        // the response may contain passwords, so it must not be cached
         caller.Http.Response.Headers.CacheControl = "no-store";
         var context = views.Context(caller.Viewer, caller.Language);
         return TypedResults.Ok(

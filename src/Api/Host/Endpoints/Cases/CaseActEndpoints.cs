@@ -171,11 +171,11 @@ internal static class CaseActEndpoints
     {
         public DateOnly DateOrToday(DateOnly? given) => given ?? Clock.Today;
 
-        public async Task<Answer> DoAsync(Func<Actor, Command> command, Func<CaseActsView, bool> permissions)
+        public async Task<Answer> DoAsync(Func<Actor, Command> command, Func<CaseActsView, bool> isAllowed)
         {
             if (CaseEndpoints.ParseId(Id) is not { } @case)
                 return Caller.Refuse(Refusal.NoSuchCase);
-            var result = await Commands.RunAsync(Caller.Viewer, @case, command, permissions, Caller.Idempotency());
+            var result = await Commands.RunAsync(Caller.Viewer, @case, command, isAllowed, Caller.Idempotency());
             if (result.Refusal is { } refusal)
                 return Caller.Refuse(refusal);
             // after the act, the viewer may no longer be allowed to see the case

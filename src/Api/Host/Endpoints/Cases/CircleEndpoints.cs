@@ -17,7 +17,7 @@ internal static class CircleEndpoints
             .MapGet("{id}/circle", Get)
             .Describe("GetCircle", "List who has access to a restricted case and who has viewed it");
         cases
-            .MapPost("{id}/circle", RequestChange)
+            .MapPost("{id}/circle", RequestAccess)
             .Describe("ChangeCircle", "Change who has access to a restricted case")
             .Idempotent();
     }
@@ -33,7 +33,7 @@ internal static class CircleEndpoints
             ? TypedResults.Ok(circle)
             : caller.Refuse(Refusal.NoSuchCase);
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> RequestChange(
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> RequestAccess(
         string id,
         AskRequest request,
         Caller caller,

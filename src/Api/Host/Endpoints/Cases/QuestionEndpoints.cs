@@ -36,8 +36,8 @@ internal static class QuestionEndpoints
             .Idempotent();
     }
 
-    private static async Task<Ok<Page<InboxQuestionView>>> Inbox(Caller caller, QuestionQueries talks) =>
-        TypedResults.Ok(new Page<InboxQuestionView>(await talks.InboxAsync(caller.Viewer, caller.Language), null));
+    private static async Task<Ok<Page<InboxQuestionView>>> Inbox(Caller caller, QuestionQueries questions) =>
+        TypedResults.Ok(new Page<InboxQuestionView>(await questions.InboxAsync(caller.Viewer, caller.Language), null));
 
     /// <summary>
     /// This request removes the returned answers from your inbox.
@@ -51,11 +51,11 @@ internal static class QuestionEndpoints
     private static async Task<Results<Ok<TalkView>, ProblemHttpResult>> Get(
         string id,
         Caller caller,
-        QuestionQueries talks,
+        QuestionQueries questions,
         QuestionCommands commands
     )
     {
-        if (await talks.FindAsync(caller.Viewer, IdOf(id), caller.Language) is not { } talk)
+        if (await questions.FindAsync(caller.Viewer, IdOf(id), caller.Language) is not { } talk)
             return caller.Refuse(Refusal.NoSuchCase);
         await commands.MarkReadAsync(caller.Viewer, talk);
         return TypedResults.Ok(talk);

@@ -106,7 +106,7 @@ internal static class EditingEndpoints
             .Where(id =>
                 words.Length == 0
                 || Folded.Of($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
-                    && words.All(placeKind => name.Contains(placeKind, StringComparison.Ordinal))
+                    && words.All(word => name.Contains(word, StringComparison.Ordinal))
             );
         var (page, next) = OrganisationQueries.PageAfter(found, cursor, PageSize, directory, context.Today);
         return TypedResults.Ok(

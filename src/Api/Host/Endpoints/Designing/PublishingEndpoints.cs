@@ -184,10 +184,10 @@ internal static class PublishingEndpoints
         string id,
         string versionId,
         Caller caller,
-        DefinitionCommands publishing
+        DefinitionCommands definitions
     )
     {
-        var result = await publishing.RevertAsync(id, version => version.Id == versionId, caller.Viewer);
+        var result = await definitions.RevertAsync(id, version => version.Id == versionId, caller.Viewer);
         return result.Stored is { Version: var draft }
             ? TypedResults.Ok(new RestoreAnswer(draft.Id, draft.Version, draft.Revision))
             : caller.Refuse(result.Refusal!);

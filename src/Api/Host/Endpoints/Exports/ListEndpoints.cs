@@ -85,12 +85,12 @@ internal static class ListEndpoints
         [FromForm] string? purpose,
         Caller caller,
         ListExporter lists,
-        SearchProtector words
+        SearchProtector protector
     )
     {
         var (file, refusal) = await WriteWorkbookAsync(
             list,
-            caller.Http.Request.Query.FilterOf(words),
+            caller.Http.Request.Query.FilterOf(protector),
             purpose,
             caller,
             lists

@@ -10,7 +10,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Leading;
 
-/// <summary>What leaders read, over HTTP. Everybody may ask about their own units.</summary>
+/// <summary>Leaders' overviews, briefs and follow-ups on figures. Everybody may ask about their own units.</summary>
 internal static class LeadingEndpoints
 {
     public static void MapLeading(this IEndpointRouteBuilder routes)

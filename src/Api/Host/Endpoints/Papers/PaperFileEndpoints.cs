@@ -123,18 +123,18 @@ internal static class PaperFileEndpoints
     }
 
     /// <summary>
-    /// Returns a trial paper from a template that is being edited.
+    /// Returns a preview of a template that is being edited.
     /// If the template has mistakes, there is no file and the page stays unchanged.
     /// </summary>
     private static async Task<IResult> DownloadTemplatePreview(
         IFormCollection form,
         string? key,
         Caller caller,
-        TemplatePreviews trials
+        TemplatePreviews previews
     )
     {
         var text = form[FieldPath.Name(FieldPath.Under(OverrideSheet.Prefix, TemplateKind.Html))].ToString();
-        var preview = await trials.OfAsync(
+        var preview = await previews.OfAsync(
             caller.Viewer,
             key,
             text,
@@ -143,7 +143,7 @@ internal static class PaperFileEndpoints
             caller.Aborted
         );
         return preview.Html is { } html
-            ? PaperFiles.Download(caller.Http, key is null ? "" : trials.NameOf(key, caller.Language), [new(html)])
+            ? PaperFiles.Download(caller.Http, key is null ? "" : previews.NameOf(key, caller.Language), [new(html)])
             : TypedResults.NoContent();
     }
 }

@@ -11,8 +11,8 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Api.Host.Endpoints.Papers;
 
 /// <summary>
-/// Registers of issued papers over HTTP, for the people who keep them.
-/// A request names the book by issuer and series, and an earlier book also by its beginning.
+/// Registers of issued papers over HTTP, for the people who maintain them.
+/// A request names a register by issuer and series. The parameter "book" chooses an earlier register.
 /// </summary>
 internal static class PaperRegisterEndpoints
 {
@@ -195,8 +195,8 @@ internal static class PaperRegisterEndpoints
             .Describe("DownloadPaperScan", "Download the scan of a paper issued outside the system");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         var files = routes.MapGroup("/papers/print").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        files.MapGet("word", DownloadBook);
-        files.MapGet("pdf", DownloadBook).WithMetadata(PaperFormat.Pdf);
+        files.MapGet("word", DownloadRegister);
+        files.MapGet("pdf", DownloadRegister).WithMetadata(PaperFormat.Pdf);
     }
 
     private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(
@@ -242,8 +242,8 @@ internal static class PaperRegisterEndpoints
         return FileEndpoints.Send(file, files, caller.Http);
     }
 
-    /// <summary>The book as it is printed, as a Word or PDF file.</summary>
-    private static async Task<Results<FileStreamHttpResult, NotFound>> DownloadBook(
+    /// <summary>The register as it is printed, as a Word or PDF file.</summary>
+    private static async Task<Results<FileStreamHttpResult, NotFound>> DownloadRegister(
         int? organisation,
         string? series,
         int? book,

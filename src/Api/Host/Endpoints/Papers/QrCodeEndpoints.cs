@@ -17,9 +17,9 @@ internal static class QrCodeEndpoints
             .ExcludeFromDescription();
 
     /// <summary>
-    /// If signing is on, redirects a numbered paper to its status page. A paper with a notice leads to its own page, which shows the
-    /// notice. Any other paper leads to the step's form if that waits for the viewer, or else to the step's recorded content. A viewer who
-    /// may not know the case gets "not found".
+    /// If signing is on, redirects a numbered paper to its status page. A paper with a warning, such as a corrected
+    /// one, leads to its own page. Any other leads to the viewer's open task of its step, or else to the step's
+    /// recorded content, whose anchor is "told-STEP". A viewer without access to the case gets "not found".
     /// </summary>
     private static async Task<IResult> Redirect(
         string id,

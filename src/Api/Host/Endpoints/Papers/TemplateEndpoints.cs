@@ -21,8 +21,8 @@ internal static class TemplateEndpoints
             .WithTags("Rules");
         templates.MapPost("try", Preview).Describe("TryTemplate", "Preview a paper with a draft template");
         templates
-            .MapGet("cases", (string key, Caller caller, TemplatePreviews trials) =>
-                trials.CasesAsync(caller.Viewer, key, caller.Aborted)
+            .MapGet("cases", (string key, Caller caller, TemplatePreviews previews) =>
+                previews.CasesAsync(caller.Viewer, key, caller.Aborted)
             )
             .Describe("ListTemplateCases", "List cases to preview a template with");
     }
@@ -31,14 +31,14 @@ internal static class TemplateEndpoints
         string key,
         TemplateTrialRequest request,
         Caller caller,
-        TemplatePreviews trials
+        TemplatePreviews previews
     )
     {
         CaseId? caseId = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;
         return caseId is null && !string.IsNullOrEmpty(request.Case)
             ? caller.Refuse(Refusals.NotFound)
             : TypedResults.Ok(
-                await trials.OfAsync(caller.Viewer, key, request.Text, caseId, caller.Language, caller.Aborted)
+                await previews.OfAsync(caller.Viewer, key, request.Text, caseId, caller.Language, caller.Aborted)
             );
     }
 }

@@ -58,8 +58,8 @@ internal static class SetupEndpoints
     private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> SendTestEmail(
         TrialRequest request,
         Caller caller,
-        TestEmail trial
-    ) => caller.OkOrRefuse(await trial.SendAsync(caller.Viewer, request.Address, caller.Language));
+        TestEmail email
+    ) => caller.OkOrRefuse(await email.SendAsync(caller.Viewer, request.Address, caller.Language));
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
         int organisation,

@@ -65,7 +65,7 @@ internal static class ApprovalEndpoints
         var result = await requests.ApproveAsync(caller.Viewer, number);
         if (result.Refusal is { } refusal)
             return caller.Refuse(refusal);
-        // passwords stay out of every cache on the way
+        // the response may contain passwords, so it must not be cached
         caller.Http.Response.Headers.CacheControl = "no-store";
         var accounts = result.Accounts?.People ?? [];
         return TypedResults.Ok(

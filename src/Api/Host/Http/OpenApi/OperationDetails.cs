@@ -71,7 +71,7 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         }
     }
 
-    /// <summary>A handler may take its parameters as the properties of one record.</summary>
+    /// <summary>A handler may take its parameters as the properties of one record. The names must match.</summary>
     private string? OfGroupedParameter(MethodInfo handler, string name)
     {
         var groups = handler.GetParameters().Where(parameter => parameter.IsDefined(typeof(AsParametersAttribute)));

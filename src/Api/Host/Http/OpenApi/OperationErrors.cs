@@ -34,7 +34,7 @@ internal sealed class OperationErrors : IOpenApiOperationTransformer
 
         if (hasBody || hasQuery)
             yield return StatusCodes.Status400BadRequest;
-        // signing in needs no sign-in, and can fail
+        // the anonymous POST that signs in also returns 401, for a wrong password
         if (needsSignIn || isWrite)
             yield return StatusCodes.Status401Unauthorized;
         if (needsSignIn)
