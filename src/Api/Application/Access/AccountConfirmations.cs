@@ -12,12 +12,12 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <param name="Code">null: the owner must choose a new password first</param>
-/// <param name="Confirmers">whom the owner should call, with their posts</param>
+/// <param name="Confirmers">the people whom the owner should ask, with their posts</param>
 /// <param name="Nearer">people in a nearer organisation, who can confirm once their own accounts are confirmed</param>
 public sealed record ConfirmationView(string? Code, IReadOnlyList<string> Confirmers, IReadOnlyList<string> Nearer);
 
 /// <param name="HasPassword">the owner has chosen a password, and so can have a code</param>
-/// <param name="Confirms">the owner will confirm others</param>
+/// <param name="Confirms">the owner is an approver, and will confirm other accounts</param>
 public sealed record UnconfirmedView(
     int Person,
     string Name,

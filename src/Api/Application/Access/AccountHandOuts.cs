@@ -33,8 +33,8 @@ public sealed class AccountHandOuts(
     /// <summary>The ways of handing out accounts that this installation supports.</summary>
     public IReadOnlyList<string> AvailableMethods =>
         [
-            .. HandOutMethods.All.Where(way =>
-                way switch
+            .. HandOutMethods.All.Where(method =>
+                method switch
                 {
                     HandOutMethods.Mail => transport.IsConfigured,
                     HandOutMethods.Provider => hasIdentityProvider,
@@ -46,23 +46,23 @@ public sealed class AccountHandOuts(
     /// <param name="keepsAnApprover">refuses a request that concerns all its approvers, instead of leaving it to the operator</param>
     public async Task<HandingOutResult> HandOutAsync(
         ActingUser by,
-        string way,
+        string method,
         IReadOnlyCollection<PostHolder> rows,
         Idempotency? idempotency = null,
         bool keepsAnApprover = false
     )
     {
-        if (Validate(by, way, rows) is { } invalid)
+        if (Validate(by, method, rows) is { } invalid)
             return HandingOutResult.Refused(invalid);
         // Create the passwords before taking the lock, so that nobody has to wait for them.
         var passwords =
-            way is HandOutMethods.Slip
+            method is HandOutMethods.Slip
                 ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
                 : [];
         var hashes = passwords.ToDictionary(pair => pair.Key, pair => OneTimePasswords.Hash(pair.Value));
         var result = await rule.GuardAsync(by, guard =>
             users.RunAsync(
-                changes => WriteAsync(changes, guard, way, rows, passwords, hashes, idempotency, keepsAnApprover),
+                changes => WriteAsync(changes, guard, method, rows, passwords, hashes, idempotency, keepsAnApprover),
                 guard.BeginAsync
             )
         );
@@ -73,11 +73,11 @@ public sealed class AccountHandOuts(
         return result;
     }
 
-    private Refusal? Validate(ActingUser by, string way, IReadOnlyCollection<PostHolder> rows)
+    private Refusal? Validate(ActingUser by, string method, IReadOnlyCollection<PostHolder> rows)
     {
         if (!by.Administrator)
             return Refusal.NotAllowed;
-        if (!AvailableMethods.Contains(way))
+        if (!AvailableMethods.Contains(method))
             return UserAct.Invalid(
                 "way",
                 "Đề nghị chọn cách giao tài khoản.",
@@ -97,7 +97,7 @@ public sealed class AccountHandOuts(
     private async Task<HandingOutResult> WriteAsync(
         UserChanges changes,
         AccessGuard guard,
-        string way,
+        string method,
         IReadOnlyCollection<PostHolder> rows,
         Dictionary<PersonId, string> passwords,
         Dictionary<PersonId, string> hashes,
@@ -109,29 +109,29 @@ public sealed class AccountHandOuts(
         var lastValidDate = expiresAt.Day.AddDays(-1);
         if (await changes.IsRepeatedAsync(idempotency) is { } isSameRequest)
             return isSameRequest
-                ? new HandingOutResult(null, way, [], [], clock.Today, lastValidDate, Repeated: true)
+                ? new HandingOutResult(null, method, [], [], clock.Today, lastValidDate, Repeated: true)
                 : HandingOutResult.Refused(Idempotency.KeyReused);
-        var known = await changes.FindAsync(rows.Select(row => row.Person));
+        var stored = await changes.FindAsync(rows.Select(row => row.Person));
         var emails = rows.Where(row => !string.IsNullOrWhiteSpace(row.Email))
             .DistinctBy(row => row.Person)
             .ToDictionary(row => row.Person, row => ContactChange.ReadEmail(row.Email!));
-        var plan = new HandingOutPlan(way, known, emails, changes, guard, hashes, expiresAt);
+        var plan = new HandingOutPlan(method, stored, emails, changes, guard, hashes, expiresAt);
         var approved = guard.By.Approval?.Change;
         if (await plan.BuildAsync(approved is null ? rows : StillApprovedRows(rows, approved, plan)) is { } refusal)
             return HandingOutResult.Refused(refusal);
         if (plan.NewPosts.Any(given => guard.IsOwnGrant(given.Post.Person, given.Post.Role)))
             return HandingOutResult.Refused(Refusal.OwnGrant);
-        var change = UserAccess.ChangeOf(way, new HandOuts(plan.NewPosts, plan.Accounts, plan.NewAddresses), guard);
+        var change = UserAccess.ChangeOf(method, new HandOuts(plan.NewPosts, plan.Accounts, plan.NewAddresses), guard);
         if (keepsAnApprover && guard.CheckApproverIsLeft(change) is { } unanswerable)
             return HandingOutResult.Refused(unanswerable);
-        if (approved is null && guard.Check(new GuardedHandOut(way, [.. rows]), change) is { } guardRefusal)
+        if (approved is null && guard.Check(new GuardedHandOut(method, [.. rows]), change) is { } guardRefusal)
             return HandingOutResult.Refused(guardRefusal);
         foreach (var account in plan.ToMail)
             changes.Queue(PasswordMailFor(account, lastValidDate));
         await changes.CommitAsync(guard.By.Person, guard.By.Name, idempotency);
         return new HandingOutResult(
             null,
-            way,
+            method,
             [
                 .. plan.Accounts.Select(handedOut =>
                     handedOut with
@@ -148,7 +148,7 @@ public sealed class AccountHandOuts(
             Skipped = [.. (approved?.Concerned ?? []).Except(change?.Concerned ?? []).Select(NameOf)],
         };
 
-        string NameOf(PersonId person) => known.People.TryGetValue(person, out var found) ? found.Name : $"#{person}";
+        string NameOf(PersonId person) => stored.People.TryGetValue(person, out var found) ? found.Name : $"#{person}";
     }
 
     /// <summary>One person who has changed since the request must not hold up thousands, so only that person's rows are left out.</summary>

@@ -17,8 +17,8 @@ internal sealed record HandOuts(
 /// <summary>Checks whether posts and accounts may be given to many people, and collects the changes to write.</summary>
 /// <param name="emails">the addresses that come with the rows</param>
 internal sealed class HandingOutPlan(
-    string way,
-    UsersFound known,
+    string method,
+    UsersFound users,
     Dictionary<PersonId, string?> emails,
     UserChanges changes,
     AccessGuard guard,
@@ -28,7 +28,7 @@ internal sealed class HandingOutPlan(
 {
     private readonly OrganisationDirectory directory = changes.Directory;
     private readonly DateOnly today = guard.Today;
-    private readonly HashSet<PersonId> seen = [];
+    private readonly HashSet<PersonId> handledPeople = [];
 
     public List<HandedOut> Accounts { get; } = [];
     public List<(PostHolder Post, string Name)> NewPosts { get; } = [];
@@ -41,30 +41,30 @@ internal sealed class HandingOutPlan(
     /// <summary>Whether the rows of one person would still do nothing but what the second person has read.</summary>
     public bool IsStillAsApproved(IGrouping<PersonId, PostHolder> rows, HashSet<Text> approved)
     {
-        if (!known.People.TryGetValue(rows.Key, out var person))
+        if (!users.People.TryGetValue(rows.Key, out var person))
             return false;
         var newPosts = rows.Where(row => !IsHeld(row)).ToList();
         var getsAccount = !HasAccountToKeep(rows.Key);
         if (newPosts.Any(row => FaultOf(row) is not null))
             return false;
-        if (getsAccount && way == HandOutMethods.Mail && EmailOf(rows.Key) is null)
+        if (getsAccount && method == HandOutMethods.Mail && EmailOf(rows.Key) is null)
             return false;
         var handOuts = new HandOuts(
             newPosts.ConvertAll(row => (row, person.Name)),
             getsAccount ? [HandedOutTo(rows.First(), userName: null)] : [],
             NewAddressOf(rows.First())
         );
-        return UserAccess.ChangeOf(way, handOuts, guard)?.Lines.All(approved.Contains) ?? true;
+        return UserAccess.ChangeOf(method, handOuts, guard)?.Lines.All(approved.Contains) ?? true;
     }
 
     public async Task<Refusal?> BuildAsync(IReadOnlyCollection<PostHolder> rows)
     {
-        if (rows.Any(row => !known.People.ContainsKey(row.Person)))
+        if (rows.Any(row => !users.People.ContainsKey(row.Person)))
             return Refusals.NotFound;
         var withoutEmail = rows.Select(row => row.Person)
             .Distinct()
             .Count(person => !HasAccountToKeep(person) && EmailOf(person) is null);
-        if (way == HandOutMethods.Mail && withoutEmail > 0)
+        if (method == HandOutMethods.Mail && withoutEmail > 0)
             return new(
                 "no-address",
                 $"Có {withoutEmail} người không có thư điện tử; chọn phiếu in cho những người này.",
@@ -75,7 +75,7 @@ internal sealed class HandingOutPlan(
         {
             if (await GivePostAsync(row) is { } refusal)
                 return refusal;
-            if (!seen.Add(row.Person))
+            if (!handledPeople.Add(row.Person))
                 continue;
             NewAddresses.AddRange(NewAddressOf(row));
             HandOut(row);
@@ -88,14 +88,14 @@ internal sealed class HandingOutPlan(
 
     /// <summary>Whether the person has an account that is in use, or that was disabled on purpose.</summary>
     private bool HasAccountToKeep(PersonId person) =>
-        known.Accounts.TryGetValue(person, out var account)
+        users.Accounts.TryGetValue(person, out var account)
         && (!account.OneTime || !account.Enabled && !WorksOnPaper(person));
 
-    private string? EmailOf(PersonId person) => emails.GetValueOrDefault(person) ?? known.People[person].Email;
+    private string? EmailOf(PersonId person) => emails.GetValueOrDefault(person) ?? users.People[person].Email;
 
     private List<(PostHolder Post, string Name)> NewAddressOf(PostHolder row)
     {
-        var person = known.People[row.Person];
+        var person = users.People[row.Person];
         var email = EmailOf(row.Person);
         return email == person.Email ? [] : [(row with { Email = email }, person.Name)];
     }
@@ -107,7 +107,7 @@ internal sealed class HandingOutPlan(
 
     private HandedOut HandedOutTo(PostHolder row, string? userName)
     {
-        var name = known.People[row.Person].Name;
+        var name = users.People[row.Person].Name;
         return new(
             row.Person,
             name,
@@ -115,7 +115,7 @@ internal sealed class HandingOutPlan(
             row.Organisation,
             userName,
             Password: null,
-            way == HandOutMethods.Mail ? EmailOf(row.Person) : null
+            method == HandOutMethods.Mail ? EmailOf(row.Person) : null
         );
     }
 
@@ -127,7 +127,7 @@ internal sealed class HandingOutPlan(
                 "Đề nghị ghi hôm nay hoặc một ngày đã qua.",
                 "Enter today's date or an earlier one."
             );
-        var (name, state, _) = known.People[row.Person];
+        var (name, state, _) = users.People[row.Person];
         return PostRules.FaultOf(directory, row, name, state, today)
             ?? PostRules.FaultOf(directory, row, name, state, row.FirstDay(directory, today));
     }
@@ -138,25 +138,25 @@ internal sealed class HandingOutPlan(
             return null;
         if (FaultOf(row) is { } fault)
             return fault;
-        var name = known.People[row.Person].Name;
+        var name = users.People[row.Person].Name;
         var from = row.FirstDay(directory, today);
         NewPosts.Add((row, name));
         await changes.AssignPostAsync(row.Person, name, row.Role, row.Organisation, from);
-        var userName = known.Accounts.GetValueOrDefault(row.Person)?.UserName;
+        var userName = users.Accounts.GetValueOrDefault(row.Person)?.UserName;
         changes.Log(UserAudit.PostGiven, new(row.Person, name, userName, row.Role, row.Organisation, from));
         return null;
     }
 
     private void HandOut(PostHolder row)
     {
-        var name = known.People[row.Person].Name;
+        var name = users.People[row.Person].Name;
         if (HasAccountToKeep(row.Person))
         {
             UnchangedPeople.Add(name);
             return;
         }
-        var account = known.Accounts.GetValueOrDefault(row.Person);
-        if (way == HandOutMethods.Paper)
+        var account = users.Accounts.GetValueOrDefault(row.Person);
+        if (method == HandOutMethods.Paper)
         {
             changes.WorksOnPaper(row.Person, true);
             if (account is not null)
@@ -167,21 +167,21 @@ internal sealed class HandingOutPlan(
         {
             if (WorksOnPaper(row.Person))
                 changes.WorksOnPaper(row.Person, false);
-            account ??= new(UserNames.Reserve(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name);
-            account = way switch
+            account ??= new(UserNames.Reserve(UserNames.Suggest(name), users.UserNames), null, row.Person, true, name);
+            account = method switch
             {
                 HandOutMethods.Provider => account.WithOneTime(hash: null, expiresAt),
                 HandOutMethods.Mail => guard.WithOneTimePassword(account, hash: null, expiresAt, isShown: false),
                 _ => guard.WithOneTimePassword(account, hashes[row.Person], expiresAt),
             };
             changes.Put(account with { Enabled = true });
-            if (way == HandOutMethods.Mail)
+            if (method == HandOutMethods.Mail)
                 ToMail.Add(account);
         }
         Accounts.Add(HandedOutTo(row, account?.UserName));
         changes.Log(
             UserAudit.AccountsHandedOut,
-            new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way)
+            new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: method)
         );
     }
 
@@ -189,11 +189,11 @@ internal sealed class HandingOutPlan(
     private void RequestRerouting()
     {
         // Where somebody works on paper, colleagues without an account cannot step in either. The work goes to the organisation officer.
-        if (way == HandOutMethods.Paper)
+        if (method == HandOutMethods.Paper)
         {
             var places = Accounts.Select(handedOut => handedOut.Organisation).Distinct();
             foreach (var post in places.SelectMany(directory.AllPostsAt))
-                if (post.Covers(today) && !known.Accounts.ContainsKey(post.Person))
+                if (post.Covers(today) && !users.Accounts.ContainsKey(post.Person))
                     changes.WorksOnPaper(post.Person, true);
         }
         else if (Accounts.Count > 0)

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Which passwords are good enough.</summary>
+/// <summary>Rejects passwords that are too short or easy to guess.</summary>
 internal static class Passwords
 {
     public const int Shortest = 12,
@@ -59,7 +59,7 @@ internal static class Passwords
 
     private static bool HasOnlyCommonWords(string letters)
     {
-        // the lengths of the beginnings that consist of known words
+        // the lengths of the prefixes that consist only of common words
         HashSet<int> reached = [0];
         for (var end = 1; end <= letters.Length; end++)
             if (reached.Any(start => CommonWords.Contains(letters[start..end])))

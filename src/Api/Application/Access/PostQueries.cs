@@ -53,7 +53,7 @@ public sealed record PostPageView(
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
 public sealed class PostQueries(
     AccountStore accounts,
-    AccountHandOuts bulk,
+    AccountHandOuts handOuts,
     ImportStore imports,
     ProvinceSums sums,
     ViewContexts views
@@ -84,21 +84,21 @@ public sealed class PostQueries(
         var rows = FilterByState(all, query.State).ToArray();
         var following = (
             TreePosition.Read(query.Cursor) is { } last
-                ? rows.SkipWhile(row => !PlaceOf(row, context).IsAfter(last))
+                ? rows.SkipWhile(row => !PositionOf(row, context).IsAfter(last))
                 : rows
         )
             .Take(PageSize + 1)
             .ToArray();
         return new PostPageView(
             [.. following.Take(PageSize)],
-            following.Length > PageSize ? TreePosition.Write(PlaceOf(following[PageSize - 1], context)) : null,
+            following.Length > PageSize ? TreePosition.Write(PositionOf(following[PageSize - 1], context)) : null,
             rows.Length,
             rows.Where(CanGetAccount).Select(row => row.Person).Distinct().Count(),
             FilterByState(all, Open).Count(),
             FilterByState(all, Waiting).Select(row => row.Person).Distinct().Count(),
             all.Count,
             all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
-            bulk.AvailableMethods,
+            handOuts.AvailableMethods,
             FilterByState(all, Unconfirmed).Select(row => row.Person).Distinct().Count()
         );
     }
@@ -107,7 +107,7 @@ public sealed class PostQueries(
     /// Returns the row's position for paging. The post's number is negative, so that posts sort before the lower organisations. A post that
     /// was filled meanwhile keeps the position of its empty row.
     /// </summary>
-    private static int[] PlaceOf(PostRowView row, ViewContext context)
+    private static int[] PositionOf(PostRowView row, ViewContext context)
     {
         var directory = context.Organisations;
         var at = new OrganisationId(row.Organisation.Id);
@@ -181,7 +181,7 @@ public sealed class PostQueries(
                         .OrderBy(row => row.Person)
                 );
                 if (held.Length + offers.Length == 0 && IsNeeded(role, place))
-                    rows.Add(Row(null, null, false, false));
+                    rows.Add(Row(person: null, name: null, onPaper: false, isOffer: false));
 
                 PostRowView Row(PersonId? person, string? name, bool onPaper, bool isOffer)
                 {

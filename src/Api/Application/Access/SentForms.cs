@@ -30,7 +30,7 @@ public sealed class SentForms(SentFormStore store, TextDigests digests)
         return null;
     }
 
-    /// <param name="address">where the form led; null: its answer cannot be shown again</param>
+    /// <param name="address">the URL to which the form redirected; null if its response cannot be repeated</param>
     public Task EndAsync(FormSubmission form, string? address) => store.EndAsync(form, address);
 
     /// <summary>The submission changed nothing, so the same values may be sent again.</summary>

@@ -51,7 +51,7 @@ public sealed class Sessions(
         return session;
     }
 
-    /// <summary>Lets one session go on after an act that gave its account a new stamp. Its absolute limit stays.</summary>
+    /// <summary>Keeps one session valid after its account got a new security stamp. Its expiry does not change.</summary>
     public Task KeepAsync(Session session, Account account) => store.RestampAsync(session.Id, account.Stamp);
 
     /// <returns>false when the account has no such session</returns>
@@ -78,7 +78,7 @@ public sealed class Sessions(
         return !isIdle && clock.Real < session.EndsAt;
     }
 
-    /// <summary>Starts the idle time anew.</summary>
+    /// <summary>Resets the idle timeout, at most once a minute.</summary>
     internal async Task TouchAsync(Session session)
     {
         var isDue = session.Kind != SessionKind.Token && Since(session.SeenAt) >= TouchInterval;

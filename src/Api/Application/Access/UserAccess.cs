@@ -114,14 +114,14 @@ internal static class UserAccess
         }
     }
 
-    /// <summary>The same for many people at once.</summary>
-    public static AccessChange? ChangeOf(string way, HandOuts plan, AccessGuard guard)
+    /// <summary>Describes a hand-out to many people. Returns null if it widens nobody's access.</summary>
+    public static AccessChange? ChangeOf(string method, HandOuts plan, AccessGuard guard)
     {
         var posts = plan
             .NewPosts.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))
             .ToArray();
         var accounts = plan
-            .Accounts.Where(account => way != HandOutMethods.Paper || MayInheritTasks(guard, account.Organisation))
+            .Accounts.Where(account => method != HandOutMethods.Paper || MayInheritTasks(guard, account.Organisation))
             .ToArray();
         var workplaces = posts
             .Concat(plan.NewAddresses)
@@ -163,7 +163,7 @@ internal static class UserAccess
         Text AccountLine(HandedOut account)
         {
             var post = guard.NameOfPost(account.Role, account.Organisation);
-            Text delivery = way switch
+            Text delivery = method switch
             {
                 HandOutMethods.Mail => new(
                     $"gửi mật khẩu đến {account.Email}",

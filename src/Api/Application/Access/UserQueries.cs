@@ -96,7 +96,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
     )
     {
         var context = views.Context(viewer, language);
-        var units = viewer.Administrator ? null : await UnitsAsync(person, context);
+        var units = viewer.Administrator ? null : await UnitPathsAsync(person, context);
         return
         [
             .. (await users.AccountsAsync(new UserFilter(words, Enabled: true, units, Size: MostFound + 2)))
@@ -157,7 +157,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
             : await AuditLogAsync(viewer, null, cursor, language, act, part: new(committees, commonActs));
     }
 
-    private async Task<string[]> UnitsAsync(PersonId person, ViewContext context)
+    private async Task<string[]> UnitPathsAsync(PersonId person, ViewContext context)
     {
         var directory = context.Organisations;
         var places = directory.PostsOf(person, context.Today).Select(post => post.Organisation).ToHashSet();

@@ -38,7 +38,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     public const int DaysListed = 30;
     private const int DaysInInbox = 7;
 
-    /// <summary>Those that wait come first.</summary>
+    /// <summary>Lists recent requests, the unanswered ones first.</summary>
     public async Task<IReadOnlyList<AccessRequestView>> ListAsync(Viewer viewer, Language language)
     {
         var listed = new List<AccessRequestView>();

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Commands on a campaign outside its tasks: open the launching case, and stop or resume the opening of sub-cases.</summary>
+/// <summary>Commands on a campaign outside its tasks: open its case, move a milestone, and stop or resume the launch.</summary>
 public sealed class CampaignCommands(
     CampaignStore campaigns,
     CampaignAccess access,
@@ -70,7 +70,7 @@ public sealed class CampaignCommands(
         return (result as RunResult.Refused)?.Refusal;
     }
 
-    /// <summary>Stops or resumes the opening of cases. Only the person who launched the campaign may do this.</summary>
+    /// <summary>Stops or resumes the opening of cases. Only the campaign's manager may do this.</summary>
     /// <returns>the refusal; null on success, also if nothing had to change</returns>
     public async Task<Refusal?> StopAsync(
         Viewer viewer,

@@ -9,8 +9,8 @@ namespace Procedures.Api.Application.Campaigns;
 /// </summary>
 internal sealed class CampaignDailyRun(
     CampaignStore campaigns,
-    CampaignLauncher launching,
-    CampaignMonitor keeper,
+    CampaignLauncher launcher,
+    CampaignMonitor monitor,
     CampaignReminders reminders
 ) : IScheduledWork
 {
@@ -29,8 +29,8 @@ internal sealed class CampaignDailyRun(
     {
         if (!await campaigns.AnyActiveAsync(cancel))
             return;
-        await launching.RunAsync(cancel);
-        await keeper.RunAsync(cancel);
+        await launcher.RunAsync(cancel);
+        await monitor.RunAsync(cancel);
         await reminders.RunDueAsync(now, cancel);
     }
 }

@@ -41,7 +41,7 @@ public sealed class CampaignLauncher(
     // After this many small commits (about a second) in which nobody had to wait, assume that no other user is working.
     private const int CommitsUntilIdle = 50;
 
-    // This many new cases change the database's query plans. So does each tenfold increase.
+    // Update the database's statistics after this many new cases, and again after each tenfold increase.
     private const int CasesUntilAnalyse = 2_000;
 
     private readonly SemaphoreSlim oneAtATime = new(1);
@@ -82,9 +82,9 @@ public sealed class CampaignLauncher(
         {
             for (var index = 0; index < definition.Opens.Length; index++)
             {
-                var (more, isOver) = await OpenAsync(campaign, definition, index, cancel);
+                var (more, isComplete) = await OpenAsync(campaign, definition, index, cancel);
                 opened += more;
-                if (!isOver)
+                if (!isComplete)
                     return opened;
             }
             await CloseRemovedAsync(campaign, cancel);
@@ -154,7 +154,7 @@ public sealed class CampaignLauncher(
     /// <summary>
     /// Opens the cases of one procedure. Returns how many, and whether it finished. It does not finish if somebody stops the campaign.
     /// </summary>
-    private async Task<(int Opened, bool IsOver)> OpenAsync(
+    private async Task<(int Opened, bool IsComplete)> OpenAsync(
         StoredCampaign campaign,
         Campaign definition,
         int index,

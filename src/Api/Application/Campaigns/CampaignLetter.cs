@@ -9,6 +9,7 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.Line> Lines)
 {
     /// <summary>The number of the unit's cases that have not reached a milestone.</summary>
+    /// <param name="At">the index of the milestone in the campaign</param>
     public sealed record Line(int At, Milestone Milestone, int Count, DateOnly? Due)
     {
         /// <summary>
@@ -46,16 +47,16 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         public void Add(IEnumerable<string> to, Line line, OrganisationId organisation)
         {
             foreach (
-                var holder in to.SelectMany(recipient => RecipientsOf(recipient, line.Milestone, organisation))
-                    .DistinctBy(holder => (holder.Person, holder.Organisation))
+                var person in to.SelectMany(recipient => RecipientsOf(recipient, line.Milestone, organisation))
+                    .DistinctBy(person => (person.Person, person.Organisation))
             )
             {
-                var key = (holder.Person, holder.Organisation);
+                var key = (person.Person, person.Organisation);
                 var lines = letters.TryGetValue(key, out var letter) ? letter.Lines : [];
                 var sameLine = lines.FirstOrDefault(existing => (existing.At, existing.Due) == (line.At, line.Due));
                 letters[key] = new(
-                    holder.Organisation,
-                    letter?.To ?? holder,
+                    person.Organisation,
+                    letter?.To ?? person,
                     sameLine is null
                         ? lines.Add(line)
                         : lines.Replace(sameLine, sameLine with { Count = sameLine.Count + line.Count })
@@ -84,7 +85,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
                 "head" =>
                 [
                     .. assignees
-                        .Select(holder => holder.Organisation)
+                        .Select(person => person.Organisation)
                         .Distinct()
                         .SelectMany(place =>
                             directory.Holders(

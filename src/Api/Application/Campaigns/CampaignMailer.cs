@@ -6,7 +6,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Puts campaign letters into the outbox: at most one for each unit, recipient and day, regardless of who asks.</summary>
+/// <summary>Puts campaign letters into the outbox: at most one reminder a day for each unit and recipient.</summary>
 public sealed class CampaignMailer(Outbox outbox, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Whether the recipient got a letter today or on the last working day.</summary>

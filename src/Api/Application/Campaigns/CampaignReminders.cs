@@ -35,7 +35,7 @@ public sealed class CampaignReminders(
     ReferenceDataCache referenceData,
     ViewContexts views,
     CaseClock clock,
-    CampaignWeeklyEmails weeks
+    CampaignWeeklyEmails weeklyEmails
 )
 {
     private readonly ConcurrentDictionary<(CaseId, string), DateOnly> lastRemindedOn = [];
@@ -110,7 +110,7 @@ public sealed class CampaignReminders(
             if (campaign.DefinitionIn(referenceData.Current) is { } definition)
                 queued +=
                     await QueueScheduledAsync(campaign, definition, now.Day, cancel)
-                    + await weeks.NotifyAsync(campaign, definition, cancel);
+                    + await weeklyEmails.NotifyAsync(campaign, definition, cancel);
             lastRemindedOn[(campaign.Id, campaign.Step)] = now.Day;
         }
         return queued;
@@ -203,10 +203,10 @@ public sealed class CampaignReminders(
     /// <summary>The campaign's manager may remind a unit. So may the leaders of a committee above it.</summary>
     private static bool MayRemind(Viewer viewer, VisibleCampaign visible, string path, OrganisationId unit) =>
         visible.IsManager
-        || viewer.Posts.Any(mailer =>
-            mailer.May.Contains(PostRight.Lead)
-            && mailer.Organisation != unit
-            && path.StartsWith(mailer.Path, StringComparison.Ordinal)
+        || viewer.Posts.Any(post =>
+            post.May.Contains(PostRight.Lead)
+            && post.Organisation != unit
+            && path.StartsWith(post.Path, StringComparison.Ordinal)
         );
 
     /// <summary>Whether the viewer may remind any unit on this unit's board. A cell's board has only the cell itself.</summary>
@@ -218,8 +218,8 @@ public sealed class CampaignReminders(
         return isCell
             ? MayRemind(viewer, visible, path, unit)
             : visible.IsManager
-                || viewer.Posts.Any(mailer =>
-                    mailer.May.Contains(PostRight.Lead) && path.StartsWith(mailer.Path, StringComparison.Ordinal)
+                || viewer.Posts.Any(post =>
+                    post.May.Contains(PostRight.Lead) && path.StartsWith(post.Path, StringComparison.Ordinal)
                 );
     }
 

@@ -235,7 +235,7 @@ internal static class CampaignWords
             words,
             tone,
             open is null || definition is null ? null : StepOf(open, definition, context),
-            open is { IsMasked: false, Assignee: { } holder } ? context.NameOf(holder) : null,
+            open is { IsMasked: false, Assignee: { } assignee } ? context.NameOf(assignee) : null,
             [
                 .. campaign.Milestones.Select(
                     (milestone, at) =>

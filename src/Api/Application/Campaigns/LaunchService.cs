@@ -9,8 +9,8 @@ namespace Procedures.Api.Application.Campaigns;
 /// <see cref="CampaignDailyRun"/>.
 /// </summary>
 internal sealed class LaunchService(
-    CampaignLauncher launching,
-    CampaignMonitor keeper,
+    CampaignLauncher launcher,
+    CampaignMonitor monitor,
     CampaignReminders reminders,
     CaseClock clock,
     IClockAdvance advance,
@@ -29,11 +29,11 @@ internal sealed class LaunchService(
     {
         if (advance.IsMoving)
             return;
-        await launching.RunAsync(stopping);
+        await launcher.RunAsync(stopping);
         if (ticksToSkip-- > 0)
             return;
-        await keeper.RunAsync(stopping);
-        ticksToSkip = Math.Min(keeper.Running / CampaignsPerTick, MostTicksToSkip);
+        await monitor.RunAsync(stopping);
+        ticksToSkip = Math.Min(monitor.Running / CampaignsPerTick, MostTicksToSkip);
         if (!clock.IsMovable)
             await reminders.RunDueAsync(clock.Now, stopping);
     }

@@ -56,6 +56,6 @@ internal sealed class OrganisationValues(
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) =>
         referenceData.CalendarOf(organisation.Id, today).LastWorkingDayOnOrBefore(day);
 
-    // there are no rows before there is a form
+    // An organisation has no repeating rows, so the row is ignored.
     public IValues InRow(ObjectValue row) => this;
 }

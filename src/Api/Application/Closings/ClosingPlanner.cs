@@ -20,7 +20,7 @@ public sealed class ClosingPlanner(
 
     /// <param name="ids">cases that the viewer may see</param>
     /// <param name="close">the shared command, which is completed for each case</param>
-    /// <param name="marks">what the viewer saw in the preview</param>
+    /// <param name="marks">each case's version token from the preview; a case that has changed since is skipped</param>
     internal async Task<ClosingPlan> PlanAsync(
         IReadOnlyCollection<CaseId> ids,
         CloseInBulk close,
@@ -41,7 +41,7 @@ public sealed class ClosingPlanner(
         return plan;
     }
 
-    /// <summary>A sub-case counts as retired together with the case that opened it.</summary>
+    /// <summary>Adds the actor, and whether the procedure of the case or of a parent case is retired.</summary>
     internal CloseInBulk CommandFor(CaseState state, ClosingPlan plan, CloseInBulk close, ViewContext context) =>
         close with
         {

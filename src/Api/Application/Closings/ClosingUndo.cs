@@ -38,10 +38,10 @@ public sealed class ClosingUndo(
     {
         if (!viewer.MayCloseInBulk())
             return (null, Refusal.NotAllowed);
-        if (await FindAsync(viewer, id, only) is not { } found)
+        if (await FindAsync(viewer, id, only) is not { } stillClosed)
             return (null, Refusals.NotFound);
         var context = views.Context(viewer, language);
-        var plan = await TryEachAsync(found, context, RefusalOfAsync);
+        var plan = await TryEachAsync(stillClosed, context, RefusalOfAsync);
         return (plan.Preview(context), null);
     }
 
@@ -59,22 +59,22 @@ public sealed class ClosingUndo(
             return (null, Refusal.NotAllowed);
         if (await closings.AnsweredAsync(idempotency) is { } earlier)
             return ClosingPlan.Repeated(earlier);
-        if (await FindAsync(viewer, id, only) is not { } found)
+        if (await FindAsync(viewer, id, only) is not { } stillClosed)
             return (null, Refusals.NotFound);
 
         var context = views.Context(viewer, language);
-        var changes = await CampaignChangesAsync(found.Cases);
+        var changes = await CampaignChangesAsync(stillClosed.Cases);
         ClosingPlan plan = null!;
         await runner.RunSkippingRefusedAsync(
             async (transaction, runCommand) =>
             {
-                plan = await TryEachAsync(found, context, async (state, undo) =>
+                plan = await TryEachAsync(stillClosed, context, async (state, undo) =>
                     (await runCommand(state.Id, undo) as RunResult.Refused)?.Refusal
                 );
                 var reopened = plan.Included;
                 foreach (var state in reopened.Where(state => changes.ContainsKey(state.Id)))
                     await runCommand(state.Id, changes[state.Id]);
-                var numbers = found.Closing.Cases with { Numbers = [.. reopened.Select(state => state.Number)] };
+                var numbers = stillClosed.Closing.Cases with { Numbers = [.. reopened.Select(state => state.Number)] };
                 var undone = new Closing(id, context.Now, viewer.Person, viewer.Name, viewer.ClosesAt(), numbers);
                 return reopened.Length == 0
                     ? []
@@ -87,19 +87,19 @@ public sealed class ClosingUndo(
 
     /// <param name="tryAsync">undoes the closing of one case, or only says whether that would be refused</param>
     private async Task<ClosingPlan> TryEachAsync(
-        StillClosed found,
+        StillClosed stillClosed,
         ViewContext context,
         Func<CaseState, UndoClosing, Task<Refusal?>> tryAsync
     )
     {
-        var plan = new ClosingPlan(found.Cases, views.Definition);
+        var plan = new ClosingPlan(stillClosed.Cases, views.Definition);
         foreach (var state in plan.Included)
         {
-            var undo = new UndoClosing(found.Closing.Id)
+            var undo = new UndoClosing(stillClosed.Closing.Id)
             {
                 By = Actors.At(context.Viewer, state.Organisation, context),
             };
-            if ((RefusalByParent(state, found, plan) ?? await tryAsync(state, undo)) is { } refusal)
+            if ((RefusalByParent(state, stillClosed, plan) ?? await tryAsync(state, undo)) is { } refusal)
                 plan.LeaveOut(state.Id, refusal);
         }
         return plan;
@@ -114,17 +114,17 @@ public sealed class ClosingUndo(
     }
 
     /// <summary>A sub-case is reopened only if its parent case still needs it.</summary>
-    private static Refusal? RefusalByParent(CaseState state, StillClosed found, ClosingPlan plan)
+    private static Refusal? RefusalByParent(CaseState state, StillClosed stillClosed, ClosingPlan plan)
     {
         if (state.Parent is not { } link)
             return null;
-        var parent = found.Parents[link.Case];
+        var parent = stillClosed.Parents[link.Case];
         if (ClosingReasons.Of(parent.State) is not null && !plan.Includes(link.Case))
             return ClosingRefusals.ParentIsClosed;
         var hasStoppedAsking = parent
             .Entries.SelectMany(entry => entry.Events.Only<AskingEnded>())
             .Any(ended => ended.Step == link.Step);
-        return hasStoppedAsking || !found.InScope.Contains(state.Id) ? ClosingRefusals.NoLongerAsked : null;
+        return hasStoppedAsking || !stillClosed.InScope.Contains(state.Id) ? ClosingRefusals.NoLongerAsked : null;
     }
 
     /// <summary>Returns an update for each sub-case whose campaign has moved a milestone. Closed cases missed it.</summary>

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Closings;
 
-/// <summary>What pages and the audit log say about closings.</summary>
+/// <summary>The texts about closing stale cases in bulk. The English screens call such cases "inactive".</summary>
 public static class ClosingWords
 {
     internal static readonly AuditAct Closed = new(ClosingStore.Closed, (row, words) =>
@@ -48,7 +48,7 @@ public static class ClosingWords
             ? new("Mọi hồ sơ đang mở", "All open cases")
             : new($"Không ai xử lý từ {days} ngày trở lên", $"Inactive for {Plural.Of(days, "day")} or more");
 
-    /// <summary>"Đóng 264 hồ sơ: không thực hiện".</summary>
+    /// <summary>The title of a closing: how many cases were closed, and why.</summary>
     public static Text Summary(ClosingView closing)
     {
         var count = Numbers.Of(closing.Count).Vi;

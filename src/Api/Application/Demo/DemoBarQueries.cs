@@ -4,13 +4,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Demo;
 
-/// <summary>For whom a case waits, as the demo bar says it.</summary>
+/// <summary>What the demo bar shows a case as waiting for.</summary>
 public enum DemoWait
 {
     Viewer,
     Colleague,
 
-    /// <summary>The viewer may not know the step, so the bar names nobody.</summary>
+    /// <summary>The step is restricted, so the bar names nobody.</summary>
     Circle,
     LaterDay,
     Ended,
@@ -30,8 +30,8 @@ public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, Dem
             return visible;
         if (!isFollowed || (await openCases.StatesAsync([id])).GetValueOrDefault(id) is not { } fullState)
             return null;
-        if (await logins.OfNextWorkAsync(fullState, language) is var (_, seat))
-            return new(id, DemoWait.Circle, seat);
+        if (await logins.OfNextWorkAsync(fullState, language) is var (_, login))
+            return new(id, DemoWait.Circle, login);
         return visibleState is { Status: CaseStatus.Running } ? new(id, DemoWait.LaterDay) : null;
     }
 
@@ -39,8 +39,8 @@ public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore openCases, Dem
     {
         if (visibleState.IsClosed)
             return new(visibleState.Id, DemoWait.Ended);
-        if (await logins.OfNextWorkAsync(visibleState, language, preferred: viewer.Person) is not var (_, seat))
+        if (await logins.OfNextWorkAsync(visibleState, language, preferred: viewer.Person) is not var (_, login))
             return null;
-        return new(visibleState.Id, seat.UserName == viewer.UserName ? DemoWait.Viewer : DemoWait.Colleague, seat);
+        return new(visibleState.Id, login.UserName == viewer.UserName ? DemoWait.Viewer : DemoWait.Colleague, login);
     }
 }

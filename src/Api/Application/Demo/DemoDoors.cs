@@ -26,7 +26,7 @@ public enum DemoDoor
 /// <param name="Subject">null: any case of the procedure in the cell</param>
 public sealed record DemoShowcase(DemoDoor Door, string Procedure, OrganisationId Cell, string? Subject = null);
 
-/// <summary>What waits behind a door now.</summary>
+/// <summary>The account and the current step to which a button leads.</summary>
 /// <param name="Seat">null if none of the people who could continue has an account</param>
 public sealed record DemoDoorView(DemoDoor Door, DemoLogin? Seat)
 {
@@ -82,21 +82,21 @@ public sealed class DemoDoors(
     {
         var running = await cases.RunningAtAsync(showcase.Procedure, showcase.Cell);
         var states = await cases.StatesAsync(running);
-        var ownFirst = running
+        var showcaseFirst = running
             .Select(id => states[id])
             .OrderByDescending(state => state.Subject.Name == showcase.Subject);
-        foreach (var state in ownFirst)
-            if (await logins.OfNextWorkAsync(state, language) is var (item, seat))
-                return Waiting(showcase.Door, state, item, seat, language);
+        foreach (var state in showcaseFirst)
+            if (await logins.OfNextWorkAsync(state, language) is var (item, login))
+                return Waiting(showcase.Door, state, item, login, language);
         return new(showcase.Door, await StarterAsync(showcase, language));
     }
 
-    private DemoDoorView Waiting(DemoDoor door, CaseState state, WorkItem item, DemoLogin seat, Language language)
+    private DemoDoorView Waiting(DemoDoor door, CaseState state, WorkItem item, DemoLogin login, Language language)
     {
         var definition = views.Definition(state);
         var phases = definition.Layout.Phases;
         var current = phases.FirstOrDefault(phase => phase.Steps.Any(step => step.Id == item.Step));
-        return new(door, seat)
+        return new(door, login)
         {
             Step = definition[item.Step].Label.In(language),
             Phases = [.. phases.Select(phase => phase.Name.In(language))],

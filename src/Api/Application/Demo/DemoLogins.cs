@@ -34,13 +34,13 @@ public sealed class DemoLogins(AccountStore accounts, ReferenceDataCache referen
         PersonId? preferred = null
     )
     {
-        var holders =
+        var candidates =
             from item in state.WorkItems.Values
             from assignee in item.Assignees
             where item.ClaimedBy is null || item.ClaimedBy == assignee.Person
             orderby assignee.Person == preferred descending, item.Id, RankOf(assignee, item, state)
             select (item, assignee);
-        foreach (var (item, assignee) in holders)
+        foreach (var (item, assignee) in candidates)
         {
             if (await accounts.OfAsync(assignee.Person) is not { Enabled: true } account)
                 continue;

@@ -128,7 +128,7 @@ public sealed partial class ListExporter(IEnumerable<IListExport> lists, IDataba
         return ($"{fileName}_{DisplayFormat.Iso(now.Day)}.xlsx", null);
     }
 
-    /// <summary>What it is called: "Danh sách hồ sơ".</summary>
+    /// <summary>The title of the export, such as "Danh sách hồ sơ".</summary>
     public static string TitleOf(IListExport list, ExportTable export, Language language) =>
         (export.Title ?? list.Name).In(language).UpperFirst();
 

@@ -20,7 +20,7 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parame
 
     public bool Flag(string name) => string.Equals(this[name], "true", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>"tìm “mai”"; nothing where nothing was searched for.</summary>
+    /// <summary>The search text as a filter label. Empty if there is no search text.</summary>
     public IEnumerable<Text> SearchLabels =>
         this[SearchParameter] is { } words ? [new($"tìm “{words}”", $"search “{words}”")] : [];
 }

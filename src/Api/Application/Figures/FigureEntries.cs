@@ -54,7 +54,7 @@ public sealed class FigureEntries(
         && ReportingUnits.MayKeep(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
 
     /// <param name="number">null: withdraws the stored number</param>
-    /// <param name="source">where it comes from</param>
+    /// <param name="source">the document or report that gives the number</param>
     public Task<Refusal?> AddAsync(
         Viewer viewer,
         OrganisationId organisation,
@@ -85,20 +85,20 @@ public sealed class FigureEntries(
         if (entries.Length == 0)
             return null;
         return await database.RunAsync<Refusal?>(
-            async session =>
+            async transaction =>
             {
-                await AuditLog.LockAsync(session);
+                await AuditLog.LockAsync(transaction);
                 var results = entries.Where(entry => entry.Kind != FigureEntry.Target);
                 foreach (var period in results.Select(entry => entry.Period).Distinct())
                 {
-                    var locked = await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync);
+                    var locked = await FigureLockStore.LockedOrganisationsAsync(period, transaction.ReadAsync);
                     if (locked.Contains(organisation))
                         return Locked;
                 }
                 var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     .. entries.Select(entry => FigureEntryStore.Adding(found.Id, entry, clock.Now, viewer.Person)),
-                    .. await AuditLog.AddingAsync(session, clock.Now, viewer.Person, viewer.Name, [.. logged]),
+                    .. await AuditLog.AddingAsync(transaction, clock.Now, viewer.Person, viewer.Name, [.. logged]),
                 ]);
                 return null;
             },
@@ -107,6 +107,7 @@ public sealed class FigureEntries(
         );
     }
 
+    /// <summary><c>Other</c> is the audit log's spare column for a name. Here it holds the organisation's.</summary>
     private static AuditLogEntry AuditEntryOf(Organisation organisation, FigureEntry entry) =>
         new(
             Organisation: organisation.Id,

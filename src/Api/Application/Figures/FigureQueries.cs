@@ -74,7 +74,7 @@ public sealed class FigureQueries(
             found.Lock is null && line.Source is null && context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
     }
 
-    /// <summary>The organisations above one that the viewer sees, the highest first.</summary>
+    /// <summary>The unit's ancestors that the viewer may see, the highest first.</summary>
     public IEnumerable<OrganisationReference> Above(Viewer viewer, int unit, Language language)
     {
         var context = views.Context(viewer, language);

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Health;
 
-/// <summary>The numbers are those of the metric.</summary>
+/// <summary>How soon a failed check must be fixed. The metrics publish these numbers.</summary>
 public enum Urgency
 {
     Fine = 0,
@@ -24,7 +24,7 @@ public sealed record Check(string Id, Urgency Urgency, Text State)
     internal static Check Fine(string id, string vi, string en) => new(id, Urgency.Fine, new(vi, en));
 }
 
-/// <summary>Some checks that belong together. A check never depends on restricted content.</summary>
+/// <summary>A group of related checks. A check never depends on restricted content.</summary>
 public interface IHealthChecks
 {
     Task<Check[]> RunAsync();

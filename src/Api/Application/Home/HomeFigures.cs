@@ -69,7 +69,7 @@ internal static class HomeFigures
             )
             : null;
 
-    /// <summary>The meetings of the latest month that has cases.</summary>
+    /// <summary>How many cells met, in the latest month in which any meeting was due.</summary>
     public static HomeFigure? Meetings(Overview overview)
     {
         var (unit, metrics, _, context) = overview;

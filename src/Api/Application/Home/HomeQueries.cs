@@ -115,12 +115,12 @@ public sealed class HomeQueries(
 
     private static LateUnitView LineOf(LateGroup group, ViewContext context)
     {
-        var holder = group.MainAssignee is { } most
-            ? $"{most.Assignee.Name}, {context.RoleInSentence(most.Assignee.Role)} ({most.Items.Count}/{group.Items.Count})"
+        var assignee = group.MainAssignee is { } main
+            ? $"{main.Assignee.Name}, {context.RoleInSentence(main.Assignee.Role)} ({main.Items.Count}/{group.Items.Count})"
             : "";
         return new(
             context.Organisation(group.Filter.Unit),
-            holder,
+            assignee,
             group.Days,
             group.Items.Count,
             group.Filter.Address

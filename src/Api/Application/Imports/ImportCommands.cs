@@ -340,7 +340,7 @@ public sealed class ImportCommands(
     private async Task ApplyChoicesAsync(Import import, KeyValuePair<string, string>[] newAnswers)
     {
         await numbers.LoadAsync();
-        var rows = new MemberLineMatcher(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
+        var matcher = new MemberLineMatcher(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
         foreach (var (place, chosen) in newAnswers.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (
@@ -352,7 +352,7 @@ public sealed class ImportCommands(
                 var found = await reader
                     .People()
                     .FindAsync(line.PeopleToLoad, import.AsOf, queries => database.ReadAsync(default, queries));
-                var staged = rows.Match(line, found, chosen);
+                var staged = matcher.Match(line, found, chosen);
                 if (staged is { State: RowState.New, Person: null })
                     staged = MemberLineMatcher.WithPersonId(
                         staged,

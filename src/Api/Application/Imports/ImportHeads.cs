@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Imports;
 
 internal static class ImportHeads
 {
-    /// <summary>What is stored of a file's head.</summary>
+    /// <summary>Converts the reader's summary of a file (sheets, notes and questions) to its stored form.</summary>
     public static ImportHead Of(ReadHead head) =>
         new(
             head.Refusal is { } refusal ? new(refusal.Code, refusal.Sentence) : null,

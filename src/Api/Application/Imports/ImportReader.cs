@@ -40,7 +40,7 @@ public sealed class ImportReader(
         []
     );
 
-    /// <summary>Reads everything that waits.</summary>
+    /// <summary>Reads every uploaded file that no other host has claimed.</summary>
     public async Task RunAsync(CancellationToken cancel)
     {
         while (await imports.ClaimAsync(cancel) is { } import)

@@ -76,7 +76,7 @@ internal sealed class MemberLineMatcher(
 
     public DateOnly AsOf { get; } = asOf;
 
-    /// <summary>The register's own first day. Only the day of an older list can be earlier.</summary>
+    /// <summary>The date on which the register's history begins.</summary>
     public DateOnly RegisterStart { get; set; } = asOf;
 
     public Func<OrganisationId, bool> Within(OrganisationId above)

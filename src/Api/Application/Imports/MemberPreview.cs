@@ -10,7 +10,7 @@ internal sealed class MemberPreview(
     IDatabase database,
     RegisterPeople people,
     PersonNumbers numbers,
-    MemberLineMatcher rows,
+    MemberLineMatcher matcher,
     Import import
 )
 {
@@ -31,14 +31,14 @@ internal sealed class MemberPreview(
     )
     {
         await numbers.LoadAsync(cancel);
-        var (known, seen, first) = await people.AllAsync(rows.AsOf, cancel);
-        rows.RegisterStart = first ?? rows.AsOf;
+        var (known, seen, first) = await people.AllAsync(matcher.AsOf, cancel);
+        matcher.RegisterStart = first ?? matcher.AsOf;
         var counts = new Dictionary<string, int>();
         var number = 0;
         foreach (var block in file.Members().Chunk(BatchSize))
         {
             cancel.ThrowIfCancellationRequested();
-            var lines = block.Select(line => rows.Identify(++number, line, known)).ToArray();
+            var lines = block.Select(line => matcher.Identify(++number, line, known)).ToArray();
             await WriteAsync(lines, counts, cancel);
             if (!await progress(number))
                 return null;
@@ -67,11 +67,11 @@ internal sealed class MemberPreview(
 
     private async Task WriteAsync(IdentifiedLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)
     {
-        var found = await people.FindAsync(lines.SelectMany(line => line.PeopleToLoad), rows.AsOf, queries =>
+        var found = await people.FindAsync(lines.SelectMany(line => line.PeopleToLoad), matcher.AsOf, queries =>
             database.ReadAsync(cancel, queries)
         );
         var staged = lines
-            .Select(line => rows.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString())))
+            .Select(line => matcher.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString())))
             .ToArray();
         var added = staged.Count(line => line is { State: RowState.New, Person: null });
         var next = added == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, added, cancel);
@@ -91,7 +91,7 @@ internal sealed class MemberPreview(
                 && staged[index].Person is { } person
                 && found.TryGetValue(person, out var stored)
             )
-                postQuestions.AddRange(rows.PostQuestions(stored.Known.Record, staged[index].Record!));
+                postQuestions.AddRange(matcher.PostQuestions(stored.Known.Record, staged[index].Record!));
         }
         await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
     }
@@ -104,13 +104,13 @@ internal sealed class MemberPreview(
         CancellationToken cancel
     )
     {
-        var within = rows.Within(scope);
+        var within = matcher.Within(scope);
         PersonId[] missing = [.. known.Unnamed(within)];
         if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MaxMissingPercent)
             return;
         foreach (var block in missing.Chunk(BatchSize))
         {
-            var found = await people.FindAsync(block, rows.AsOf, queries => database.ReadAsync(cancel, queries));
+            var found = await people.FindAsync(block, matcher.AsOf, queries => database.ReadAsync(cancel, queries));
             StagedLine[] staged =
             [
                 .. block

@@ -13,7 +13,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Leading;
 
 /// <param name="People">whom the leader saw in the preview and ticked</param>
-/// <param name="Asks">nothing, reason or new-day</param>
+/// <param name="Asks">the reply that is required: nothing, reason or new-day</param>
 public sealed record FollowUpRequest(
     LateFilter Filter,
     IReadOnlyCollection<PersonId> People,
@@ -23,7 +23,7 @@ public sealed record FollowUpRequest(
 
 /// <summary>
 /// Sends follow-ups to the assignees of overdue tasks or the heads of their units, and records the answers. Each
-/// command is one transaction that adds a comment to every case.
+/// command is one transaction, which adds a comment to the cases of those tasks.
 /// </summary>
 public sealed class FollowUpCommands(
     LateQueries late,

@@ -36,10 +36,10 @@ public sealed class FollowUpQueries(
         AssigneeTasks[] fitting = [.. TakeWithinLimit(waiting)];
         AssigneeTasks[] shown = [.. fitting, .. TakeWithinLimit(all.Except(waiting))];
 
-        var holders = await late.HoldersAsync(shown, filter, work, context);
-        var receivers = holders.Zip(shown, (holder, assigned) =>
+        var assignees = await late.HoldersAsync(shown, filter, work, context);
+        var receivers = assignees.Zip(shown, (assignee, assigned) =>
             new UrgingReceiver(
-                holder,
+                assignee,
                 [.. assigned.Items.Select(item => LateQueries.Row(item, work, context))],
                 assigned.IsHead
             )
@@ -69,7 +69,7 @@ public sealed class FollowUpQueries(
                 .. tasks.Where(item => context.IsResponsibleFor(item) && seen.Add((item.Case.Id, item.Deadline))),
             ];
             var work = new OverdueTasks(items, referenceData.Current, context.Today);
-            var othersHoldSome = items.Any(item => item.Assignees.Any(holder => context.MayActOn(item, holder)));
+            var othersHoldSome = items.Any(item => item.Assignees.Any(assignee => context.MayActOn(item, assignee)));
             if (items.Length > 0)
                 own.Add(new(followUp, [.. items.Select(item => LateQueries.Row(item, work, context))], othersHoldSome));
         }
@@ -79,24 +79,24 @@ public sealed class FollowUpQueries(
     /// <summary>Returns the possible recipients. Leaves out anyone who has left the post, even if they still have its tasks.</summary>
     internal static AssigneeTasks[] Candidates(OverdueTasks work, LateFilter filter, ViewContext context)
     {
-        var holders = AssigneeTasks
+        var assignees = AssigneeTasks
             .Of(context.Actionable(work.List(filter), filter))
             .Where(assigned => !HasLeft(assigned.Assignee));
-        return filter.GoesToHeads ? new UnitHeads(filter.Unit, context).GroupByHead(holders) : [.. holders];
+        return filter.GoesToHeads ? new UnitHeads(filter.Unit, context).GroupByHead(assignees) : [.. assignees];
 
-        bool HasLeft(OverdueAssignee holder) =>
+        bool HasLeft(OverdueAssignee assignee) =>
             context
-                .Organisations.LostPostsOf(holder.Person, context.Today)
-                .Contains((holder.Role, holder.Organisation));
+                .Organisations.LostPostsOf(assignee.Person, context.Today)
+                .Contains((assignee.Role, assignee.Organisation));
     }
 
     /// <summary>
     /// Takes assignees while all their tasks fit in one transaction. If one alone has too many, takes the oldest tasks.
     /// </summary>
-    internal static IEnumerable<AssigneeTasks> TakeWithinLimit(IEnumerable<AssigneeTasks> holders)
+    internal static IEnumerable<AssigneeTasks> TakeWithinLimit(IEnumerable<AssigneeTasks> assignees)
     {
         var room = MostItems;
-        foreach (var assigned in holders)
+        foreach (var assigned in assignees)
         {
             room -= Math.Min(assigned.Items.Count, MostItems);
             if (room < 0)

@@ -55,14 +55,14 @@ public static class FollowUpWords
         }
     }
 
-    /// <summary>Null for somebody who neither holds the work any more nor leads its unit.</summary>
+    /// <summary>Null if the person is no longer assigned the task, and does not lead its unit.</summary>
     private static string? NameIfResponsible(PersonId person, OverdueItem item, ViewContext context)
     {
         var tree = context.Organisations;
         var leadingPost = tree.PostsOf(person, context.Today)
             .Where(post => tree.Roles.May(post.Role, PostRight.Lead))
             .FirstOrDefault(post => tree.IsWithin(item.Case.Organisation, post.Organisation, context.Today));
-        return item.Assignees.FirstOrDefault(holder => holder.Person == person)?.Name ?? leadingPost?.Name;
+        return item.Assignees.FirstOrDefault(assignee => assignee.Person == person)?.Name ?? leadingPost?.Name;
     }
 
     internal static string Remark(IEnumerable<string> names, string asks, string message) =>

@@ -60,9 +60,9 @@ public sealed record LateFilter(OrganisationId Unit)
         var path = item.UnitPath;
         return item.Assignees.IsEmpty ? path : path[..item.Assignees.Max(LengthUpTo)];
 
-        int LengthUpTo(OverdueAssignee holder)
+        int LengthUpTo(OverdueAssignee assignee)
         {
-            var part = $"/{holder.Organisation}/";
+            var part = $"/{assignee.Organisation}/";
             var start = path.IndexOf(part, StringComparison.Ordinal);
             return start < 0 ? path.Length : start + part.Length;
         }

@@ -48,7 +48,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
 
         var workItems = assigned
             .Items.Take(FollowUpQueries.MostItems)
-            .SelectMany(item => item.Assignees, (item, holder) => (item.Case, holder.WorkItem));
+            .SelectMany(item => item.Assignees, (item, assignee) => (item.Case, assignee.WorkItem));
         var commands =
             from work in workItems.Distinct()
             let leader = Actors.At(viewer, work.Case.Organisation, context)

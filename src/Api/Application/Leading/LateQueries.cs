@@ -20,7 +20,7 @@ public sealed class LateQueries(
 {
     private const int PageSize = 50;
 
-    /// <summary>The unit asked for, else the highest that the viewer sees. Null where the viewer sees neither.</summary>
+    /// <summary>A filter for the requested unit, by default the viewer's highest. Null if they may not see it.</summary>
     public LateFilter? FilterFor(Viewer viewer, int? unit) =>
         FigureQueries.UnitOf(viewer, unit, views.Context(viewer, Language.Vietnamese)) is { } seen ? new(seen) : null;
 
@@ -42,7 +42,7 @@ public sealed class LateQueries(
         var history = await followUps.OfAsync(page);
         var followedUpToday = await followUps.FollowedUpOnAsync(
             context.Today,
-            page.SelectMany(item => item.Assignees).Select(holder => holder.Person)
+            page.SelectMany(item => item.Assignees).Select(assignee => assignee.Person)
         );
         return new(context.Organisation(filter.Unit), all.Length, [.. page.Select(WithActions)], next)
         {
@@ -57,7 +57,7 @@ public sealed class LateQueries(
             return Row(item, late, context) with
             {
                 Urgings = [.. FollowUpWords.Latest(history[(item.Case.Id, item.Deadline)], item, context)],
-                UrgeAddress = subordinates.Any(holder => !followedUpToday.Contains(holder.Person))
+                UrgeAddress = subordinates.Any(assignee => !followedUpToday.Contains(assignee.Person))
                     ? ofCase.FollowUpAddress
                     : null,
                 HandOverAddress = subordinates is [var first, ..]
@@ -67,7 +67,7 @@ public sealed class LateQueries(
         }
 
         static string NameOf(OverdueItem item, PersonId person) =>
-            item.Assignees.First(holder => holder.Person == person).Name;
+            item.Assignees.First(assignee => assignee.Person == person).Name;
     }
 
     /// <summary>For pages. A large province's result is cached for a minute, or until an overdue task ends.</summary>
@@ -90,7 +90,7 @@ public sealed class LateQueries(
     internal void ClearCache() => sums.Forget<OverdueTasks>(referenceData.Current.Directory.Root);
 
     internal async Task<LateHolderView[]> HoldersAsync(
-        IReadOnlyList<AssigneeTasks> holders,
+        IReadOnlyList<AssigneeTasks> assignees,
         LateFilter filter,
         OverdueTasks late,
         ViewContext context
@@ -98,9 +98,9 @@ public sealed class LateQueries(
     {
         var followedUpToday = await followUps.FollowedUpOnAsync(
             context.Today,
-            holders.Select(assigned => assigned.Person)
+            assignees.Select(assigned => assigned.Person)
         );
-        return [.. holders.Select(View)];
+        return [.. assignees.Select(View)];
 
         LateHolderView View(AssigneeTasks assigned)
         {
@@ -142,7 +142,9 @@ public sealed class LateQueries(
         {
             Holders =
             [
-                .. item.Assignees.Select(holder => $"{holder.Name}, {context.RoleInSentence(holder.Role)}").Distinct(),
+                .. item
+                    .Assignees.Select(assignee => $"{assignee.Name}, {context.RoleInSentence(assignee.Role)}")
+                    .Distinct(),
             ],
         };
 

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Leading;
 /// <summary>Describes where overdue tasks are stuck.</summary>
 internal static class LateWords
 {
-    /// <summary>The step that has most of the work, and who holds the work at that step.</summary>
+    /// <summary>Names the step with the most overdue tasks, and its main assignee.</summary>
     public static string CauseOf(LateGroup group, OverdueTasks late, ViewContext context)
     {
         var largest = late.BySteps(group)[0].Items;
@@ -25,7 +25,7 @@ internal static class LateWords
         return SituationWords.Joined(stuck, MainAssignee(AssigneeTasks.Of(largest), group, context));
     }
 
-    /// <summary>Empty if nobody holds the work.</summary>
+    /// <summary>Names the main assignee, or counts the assignees. Empty if there are none.</summary>
     public static string HoldersOf(LateGroup group, ViewContext context)
     {
         var assignees = AssigneeTasks.Of(group.Items);

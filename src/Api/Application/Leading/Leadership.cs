@@ -31,12 +31,12 @@ internal static class Leadership
     }
 
     /// <summary>A leader acts on others within the units that they lead, and never in a case about themselves.</summary>
-    public static bool MayActOn(this ViewContext context, OverdueItem item, OverdueAssignee holder) =>
-        holder.Person != context.Viewer.Person
+    public static bool MayActOn(this ViewContext context, OverdueItem item, OverdueAssignee assignee) =>
+        assignee.Person != context.Viewer.Person
         && item.Subject != context.Viewer.Person
-        && context.Leads(holder.Organisation);
+        && context.Leads(assignee.Organisation);
 
-    /// <summary>The viewer holds the work, or leads its unit and is not its subject.</summary>
+    /// <summary>The viewer is assigned the task, or leads its unit and is not its subject.</summary>
     public static bool IsResponsibleFor(this ViewContext context, OverdueItem item) =>
         item.IsAssignedTo(context.Viewer.Person)
         || item.Subject != context.Viewer.Person && context.Leads(item.Case.Organisation);
@@ -51,13 +51,13 @@ internal static class Leadership
         LateFilter filter
     ) =>
         from item in items
-        let holders = item.Assignees.RemoveAll(holder =>
-            holder.Person != (filter.Holder ?? holder.Person) || !context.MayActOn(item, holder)
+        let assignees = item.Assignees.RemoveAll(assignee =>
+            assignee.Person != (filter.Holder ?? assignee.Person) || !context.MayActOn(item, assignee)
         )
-        where !holders.IsEmpty
+        where !assignees.IsEmpty
         select item with
         {
-            Assignees = holders,
+            Assignees = assignees,
         };
 
     private static IEnumerable<ViewerPost> LeadingPosts(Viewer viewer) =>

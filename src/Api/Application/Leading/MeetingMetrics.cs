@@ -9,7 +9,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>The regular meetings that the cells of some units owed in the last twelve months.</summary>
+/// <summary>The regular meetings that cells had to hold in the last twelve months.</summary>
 internal sealed class MeetingMetrics(
     IReadOnlyCollection<OwedMeeting> owed,
     IReadOnlyList<Period> months,
@@ -26,7 +26,7 @@ internal sealed class MeetingMetrics(
     private readonly ConcurrentDictionary<OrganisationId, int> pauses = [];
     private readonly ConcurrentDictionary<(OrganisationId, string), UnitFigure> met = [];
 
-    /// <summary>The running month is the last.</summary>
+    /// <summary>The earliest first, ending with the current month.</summary>
     public IReadOnlyList<Period> Months => months;
 
     /// <summary>The months that can no longer be entered, the earliest first.</summary>

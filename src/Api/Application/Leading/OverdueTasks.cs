@@ -13,15 +13,15 @@ internal sealed record AssigneeTasks(OverdueAssignee Assignee, IReadOnlyList<Ove
     /// <summary>The person is responsible as the head of a unit. The tasks may be assigned to others.</summary>
     public bool IsHead { get; init; }
 
-    /// <summary>The person who holds most comes first. Work in a shared queue counts for each of its assignees.</summary>
+    /// <summary>The person with the most tasks comes first. Work in a shared queue counts for each of its assignees.</summary>
     public static AssigneeTasks[] Of(IEnumerable<OverdueItem> items) =>
         [
             .. from item in items
-            from holder in item.Assignees.DistinctBy(holder => holder.Person)
-            group (holder, item) by holder.Person into assigned
+            from assignee in item.Assignees.DistinctBy(assignee => assignee.Person)
+            group (assignee, item) by assignee.Person into assigned
             orderby assigned.Count() descending
-            let mainPost = assigned.GroupBy(pair => pair.holder.Role).MaxBy(ofRole => ofRole.Count())!
-            select new AssigneeTasks(mainPost.First().holder, [.. assigned.Select(pair => pair.item)]),
+            let mainPost = assigned.GroupBy(pair => pair.assignee.Role).MaxBy(ofRole => ofRole.Count())!
+            select new AssigneeTasks(mainPost.First().assignee, [.. assigned.Select(pair => pair.item)]),
         ];
 }
 

@@ -56,7 +56,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
             ? new(done, target, Context.Today)
             : null;
 
-    /// <summary>In the first weeks of a year, nobody is judged by its plan.</summary>
+    /// <summary>Whether it is too early in the year to assess units against this year's plan.</summary>
     public bool IsYearStart => Metrics.Thresholds.IsYearStart(Context.Today);
 
     public Signal PaceSignal =>
@@ -88,7 +88,7 @@ internal sealed record Overview(OrganisationId Unit, UnitMetrics Metrics, Overdu
             ]
         );
 
-    /// <summary>The same units with their reasons.</summary>
+    /// <summary>The units that need attention, with the reasons.</summary>
     public IEnumerable<UnitAttentionView> Attention() =>
         from child in NeedingAttention()
         select new UnitAttentionView(Context.Organisation(child), [.. (this with { Unit = child }).Reasons()]);

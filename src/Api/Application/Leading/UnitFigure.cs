@@ -18,7 +18,7 @@ internal sealed record UnitFigure(string Id, Text Name, FigureNumber Number, str
     /// <summary>1: more is better; -1: less is better; 0: units are not ranked by it.</summary>
     public int Direction { get; init; } = -1;
 
-    /// <summary>The month or year that it is about. Two weeks are compared only within the same one.</summary>
+    /// <summary>The month or year that it is about. Weekly briefs compare only figures of the same period.</summary>
     public string? Period { get; init; }
 
     /// <summary>Says that it is incomplete, or where it comes from.</summary>

@@ -16,9 +16,9 @@ internal sealed class UnitHeads(OrganisationId targetUnit, ViewContext context)
     );
 
     /// <summary>Groups tasks by the head above their assignee. A task without such a head stays with its assignee.</summary>
-    public AssigneeTasks[] GroupByHead(IEnumerable<AssigneeTasks> holders) =>
+    public AssigneeTasks[] GroupByHead(IEnumerable<AssigneeTasks> assignees) =>
         [
-            .. from assigned in holders
+            .. from assigned in assignees
             from item in assigned.Items
             let head = HeadFor(item, assigned.Assignee)
             group (Receiver: head ?? assigned.Assignee, IsHead: head is not null, Item: item) by (
@@ -34,19 +34,19 @@ internal sealed class UnitHeads(OrganisationId targetUnit, ViewContext context)
             select new AssigneeTasks(main.Receiver, items) { IsHead = main.IsHead },
         ];
 
-    private OverdueAssignee? HeadFor(OverdueItem item, OverdueAssignee holder)
+    private OverdueAssignee? HeadFor(OverdueItem item, OverdueAssignee assignee)
     {
-        if (UnitOf(holder) is not { } unit || !tree.IsWithin(item.Case.Organisation, unit, context.Today))
+        if (UnitOf(assignee) is not { } unit || !tree.IsWithin(item.Case.Organisation, unit, context.Today))
             return null;
         if (HeadOf(unit) is not { } post || post.Person == item.Subject)
             return null;
-        var head = new OverdueAssignee(post.Person, post.Name, post.Role, unit, holder.WorkItem);
+        var head = new OverdueAssignee(post.Person, post.Name, post.Role, unit, assignee.WorkItem);
         return context.MayActOn(item, head) ? head : null;
     }
 
-    private OrganisationId? UnitOf(OverdueAssignee holder) =>
-        tree.AncestorsAt(holder.Organisation, context.Today)
-            .Prepend(holder.Organisation)
+    private OrganisationId? UnitOf(OverdueAssignee assignee) =>
+        tree.AncestorsAt(assignee.Organisation, context.Today)
+            .Prepend(assignee.Organisation)
             .Where(unit => (isOwnUnit ? tree.ParentAt(unit, context.Today) : unit) == targetUnit)
             .Cast<OrganisationId?>()
             .FirstOrDefault();

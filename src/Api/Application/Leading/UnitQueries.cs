@@ -149,7 +149,7 @@ public sealed class UnitQueries(
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {
         var filter = new LateFilter(overview.Unit);
-        var holders = AssigneeTasks.Of(overview.Late.List(filter)).Take(MostLines);
+        var assignees = AssigneeTasks.Of(overview.Late.List(filter)).Take(MostLines);
         return new()
         {
             At = overview.Metrics.At.InVietnam,
@@ -159,7 +159,7 @@ public sealed class UnitQueries(
             MoreAttention = Math.Max(0, overview.NeedingAttention().Length - MostLines),
             UnitsBelow = overview.Below.Count(),
             Late = overview.View(overview.LateFigure),
-            Holders = await late.HoldersAsync([.. holders], filter, overview.Late, overview.Context),
+            Holders = await late.HoldersAsync([.. assignees], filter, overview.Late, overview.Context),
         };
     }
 

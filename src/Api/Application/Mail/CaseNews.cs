@@ -22,7 +22,7 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Model, MailContex
     /// <summary>The limit that a reminder is about. Null for a notice, and once the deadline has ended.</summary>
     public TimeLimit? Limit => Deadline is null ? null : WorkLimits.LimitOf(Deadline);
 
-    /// <summary>The reminder is about a day that simply arrives, so nobody can be late.</summary>
+    /// <summary>The reminder is about a date that needs no action, such as the end of a probation.</summary>
     public bool IsOfWatchedDay => Span?.ComesByItself == true;
 
     /// <summary>A statutory reminder, or one added in the designer. It comes before the others.</summary>
@@ -43,7 +43,7 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Model, MailContex
         }
     }
 
-    /// <summary>Opens an email that is sent because of it. It gives no days, because another limit may bind earlier.</summary>
+    /// <summary>The opening line of an email that this causes. It omits the days left, because another deadline may be earlier.</summary>
     public MorningCause Cause => new(Case.Id, Heading);
 
     public Text Heading =>

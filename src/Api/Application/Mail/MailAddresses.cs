@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Mail;
 /// </summary>
 public sealed class MailAddresses
 {
-    /// <summary>Where the code on a paper leads.</summary>
+    /// <summary>The URL path in a paper's QR code.</summary>
     public const string PaperCodePath = "/q";
     private static readonly string[] WildcardHosts = ["0.0.0.0", "[::]", "+", "*"];
     private readonly Func<string?> findRoot;

@@ -9,7 +9,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>What an email is about and who gets it, with the state of the case when the email is written.</summary>
-/// <param name="Class">C: the email names the case by its number and says nothing else.</param>
+/// <param name="Class">the confidentiality; a restricted email omits the details of the case</param>
 /// <param name="AsOf">the day, in case time, on which the email was queued</param>
 internal sealed record MailContext(
     CaseState Case,
@@ -80,9 +80,9 @@ internal sealed record MailContext(
     public string AssigneeNames(WorkItem item)
     {
         var names =
-            from holder in AssigneesOf(item)
-            let post = ReferenceData.Directory.Roles.LabelOfHolder(holder.Role).In(Language)
-            select $"{holder.Name} ({post.ToLowerInvariant()})";
+            from assignee in AssigneesOf(item)
+            let post = ReferenceData.Directory.Roles.LabelOfHolder(assignee.Role).In(Language)
+            select $"{assignee.Name} ({post.ToLowerInvariant()})";
         return string.Join(", ", names);
     }
 

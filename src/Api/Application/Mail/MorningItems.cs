@@ -90,10 +90,10 @@ internal sealed record MorningItems(
             .Select(id => NameOf(Cases[id]))
             .ToArray();
         var more = names.Length - MostNames;
-        var rest = more > 0 ? Say($" và {more} hồ sơ khác", $" and {more} more") : "";
+        var moreText = more > 0 ? Say($" và {more} hồ sơ khác", $" and {more} more") : "";
         return new(
             Lead: $"{similar[0].Kind?.In(Language) ?? Say("Nhắc thời hạn", "Deadlines")}: {similar.Length}",
-            Text: Joined("\n", NotesOf(similar[0]), string.Join("; ", names.Take(MostNames)) + rest),
+            Text: Joined("\n", NotesOf(similar[0]), string.Join("; ", names.Take(MostNames)) + moreText),
             Button: new(Say("Xem tất cả", "View all"), Addresses.OfNotices)
         );
     }

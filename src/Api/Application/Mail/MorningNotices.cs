@@ -65,7 +65,7 @@ internal static class MorningNotices
         var daysLeft = limit.DaysLeft(today, news.Context.ReferenceData.CalendarOf(news.Case.Organisation, today));
         var reminder = news.Reminder! with { Due = limit.Due, DaysLeft = daysLeft };
         var own = work.FirstOrDefault(item =>
-            MailContext.AssigneesOf(item).Any(holder => holder.Person == news.Context.Person)
+            MailContext.AssigneesOf(item).Any(assignee => assignee.Person == news.Context.Person)
         );
         return new(
             news.Case.Id,

@@ -44,7 +44,7 @@ internal static class MorningPreview
         };
         return new MorningContent(mail, items, lateUnits: []).Build()!;
 
-        bool IsOwn(WorkItem item) => MailContext.AssigneesOf(item).Any(holder => holder.Person == to.Person);
+        bool IsOwn(WorkItem item) => MailContext.AssigneesOf(item).Any(assignee => assignee.Person == to.Person);
 
         OwnWork TaskOf(WorkItem item)
         {

@@ -3,7 +3,7 @@ using Procedures.Mails;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>A notice of a step: its text was filled when the step was taken.</summary>
+/// <summary>The email of a notice step. Its placeholders were filled in when the step ran.</summary>
 internal static class NoticeContent
 {
     private static readonly char[] LineEnds = ['\r', '\n'];

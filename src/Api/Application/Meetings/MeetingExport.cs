@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Meetings;
 
-/// <summary>How each cell kept its meetings in a year, as a workbook.</summary>
+/// <summary>Exports which meetings each cell held in a year.</summary>
 public sealed class MeetingExport(MeetingFigures figures) : IListExport
 {
     /// <summary>

@@ -4,7 +4,7 @@ using Procedures.Meetings;
 namespace Procedures.Api.Application.Meetings;
 
 /// <summary>The meetings of all cells of a unit.</summary>
-/// <param name="Keeping">its cells that kept every meeting</param>
+/// <param name="Keeping">the share of its cells that missed no meeting</param>
 /// <param name="Held">by period: the cells that met, out of those that had to meet</param>
 public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping, IReadOnlyList<ShareView> Held)
 {

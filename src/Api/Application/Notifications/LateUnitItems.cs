@@ -19,8 +19,8 @@ internal sealed class LateUnitItems(MorningItems morning)
         var place = list.PlaceName(morning.ReferenceData.Directory.LabelOf(unit.Unit).In(morning.Language));
         return new(
             Lead: $"{place.In(morning.Language)}: {tasks}",
-            Text: unit is { Holders: [var most, ..], Held: { } count }
-                ? $"{Holder(most)} {Say($"giữ {count} việc", $"has {Plural.Of(count, "task")}")}"
+            Text: unit is { Holders: [var mainAssignee, ..], Held: { } count }
+                ? $"{NameAndPostOf(mainAssignee)} {Say($"giữ {count} việc", $"has {Plural.Of(count, "task")}")}"
                 : "",
             Button: new(Say("Xem", "View"), morning.Addresses.Of(list.Address)),
             State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"Up to {Plural.Of(unit.Days, "working day")} overdue"),
@@ -28,7 +28,7 @@ internal sealed class LateUnitItems(MorningItems morning)
         );
     }
 
-    private string Holder(PersonId person)
+    private string NameAndPostOf(PersonId person)
     {
         var directory = morning.ReferenceData.Directory;
         var post = directory.PostsOf(person, morning.Day).FirstOrDefault();

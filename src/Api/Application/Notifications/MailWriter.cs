@@ -74,8 +74,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         {
             case MorningMail morning:
                 return WriteMorning(Without(morning, IsDone), summaries, language);
-            case FollowUpMail urging:
-                return FollowUpWords.Mail(urging, mail.Name, addresses, language);
+            case FollowUpMail followUp:
+                return FollowUpWords.Mail(followUp, mail.Name, addresses, language);
             case RestrictedMail restricted:
                 return RestrictedContent.Of(restricted, addresses, language);
             case AccessRequestMail request:
@@ -117,7 +117,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         MailContent WriteForCase(string step, DateOnly? day, Func<MailContext, MailContent> write)
         {
             var context = ContextOf(mail, @case, step, language);
-            // for a secret step the email may give the case number, because the case is not secret; for a secret case it gives nothing
+            // The email may give the case number if only the step is restricted, but not if the whole case is.
             return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(context, day) : write(context);
         }
     }

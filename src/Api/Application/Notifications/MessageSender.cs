@@ -17,7 +17,7 @@ public sealed class MessageSender(
 {
     public bool IsConfigured => gateway.IsConfigured;
 
-    /// <summary>All hosts leave the gateway alone until then.</summary>
+    /// <summary>The setting with the time until which no host calls the gateway.</summary>
     private const string PausedUntilSetting = "gateway-paused-until";
 
     private Instant Now => Instant.From(time.GetUtcNow());

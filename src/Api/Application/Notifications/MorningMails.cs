@@ -62,7 +62,7 @@ public sealed class MorningMails(
         }
         var written =
             dueAt >= Instant.StartOf(now.Day) + Midday
-                ? await WriteLaterAsync(now, cancel)
+                ? await WriteAfternoonAsync(now, cancel)
                 : await WriteMorningAsync(now, dueAt, cancel);
         await schedules.MoveAsync(Schedule, dueAt, next, cancel);
         return written;
@@ -75,14 +75,16 @@ public sealed class MorningMails(
         var today = now.Day;
         if (!current.Calendars.IsWorkedAnywhere(today))
             return 0;
-        var soon = DueSoonDays(current, today);
+        var dueSoonDays = DueSoonDays(current, today);
         await store.ForgetAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
         var unmailed = await store.UnmailedAsync(cancel);
         var waiting = await store.WaitingAsync(cancel);
         var unsent = await store.UnsentAsync(cancel);
         var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
-        var items = (await deadlines.ItemsAsync("/", LookAheadDate(current, today, soon), current, today, cancel))
+        var items = (
+            await deadlines.ItemsAsync("/", LookAheadDate(current, today, dueSoonDays), current, today, cancel)
+        )
             .Select(item => item.Item)
             .ToArray();
         var (mailed, optedOut) = await deadlines.MailedLinesAsync(cancel);
@@ -120,7 +122,12 @@ public sealed class MorningMails(
             var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
             return new(concerned, rhythm, today)
             {
-                Lines = Digest.Lines(board.For(concerned), OnlySent(mailed[person], unsent[person]), today, soon),
+                Lines = Digest.Lines(
+                    board.For(concerned),
+                    OnlySent(mailed[person], unsent[person]),
+                    today,
+                    dueSoonDays
+                ),
                 Waiting = [.. waiting[person]],
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
@@ -185,7 +192,7 @@ public sealed class MorningMails(
         return now < start + Evening ? KeySuffixes[1] : KeySuffixes[2];
     }
 
-    private async Task<int> WriteLaterAsync(Instant now, CancellationToken cancel)
+    private async Task<int> WriteAfternoonAsync(Instant now, CancellationToken cancel)
     {
         var current = await referenceData.RefreshAsync(cancel);
         var today = now.Day;
@@ -234,8 +241,8 @@ public sealed class MorningMails(
     internal static int DueSoonDays(ReferenceData current, DateOnly today) =>
         current.Rules.At("digest.due-soon", today, current.Province).Duration.Duration.Amount;
 
-    internal static DateOnly LookAheadDate(ReferenceData current, DateOnly today, int soon) =>
-        current.Calendars.Province.AddWorkingDays(today, soon).AddDays(MarginDays);
+    internal static DateOnly LookAheadDate(ReferenceData current, DateOnly today, int dueSoonDays) =>
+        current.Calendars.Province.AddWorkingDays(today, dueSoonDays).AddDays(MarginDays);
 
     /// <summary>A person gets no email on a day that is a day off in all organisations where the person has work or is a leader.</summary>
     internal static bool IsWorkingDayOf(

@@ -14,7 +14,7 @@ internal sealed record MorningRecipient(Leader Leader, string Rhythm, DateOnly T
     /// <summary>Reminders and notices that wait for their next email.</summary>
     public ImmutableArray<WaitingMail> Waiting { get; init; } = [];
 
-    /// <summary>Those of <see cref="Waiting"/> that are still true, and that the person may get.</summary>
+    /// <summary>Those of <see cref="Waiting"/> that are still relevant, and that the person may get.</summary>
     public ImmutableArray<CaseNews> News { get; init; } = [];
 
     /// <summary>Earlier emails that no server has taken.</summary>

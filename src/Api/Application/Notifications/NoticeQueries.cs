@@ -33,7 +33,7 @@ public sealed class NoticeQueries(MorningStore store, MailWriter writer, CaseSto
             [.. all.Select(news => news.Case.Id).Distinct()]
         );
 
-        // a secret step of an ordinary case shows in the inbox alone
+        // A restricted step of an ordinary case appears only in the inbox.
         var restricted = all.Where(news => news.Case.Class.IsNeedToKnow() && visible.Contains(news.Case.Id))
             .Select(NumberOnly);
         // a reminder shows the present state of its case, while a notice only repeats its email

@@ -35,7 +35,7 @@ public sealed class OutboxSender(
     ILogger<OutboxSender> log
 ) : IDisposable
 {
-    private const int MostTries = 60;
+    private const int MaxWriteAttempts = 60;
     private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
     private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
 
@@ -228,7 +228,7 @@ public sealed class OutboxSender(
                 await write();
                 return;
             }
-            catch (Exception exception) when (database.IsTransient(exception) && tries < MostTries)
+            catch (Exception exception) when (database.IsTransient(exception) && tries < MaxWriteAttempts)
             {
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
             }

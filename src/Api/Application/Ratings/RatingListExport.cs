@@ -29,8 +29,8 @@ internal sealed class RatingListExport(RatingLists lists, RatingFigures figures)
                 new(language.Say("Nơi xếp loại", "Rated at"), 40),
                 new(language.Say("Kết quả", "Result"), 28),
                 new(language.Say("Điểm", "Points"), 10),
-                new(language.Say("Số quyết định", "Decision"), 18),
-                new(language.Say("Ngày quyết định", "Decided on"), 12),
+                new(language.Say("Số quyết định", "Decision number"), 18),
+                new(language.Say("Ngày quyết định", "Decision date"), 12),
                 new(language.Say("Đang xem xét lại", "Under review"), 12),
             ],
             Paged

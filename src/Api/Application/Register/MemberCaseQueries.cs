@@ -102,9 +102,9 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
             || state.WorkItems.Values.FirstOrDefault() is not { Assignees: [var first, ..] } item
         )
             return CaseLabels.State(state.Status, context);
-        var holder = item.Assignees.FirstOrDefault(assignee => assignee.Person == item.ClaimedBy, first);
+        var current = item.Assignees.FirstOrDefault(assignee => assignee.Person == item.ClaimedBy, first);
         var step = context.Say(definition[item.Step].Label);
-        var who = $"{context.RoleInSentence(holder.Role)} {holder.Name}";
+        var who = $"{context.RoleInSentence(current.Role)} {current.Name}";
         var since = item.OpenedOn.Print();
         return context.Say($"{step}: chờ {who} từ {since}", $"{step}: with {who} since {since}");
     }

@@ -268,7 +268,7 @@ public sealed class RegisterCommands(
             .. RegisterRows.Of(facts.History, added, directory, now),
             .. decision.Posts.Select(RegisterRows.Of),
             .. decision.Seats.Select(RegisterRows.Of),
-            .. facts.SameAs is { } sameAs ? await JoiningAsync(loader, person, sameAs.Id, now, cause) : [],
+            .. facts.SameAs is { } sameAs ? await MergingAsync(loader, person, sameAs.Id, now, cause) : [],
             .. Rerouting.CallsFor(directory, after, clock.Today),
             .. request.Proposal is { } proposalId
                 ? [ProposalStore.Accepting(proposalId, request.By.Person, request.By.Name, now)]
@@ -330,16 +330,16 @@ public sealed class RegisterCommands(
         return sentences;
     }
 
-    private static async Task<List<Call>> JoiningAsync(
+    private static async Task<List<Call>> MergingAsync(
         FactLoader loader,
         PersonId person,
-        PersonId kept,
+        PersonId survivor,
         Instant now,
         string cause
     ) =>
         [
-            .. await RecordRows.JoiningAsync(loader, person, kept, now, cause),
-            ReroutingStore.Adding(new(RoutingChangeKind.Joined, null, [person, kept], new(""))),
+            .. await RecordRows.JoiningAsync(loader, person, survivor, now, cause),
+            ReroutingStore.Adding(new(RoutingChangeKind.Joined, null, [person, survivor], new(""))),
         ];
 
     /// <summary>

@@ -45,7 +45,7 @@ public sealed class CalendarCommands(
         if (unit is { } id && current.Directory.Find(id) is null)
             return null;
         var calendar = CalendarOf(unit, current);
-        OrganisationId?[] chain = unit is { } own
+        OrganisationId?[] levels = unit is { } own
             ? [own, .. current.Directory.AncestorsAt(own, clock.Today), null]
             : [null];
         var rows = calendar
@@ -86,7 +86,9 @@ public sealed class CalendarCommands(
 
         string SourceOf(DateOnly day, out bool isOwn)
         {
-            var edit = chain.Select(at => current.Calendars.EditOf(at, day)).FirstOrDefault(found => found is not null);
+            var edit = levels
+                .Select(at => current.Calendars.EditOf(at, day))
+                .FirstOrDefault(found => found is not null);
             isOwn = edit is not null && edit.Organisation == unit;
             return edit is null ? "file" : LabelOf(edit.Organisation, current).In(language);
         }

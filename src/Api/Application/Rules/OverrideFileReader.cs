@@ -25,24 +25,31 @@ internal static class OverrideFileReader
     {
         try
         {
-            var alone = ValidateAgainst(referenceData);
-            var together = alone;
+            var checkedSeparately = ValidateAgainst(referenceData);
+            var checkedTogether = checkedSeparately;
             var accepted = new SortedSet<int>();
             for (var round = 0; round < MaxRounds; round++)
             {
                 var before = accepted.Count;
                 accepted.UnionWith(
                     Enumerable
-                        .Range(0, alone.Length)
-                        .Where(index => together[index].Fault is null && isChosen(alone[index], index))
+                        .Range(0, checkedSeparately.Length)
+                        .Where(index =>
+                            checkedTogether[index].Fault is null && isChosen(checkedSeparately[index], index)
+                        )
                 );
                 if (accepted.Count == before)
                     break;
-                together = ValidateAgainst(
-                    referenceData.With(EntriesOf(accepted.Select(index => alone[index]), referenceData.Overrides))
+                checkedTogether = ValidateAgainst(
+                    referenceData.With(
+                        EntriesOf(accepted.Select(index => checkedSeparately[index]), referenceData.Overrides)
+                    )
                 );
             }
-            return [.. alone.Zip(together, (line, validated) => line with { Fault = validated.Fault })];
+            return
+            [
+                .. checkedSeparately.Zip(checkedTogether, (line, validated) => line with { Fault = validated.Fault }),
+            ];
         }
         catch (Exception exception)
             when (exception

@@ -39,9 +39,9 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
         return current.Uses.GetOrAdd((kind, key), entry =>
             [
                 .. current
-                    .Drawings.Select(drawing => new UsingProcedure(
-                        drawing,
-                        [.. entry.Kind.UsedIn(drawing, entry.Key).Distinct()]
+                    .Drawings.Select(workflow => new UsingProcedure(
+                        workflow,
+                        [.. entry.Kind.UsedIn(workflow, entry.Key).Distinct()]
                     ))
                     .Where(use => !use.Places.IsEmpty),
             ]

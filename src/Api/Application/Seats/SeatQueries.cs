@@ -28,7 +28,7 @@ public sealed record OrganisationSeatsView(string Name, DateOnly UsualStart, Bod
 /// <summary>The bodies of an organisation with their seats, for those who may change them.</summary>
 public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries search)
 {
-    /// <summary>The chooser shows a list of this length whole.</summary>
+    /// <summary>The search returns this many people without truncating the list.</summary>
     private const int PeopleAtOnce = 40;
 
     private OrganisationDirectory Directory => referenceData.Current.Directory;

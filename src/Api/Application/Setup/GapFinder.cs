@@ -8,14 +8,14 @@ namespace Procedures.Api.Application.Setup;
 /// <param name="hasEmail">for each person with an enabled account, whether they have an email address</param>
 internal sealed class GapFinder(
     UnitNeeds needs,
-    ReferenceData office,
+    ReferenceData referenceData,
     Dictionary<PersonId, bool> hasEmail,
     DateOnly day
 )
 {
     private const int MaxNames = 3;
 
-    private readonly OrganisationDirectory directory = office.Directory;
+    private readonly OrganisationDirectory directory = referenceData.Directory;
 
     /// <summary>Those that block come first.</summary>
     public Gap[] All()
@@ -33,7 +33,7 @@ internal sealed class GapFinder(
 
     private IEnumerable<Gap> Rules() =>
         from need in needs.Rules
-        where !office.Rules.TryAt(need.Key, day, out _, office.Province)
+        where !referenceData.Rules.TryAt(need.Key, day, out _, referenceData.Province)
         let sentence = new Text(
             $"Quy định “{need.Key}” chưa có giá trị cho ngày {day.Print()}. Cần cho: {need.Value.Name.Vi}.",
             $"The rule “{need.Key}” has no value for {day.Print()}. Needed for: {need.Value.Name.En}."
@@ -113,11 +113,11 @@ internal sealed class GapFinder(
         {
             var names = string.Join(", ", unit.Take(MaxNames).Select(holder => holder.Name));
             var more = unit.Count() - MaxNames;
-            Text rest = more > 0 ? new($" và {more} đồng chí khác", $" and {more} more") : new("", "");
+            Text moreText = more > 0 ? new($" và {more} đồng chí khác", $" and {more} more") : new("", "");
             yield return new(
                 kind,
                 unit.Key,
-                new($"{problem.Vi}: {names}{rest.Vi}.", $"{problem.En}: {names}{rest.En}."),
+                new($"{problem.Vi}: {names}{moreText.Vi}.", $"{problem.En}: {names}{moreText.En}."),
                 pageOf(unit.Key)
             );
         }

@@ -17,10 +17,10 @@ public sealed class GapQueries(
 )
 {
     private static readonly DirectoryCache<ReferenceData, UnitNeeds> NeedsInUse = new(
-        (_, day, office) =>
+        (_, day, current) =>
         {
-            var inUse = office.InUse;
-            return NeedsOf((definition, place) => inUse.At(definition.Id, place, day), office, day);
+            var inUse = current.InUse;
+            return NeedsOf((definition, place) => inUse.At(definition.Id, place, day), current, day);
         }
     );
 
@@ -29,11 +29,11 @@ public sealed class GapQueries(
 
     internal async Task<Gap[]> TodayAsync()
     {
-        var office = referenceData.Current;
+        var current = referenceData.Current;
         var today = clock.Today;
         return await sums.ForLeadersAsync(
             nameof(GapQueries),
-            () => FindAsync(NeedsInUse.Get(office.Directory, today, office), office, today),
+            () => FindAsync(NeedsInUse.Get(current.Directory, today, current), current, today),
             await accounts.VersionAsync()
         );
     }
@@ -45,18 +45,18 @@ public sealed class GapQueries(
         Language language
     )
     {
-        var office = referenceData.Current;
-        return ViewsOf(await FindAsync(NeedsOf(isChosen, office, day), office, day), language);
+        var current = referenceData.Current;
+        return ViewsOf(await FindAsync(NeedsOf(isChosen, current, day), current, day), language);
     }
 
     private static UnitNeeds NeedsOf(
         Func<Definition, OrganisationId, bool> isChosen,
-        ReferenceData office,
+        ReferenceData current,
         DateOnly day
-    ) => new(office.Definitions.Published, isChosen, office.Directory, office.Competence, day);
+    ) => new(current.Definitions.Published, isChosen, current.Directory, current.Competence, day);
 
-    private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData office, DateOnly day) =>
-        new GapFinder(needs, office, await accounts.WhoHasEmailAsync(), day).All();
+    private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData current, DateOnly day) =>
+        new GapFinder(needs, current, await accounts.WhoHasEmailAsync(), day).All();
 
     private GapView[] ViewsOf(Gap[] gaps, Language language) =>
         Array.ConvertAll(gaps, gap => new GapView(

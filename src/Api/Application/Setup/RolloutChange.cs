@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>The three states of a cell of the switchboard.</summary>
+/// <summary>The states of a table cell in the switchboard: one group of procedures at one unit.</summary>
 public static class RolloutStates
 {
     public const string Off = "off",

@@ -38,7 +38,7 @@ internal sealed class RolloutPlan
     /// <summary>The first days that change, by procedure. Null: it opens nothing automatically any more.</summary>
     public IReadOnlyDictionary<string, FirstDay?> ChangedFirstDays => changedFirstDays;
 
-    /// <summary>The units in which each procedure begins to open cases.</summary>
+    /// <summary>By procedure, the start date for only those units that this change switches on.</summary>
     public IReadOnlyDictionary<string, FirstDay> Joining => joining;
 
     public ProcedureUse After => new(board, firstDays, before.Definitions, before.Directory);

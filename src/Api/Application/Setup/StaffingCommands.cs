@@ -7,23 +7,23 @@ namespace Procedures.Api.Application.Setup;
 
 /// <summary>What the administrator has entered for one post.</summary>
 /// <param name="Key">its fields are called "name-KEY" and "email-KEY"</param>
-/// <param name="Post">beside a name, its person is the one who was picked among several</param>
+/// <param name="Post">if the name matches several people, its person is the one whom the user chose</param>
 /// <param name="Name">null if the form has proposed the person</param>
 public sealed record StaffingEntry(string Key, PostHolder Post, string? Name);
 
 /// <summary>Finds the people whose names were typed, and gives them posts, accounts and addresses in one act.</summary>
-public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountHandOuts bulk)
+public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, AccountHandOuts handOuts)
 {
     private static readonly Text TwoAddresses = new(
         "Đồng chí này đã được ghi một địa chỉ thư khác ở trên. Mỗi người chỉ có một địa chỉ.",
         "A different address was entered for this person above. Each person can have only one."
     );
 
-    public IReadOnlyList<string> Ways => bulk.AvailableMethods;
+    public IReadOnlyList<string> Ways => handOuts.AvailableMethods;
 
     public async Task<HandingOutResult> StaffAsync(
         Viewer viewer,
-        string way,
+        string method,
         DateOnly from,
         IEnumerable<StaffingEntry> entries
     )
@@ -43,7 +43,7 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
         }
         return faults.ToRefusal() is { } refusal
             ? HandingOutResult.Refused(refusal)
-            : await bulk.HandOutAsync(ActingUser.Of(viewer), way, rows, keepsAnApprover: true);
+            : await handOuts.HandOutAsync(ActingUser.Of(viewer), method, rows, keepsAnApprover: true);
     }
 
     /// <summary>The members whom a name may mean: those of the organisation, or else those of the whole province.</summary>

@@ -4,8 +4,8 @@ using Procedures.Api.Storage.Timers;
 namespace Procedures.Api.Application.Timers;
 
 /// <summary>
-/// Seals, every night, all entries written up to midnight. It waits an hour, so that any step begun before midnight has been written. The
-/// seal goes into the log, which is kept outside the database.
+/// Stores a nightly hash (the anchor) of all entries up to midnight. It waits an hour, so that any step begun before midnight has been written. The
+/// anchor also goes into the log, which is kept outside the database.
 /// </summary>
 public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, ILogger<DailyAnchor> log)
 {
@@ -15,7 +15,7 @@ public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, IL
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
 
-    /// <summary>Takes the seal if it is due. Missed nights are included in the next seal.</summary>
+    /// <summary>Stores the anchor if it is due. It also covers any missed nights.</summary>
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await NextAsync(cancel);

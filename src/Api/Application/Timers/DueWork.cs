@@ -27,9 +27,9 @@ public sealed class DueWork(
     DueDeadlineStore deadlines,
     Rerouting rerouting,
     DailyOpenings openings,
-    MorningMails digests,
+    MorningMails morningEmails,
     DailyAnchor anchor,
-    NightlyCount count,
+    NightlyCount nightlyCount,
     ILogger<DueWork> log
 )
 {
@@ -50,11 +50,11 @@ public sealed class DueWork(
     public async Task<DueRun> RunDueAsync(Instant now, DateOnly targetDate, CancellationToken cancel)
     {
         await anchor.RunDueAsync(now, cancel);
-        await count.RunDueAsync(now, cancel);
+        await nightlyCount.RunDueAsync(now, cancel);
         // re-route first, so that new cases and reminders go to the people who are responsible on this day
         var rerouted = await rerouting.RunDueAsync(now, cancel);
         var opened = await openings.RunDueAsync(now, targetDate, cancel);
-        return new DueRun(0, 0, opened, rerouted) + await RunDeadlinesAndDigestsAsync(now, cancel);
+        return new DueRun(0, 0, opened, rerouted) + await RunDeadlinesAndEmailsAsync(now, cancel);
     }
 
     /// <summary>
@@ -62,7 +62,7 @@ public sealed class DueWork(
     /// must not wait for them.
     /// </summary>
     public async Task<DueRun> RunUrgentAsync(Instant now, CancellationToken cancel = default) =>
-        new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await RunDeadlinesAndDigestsAsync(now, cancel);
+        new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await RunDeadlinesAndEmailsAsync(now, cancel);
 
     /// <summary>Acts on the deadlines that are due, and on nothing else.</summary>
     public async Task<DueRun> HandleDeadlinesAsync(Instant now, CancellationToken cancel)
@@ -76,11 +76,11 @@ public sealed class DueWork(
         return run;
     }
 
-    private async Task<DueRun> RunDeadlinesAndDigestsAsync(Instant now, CancellationToken cancel)
+    private async Task<DueRun> RunDeadlinesAndEmailsAsync(Instant now, CancellationToken cancel)
     {
         var run = await HandleDeadlinesAsync(now, cancel);
         // the emails come last, so that they include this morning's deadlines and do not repeat what a reminder has said
-        await digests.RunDueAsync(now, cancel);
+        await morningEmails.RunDueAsync(now, cancel);
         return run;
     }
 

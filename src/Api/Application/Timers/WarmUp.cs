@@ -8,7 +8,7 @@ using Procedures.Api.Storage.Figures;
 
 namespace Procedures.Api.Application.Timers;
 
-/// <summary>In a large province, computes what the first visitors would wait for. While leaders are at work, it keeps the province's sums fresh.</summary>
+/// <summary>In a large province, fills the caches at startup, and refreshes them while leaders use their dashboards.</summary>
 public sealed class WarmUp(
     ProvinceSums sums,
     SituationQueries situations,

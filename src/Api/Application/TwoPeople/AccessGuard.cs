@@ -32,7 +32,7 @@ internal sealed class AccessGuard(
     public (GuardedAct Act, AccessChange Change)? PendingRequest { get; private set; }
 
     /// <summary>Every guarded transaction begins with this.</summary>
-    public Task BeginAsync(ITransaction session) => by.Approval?.RecordAsync(session) ?? Task.CompletedTask;
+    public Task BeginAsync(ITransaction transaction) => by.Approval?.RecordAsync(transaction) ?? Task.CompletedTask;
 
     /// <summary>Null when the act may commit.</summary>
     /// <param name="change">null: the act widens nobody's access</param>

@@ -53,7 +53,7 @@ public sealed class FormQueries(
         var before = await reports.CachedAsync(period.YearBefore, cancel);
         var locked = await locks.OfAsync(unit, period, cancel);
         var below = await locks.AllAsync(period, cancel);
-        var mayKeep = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);
+        var mayEdit = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);
         var balance = MovementBalance.Of(now.Of(unit));
         return new(
             context.Organisation(unit),
@@ -76,8 +76,8 @@ public sealed class FormQueries(
             ],
             context.Say(balance.Words),
             balance.Off == 0,
-            mayKeep,
-            Forms(now, before, unit, period, context, mayKeep)
+            mayEdit,
+            Forms(now, before, unit, period, context, mayEdit)
         );
     }
 
@@ -87,7 +87,7 @@ public sealed class FormQueries(
         OrganisationId unit,
         FigurePeriod period,
         ViewContext context,
-        bool mayKeep
+        bool mayEdit
     )
     {
         var figures = now.Of(unit);
@@ -139,8 +139,8 @@ public sealed class FormQueries(
             )
             {
                 IsMean = row.IsMean,
-                MayType = mayKeep && MayType(now, unit, row),
-                MayTypeBefore = mayKeep && MayType(before, unit, row),
+                MayType = mayEdit && MayType(now, unit, row),
+                MayTypeBefore = mayEdit && MayType(before, unit, row),
             };
         }
     }

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Figures.Forms;
 /// <summary>Prints the board as the report “Số liệu 6 tháng”, with a template like any paper. One field is left to be typed.</summary>
 public sealed class HalfYearPapers(
     BoardFigures board,
-    TemplateCatalogue press,
+    TemplateCatalogue templates,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
@@ -46,7 +46,7 @@ public sealed class HalfYearPapers(
                     .ToList(),
             })
             .ToList();
-        return press
+        return templates
             .On(current.Overrides, now.Day)
             .Print(
                 Template,

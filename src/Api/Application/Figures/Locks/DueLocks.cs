@@ -19,7 +19,7 @@ public sealed record DueLockView(
     (int Locked, int All) Below
 );
 
-/// <summary>Reminds the keeper of an organisation's figures that a report is due. Returns nothing between two reports.</summary>
+/// <summary>Finds the report that the viewer still has to lock, if one is due.</summary>
 public sealed class DueLocks(FigureLockStore locks, ViewContexts views)
 {
     private const string HalfYearRule = "figures.lock",

@@ -91,22 +91,30 @@ public sealed class LockCommands(
         if (string.IsNullOrWhiteSpace(reason))
             return Refusal.At("reason", "required", Refusal.ReasonMissing.Sentence);
         return await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await AuditLog.LockAsync(session);
+                await AuditLog.LockAsync(transaction);
                 var now = clock.Now;
                 var tree = referenceData.Current.Directory;
-                var locked = await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync);
-                if (await WasAnsweredAsync(idempotency, session.ReadAsync))
+                var locked = await FigureLockStore.LockedOrganisationsAsync(period, transaction.ReadAsync);
+                if (await WasAnsweredAsync(idempotency, transaction.ReadAsync))
                     return null;
                 if (!locked.Contains(unit))
                     return NotLocked;
                 if (tree.AncestorsAt(unit, period.Last).Any(locked.Contains))
                     return LockedByParent;
                 var entry = AuditEntryOf(unit, period) with { Reason = reason.Trim() };
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     FigureLockStore.Undoing(unit, period, now, viewer.Person),
-                    await AuditLog.AddingAsync(session, now, viewer.Person, viewer.Name, Reopened, entry, idempotency),
+                    await AuditLog.AddingAsync(
+                        transaction,
+                        now,
+                        viewer.Person,
+                        viewer.Name,
+                        Reopened,
+                        entry,
+                        idempotency
+                    ),
                 ]);
                 return (Refusal?)null;
             },
@@ -117,9 +125,9 @@ public sealed class LockCommands(
     private Refusal? RefusalOf(Viewer viewer, OrganisationId unit)
     {
         var tree = referenceData.Current.Directory;
-        return tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, viewer.Today)) ? Refusals.NotFound
-            : ReportingUnits.MayKeep(unit, viewer.Person, tree, viewer.Today) ? null
-            : Refusal.NotAllowed;
+        if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, viewer.Today)))
+            return Refusals.NotFound;
+        return ReportingUnits.MayKeep(unit, viewer.Person, tree, viewer.Today) ? null : Refusal.NotAllowed;
     }
 
     /// <returns>null if somebody has locked or reopened figures since they were counted</returns>
@@ -132,13 +140,13 @@ public sealed class LockCommands(
         Idempotency? idempotency
     ) =>
         database.RunAsync<int?>(
-            async session =>
+            async transaction =>
             {
-                await AuditLog.LockAsync(session);
+                await AuditLog.LockAsync(transaction);
                 var now = clock.Now;
-                if (await WasAnsweredAsync(idempotency, session.ReadAsync))
+                if (await WasAnsweredAsync(idempotency, transaction.ReadAsync))
                     return 0;
-                var locked = await FigureLockStore.LockedOrganisationsAsync(period, session.ReadAsync);
+                var locked = await FigureLockStore.LockedOrganisationsAsync(period, transaction.ReadAsync);
                 if (!locked.SetEquals(report.Locked))
                     return null;
                 var tree = report.Register.Tree;
@@ -149,14 +157,22 @@ public sealed class LockCommands(
                         ? null
                         : $"chốt thay {Numbers.Of(others).Vi} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
                 var logged = AuditEntryOf(unit, period) with { Detail = detail };
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     .. decision
                         .Units.SelectMany(entry => report.MergedInto(entry.Unit))
                         .Select(merged => FigureLockStore.Undoing(merged, period, now, viewer.Person)),
                     .. decision.Units.Select(entry =>
                         FigureLockStore.Locking(entry.Unit, period, now, viewer.Person, entry.Figures)
                     ),
-                    await AuditLog.AddingAsync(session, now, viewer.Person, viewer.Name, Locked, logged, idempotency),
+                    await AuditLog.AddingAsync(
+                        transaction,
+                        now,
+                        viewer.Person,
+                        viewer.Name,
+                        Locked,
+                        logged,
+                        idempotency
+                    ),
                 ]);
                 return decision.Units.Length;
             },

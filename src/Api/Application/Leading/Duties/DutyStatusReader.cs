@@ -15,7 +15,7 @@ internal sealed record DutyStatus(ProcedureUse Use, LapsedDuties Lapses);
 /// <param name="Since">when it was first suggested; null: its year is over</param>
 internal sealed record UnlaunchedDuty(Definition Procedure, Period Year, string? Role, DateOnly? Since);
 
-/// <summary>Reads what units should have done by the calendar.</summary>
+/// <summary>Finds missed duties. A duty is a recurring procedure, such as a quarterly meeting or a yearly campaign.</summary>
 public sealed class DutyStatusReader(
     DutyStore store,
     ProvinceSums sums,

@@ -108,7 +108,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             ),
             Context.Say($"được {result.Vi}", $"{result.En} admitted"),
             Context.Say("Xem nơi thiếu", "View by unit"),
-            WeakestBelow(unit)
+            RankingUrl(unit)
         );
     }
 
@@ -128,7 +128,7 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
             ),
             detail,
             Context.Say("Xem nơi chậm", "View by unit"),
-            WeakestBelow(unit)
+            RankingUrl(unit)
         );
     }
 
@@ -154,5 +154,5 @@ internal sealed class AdmissionIndicator(Overview top, ProcedureUse use) : Indic
         );
     }
 
-    private static string WeakestBelow(OrganisationId unit) => $"/units/{unit}/below?by={Figure.Admitted}";
+    private static string RankingUrl(OrganisationId unit) => $"/units/{unit}/below?by={Figure.Admitted}";
 }

@@ -27,11 +27,11 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still late</param>
     private sealed record Result(FollowedUpTask Latest, Urging? Promise, State State);
 
-    private readonly ILookup<string, FollowedUpTask> byPath = UnitPaths.RollUp(all, work => work.UnitPath);
+    private readonly ILookup<string, FollowedUpTask> byPath = UnitPaths.RollUp(all, task => task.UnitPath);
 
     public UrgingTally? TallyOf(OrganisationId unit)
     {
-        Result[] results = [.. Within(unit).DistinctBy(result => result.Latest.Urging.Person)];
+        Result[] results = [.. ResultsIn(unit).DistinctBy(result => result.Latest.Urging.Person)];
         if (results.Length == 0)
             return null;
         var answered = results.Count(result => result.Latest.Urging.IsAnswered || result.State == State.Missed);
@@ -51,7 +51,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
 
     /// <summary>The worst state of those whose work is still late. Null if there is nobody.</summary>
     public FollowUpView? FollowUpOf(OrganisationId unit) =>
-        Within(unit) is [{ State: not State.NoLongerLate } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
+        ResultsIn(unit) is [{ State: not State.NoLongerLate } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
 
     /// <summary>The same as part of a sentence about the unit.</summary>
     public string? NoteOn(OrganisationId unit) =>
@@ -60,7 +60,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
             : null;
 
     public IEnumerable<FollowUpPersonView> PeopleOf(OrganisationId unit) =>
-        from result in Within(unit)
+        from result in ResultsIn(unit)
         let place = PlaceOf(result.Latest, unit)
         let answer = result.Latest.Urging.Answer ?? result.Promise?.Answer
         let figures = result.Latest.Urging.Figures
@@ -79,25 +79,25 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
 
     private string? LatestAnswersIn(OrganisationId unit)
     {
-        var answers = WorkIn(unit)
-            .Where(work => work is { IsLate: true, Urging.IsAnswered: true })
-            .OrderByDescending(work => (work.Urging.Day, work.Urging.Person))
-            .DistinctBy(work => work.Urging.Person)
+        var answers = TasksIn(unit)
+            .Where(task => task is { IsLate: true, Urging.IsAnswered: true })
+            .OrderByDescending(task => (task.Urging.Day, task.Urging.Person))
+            .DistinctBy(task => task.Urging.Person)
             .Take(MostAnswers)
             .Select(AnswerOf)
             .ToArray();
         return answers.Length == 0 ? null : string.Join('\n', answers);
     }
 
-    private string AnswerOf(FollowedUpTask work)
+    private string AnswerOf(FollowedUpTask task)
     {
-        var words = work.Urging.PromisedDay is { } day
+        var words = task.Urging.PromisedDay is { } day
             ? context.Say(
-                $"{work.Name} trả lời, hẹn {day:dd/MM}",
-                $"{work.Name} replied and promised to finish by {day:dd/MM}"
+                $"{task.Name} trả lời, hẹn {day:dd/MM}",
+                $"{task.Name} replied and promised to finish by {day:dd/MM}"
             )
-            : context.Say($"{work.Name} trả lời", $"{work.Name} replied");
-        if (work.Urging.Answer?.ReplaceLineEndings(" ") is not { } answer)
+            : context.Say($"{task.Name} trả lời", $"{task.Name} replied");
+        if (task.Urging.Answer?.ReplaceLineEndings(" ") is not { } answer)
             return words;
         var quoted = answer.Length > LongestAnswer ? $"{Spelling.Cut(answer, LongestAnswer)}…" : answer;
         return $"{words}: “{quoted}”";
@@ -107,21 +107,21 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     private OrganisationId PlaceOf(FollowedUpTask followUp, OrganisationId unit)
     {
         var path = followUp.UnitPath;
-        foreach (var work in WorkIn(unit).Where(work => work.Urging == followUp.Urging))
-            while (!work.UnitPath.StartsWith(path, StringComparison.Ordinal))
+        foreach (var task in TasksIn(unit).Where(task => task.Urging == followUp.Urging))
+            while (!task.UnitPath.StartsWith(path, StringComparison.Ordinal))
                 path = path[..(path.LastIndexOf('/', path.Length - 2) + 1)];
         return UnitPaths.Last(path);
     }
 
-    private IEnumerable<FollowedUpTask> WorkIn(OrganisationId unit) =>
+    private IEnumerable<FollowedUpTask> TasksIn(OrganisationId unit) =>
         byPath[context.Organisations.PathAt(unit, context.Today)];
 
-    private Result[] Within(OrganisationId unit) =>
+    private Result[] ResultsIn(OrganisationId unit) =>
         [
-            .. WorkIn(unit)
-                .OrderByDescending(work => (work.IsLate, work.Urging.Day))
+            .. TasksIn(unit)
+                .OrderByDescending(task => (task.IsLate, task.Urging.Day))
                 // each follow-up about figures has its own answer
-                .GroupBy(work => (work.Urging.Person, work.Urging.Figures.Count > 0 ? work.Urging.Day : default))
+                .GroupBy(task => (task.Urging.Person, task.Urging.Figures.Count > 0 ? task.Urging.Day : default))
                 .Select(ResultOf)
                 .OrderBy(result => (result.State, result.Promise?.PromisedDay, result.Latest.Urging.Person)),
         ];
@@ -129,7 +129,7 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
     private Result ResultOf(IEnumerable<FollowedUpTask> ofPerson)
     {
         var latest = ofPerson.First();
-        var promise = ofPerson.FirstOrDefault(work => work is { IsLate: true, Urging.PromisedDay: not null })?.Urging;
+        var promise = ofPerson.FirstOrDefault(task => task is { IsLate: true, Urging.PromisedDay: not null })?.Urging;
         var state = latest switch
         {
             { IsLate: false } => State.NoLongerLate,
@@ -145,8 +145,8 @@ internal sealed class FollowUpResults(IEnumerable<FollowedUpTask> all, ViewConte
         return new(latest, promise, state);
     }
 
-    private static bool AwaitsAnswer(FollowedUpTask work) =>
-        work.Urging is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing };
+    private static bool AwaitsAnswer(FollowedUpTask task) =>
+        task.Urging is { IsAnswered: false, Asks: not FollowUpReplyKinds.Nothing };
 
     private FollowUpView Describe(Result result, string address)
     {

@@ -12,17 +12,17 @@ internal sealed partial class HeatMap
     private const int MostNamed = 3;
 
     private readonly Overview top;
-    private readonly IReadOnlyList<Indicator> aspects;
+    private readonly IReadOnlyList<Indicator> indicators;
     private readonly FollowUpResults followUps;
 
     /// <summary>In the order of the tree.</summary>
     private readonly JudgedUnit[] units;
 
     /// <param name="sources">a cache key for the indicators' other inputs</param>
-    public HeatMap(Overview top, IReadOnlyList<Indicator> aspects, object sources, FollowUpResults followUps)
+    public HeatMap(Overview top, IReadOnlyList<Indicator> indicators, object sources, FollowUpResults followUps)
     {
         this.top = top;
-        this.aspects = aspects;
+        this.indicators = indicators;
         this.followUps = followUps;
         units = top.Metrics.GetOrCompute<JudgedUnit[]>((top.Unit, top.Late, sources), () =>
             [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))]
@@ -53,7 +53,7 @@ internal sealed partial class HeatMap
             ? units.Where((_, index) => index / SituationView.TilesInRow + 1 == row)
             : units;
         var shown = WeakestFirst(ofRow.Where(unit => unit.Signal == (filter.Only ?? unit.Signal)));
-        var column = aspects.Select(aspect => aspect.Column.Id).ToList().IndexOf(filter.By ?? "");
+        var column = indicators.Select(indicator => indicator.Column.Id).ToList().IndexOf(filter.By ?? "");
         return TableOf(
             column < 0 ? shown : shown.OrderByDescending(unit => (unit.Cells[column].Signal, unit.Cells[column].Gap))
         );
@@ -72,10 +72,10 @@ internal sealed partial class HeatMap
         if (poor <= MostNamed)
             return null;
         var byDuty =
-            from aspect in aspects.Index()
-            let count = units.Count(unit => unit.Cells[aspect.Index].Signal == Signal.Poor)
+            from indicator in indicators.Index()
+            let count = units.Count(unit => unit.Cells[indicator.Index].Signal == Signal.Poor)
             where count > 0
-            let duty = aspect.Item.Duty
+            let duty = indicator.Item.Duty
             select Context.Say($"{count} về {duty.Vi}", $"{count} on {duty.En}");
         var name = Context.Organisation(top.Unit).Name;
         var duties = string.Join(", ", byDuty);
@@ -94,8 +94,8 @@ internal sealed partial class HeatMap
     /// <summary>The worst first. Overdue tasks come last among equals, because they often follow from other problems.</summary>
     public UnitProblem[] ProblemsOf(OrganisationId unit) =>
         [
-            .. aspects
-                .Select(aspect => aspect.ProblemOf(unit))
+            .. indicators
+                .Select(indicator => indicator.ProblemOf(unit))
                 .OfType<UnitProblem>()
                 .OrderByDescending(problem => (problem.Signal, problem.Figure != UnitFigure.Late)),
         ];
@@ -117,29 +117,30 @@ internal sealed partial class HeatMap
     private static IEnumerable<JudgedUnit> WeakestFirst(IEnumerable<JudgedUnit> judged) =>
         judged.OrderByDescending(unit => unit.Weakness);
 
-    private JudgedUnit Judge(OrganisationId unit) => new(unit, [.. aspects.Select(aspect => aspect.Judge(unit))]);
+    private JudgedUnit Judge(OrganisationId unit) =>
+        new(unit, [.. indicators.Select(indicator => indicator.Judge(unit))]);
 
     private HeatTableView TableOf(IEnumerable<JudgedUnit> rows) =>
         new(
-            [.. aspects.Select(aspect => aspect.Column)],
+            [.. indicators.Select(indicator => indicator.Column)],
             RowOf(Judge(top.Unit), followUp: null),
             [.. rows.Select(unit => RowOf(unit, followUps.FollowUpOf(unit.Id) ?? OfferFollowUp(unit)))]
         );
 
     private HeatRowView RowOf(JudgedUnit unit, FollowUpView? followUp)
     {
-        return new(Context.Organisation(unit.Id), [.. aspects.Zip(unit.Cells, CellOf)], followUp);
+        return new(Context.Organisation(unit.Id), [.. indicators.Zip(unit.Cells, CellOf)], followUp);
 
-        HeatCellView CellOf(Indicator aspect, Judgement judgement) =>
-            judgement.Signal != Signal.NotInUse && aspect.FigureOf(unit.Id) is { } figure
-                ? new(judgement.Signal, top.View(figure), [.. aspect.MonthsOf(unit.Id)])
+        HeatCellView CellOf(Indicator indicator, Judgement judgement) =>
+            judgement.Signal != Signal.NotInUse && indicator.FigureOf(unit.Id) is { } figure
+                ? new(judgement.Signal, top.View(figure), [.. indicator.MonthsOf(unit.Id)])
                 : new(judgement.Signal, Figure: null, Months: []);
     }
 
     private FollowUpView? OfferFollowUp(JudgedUnit unit)
     {
-        var hasWeakFigure = aspects
-            .Where((aspect, index) => aspect is not OverdueIndicator && unit.Cells[index].IsProblem)
+        var hasWeakFigure = indicators
+            .Where((indicator, index) => indicator is not OverdueIndicator && unit.Cells[index].IsProblem)
             .Any();
         if (hasWeakFigure && Context.Leads(unit.Id))
             return Offer(new FigureFollowUpQuery(unit.Id.Value).Address);

@@ -20,7 +20,7 @@ internal abstract class Indicator(Overview top)
 {
     public abstract HeatColumnView Column { get; }
 
-    /// <summary>Its name within a sentence.</summary>
+    /// <summary>The indicator's name within a sentence.</summary>
     public abstract Text Duty { get; }
 
     protected Overview Top => top;

@@ -33,7 +33,7 @@ internal sealed class Situation
     private AdmissionIndicator Admissions => new(Top, Duties.Use);
     private OverdueIndicator Late => new(Top, Duties.Use, MonthEnds);
 
-    /// <summary>Everything that is wrong today, whether or not it is new. What is poor comes first.</summary>
+    /// <summary>Everything that is wrong today, whether or not it is new. The most serious comes first.</summary>
     public IReadOnlyList<NewsLine> News(PersonId reader)
     {
         var lapsed = Duties.Lapses.Latest(Top.Unit, Top.Context.Today.AddDays(-Top.Metrics.Thresholds.LapseDays));

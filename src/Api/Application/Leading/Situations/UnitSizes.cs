@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>How many organisations a unit has today, itself included.</summary>
+/// <summary>Counts the cells, or the committees, at and below an organisation today, at every level.</summary>
 internal static class UnitSizes
 {
     private static readonly DirectoryCache<(OrganisationId Unit, bool OfCells), int> Sizes = new(
@@ -15,10 +15,10 @@ internal static class UnitSizes
     public static int CellsIn(this ViewContext context, OrganisationId unit) =>
         Sizes.Get(context.Organisations, context.Today, (unit, OfCells: true));
 
-    /// <summary>The unit's cells if the example is a cell, otherwise its committees.</summary>
-    public static int PeersIn(this ViewContext context, OrganisationId unit, OrganisationId example)
+    /// <summary>Counts cells if <paramref name="peer"/> is a cell, otherwise committees.</summary>
+    public static int PeersIn(this ViewContext context, OrganisationId unit, OrganisationId peer)
     {
-        var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(example, context.Today));
+        var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(peer, context.Today));
         return Sizes.Get(context.Organisations, context.Today, (unit, isCell));
     }
 }

@@ -5,7 +5,7 @@ using MailKit.Security;
 
 namespace Procedures.Api.Application.Mail.Smtp;
 
-/// <summary>A fault between us and the mail server, with its original message.</summary>
+/// <summary>The outcome of an SMTP exchange, with its original message. It is usually a fault.</summary>
 /// <param name="Code">the server's reply code; 0 when no reply was read</param>
 internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {

@@ -85,9 +85,11 @@ internal static class EarlierKinds
         Keys: [EarlierKind.From]
     );
 
-    public static EarlierKind[] All(ReferenceData office, DateOnly today)
+    public static EarlierKind[] All(ReferenceData referenceData, DateOnly today)
     {
-        var grades = office.Rules.TryAt(GradesRule, today, out var rule, office.Province) ? RuleChoices.Of(rule) : [];
+        var grades = referenceData.Rules.TryAt(GradesRule, today, out var rule, referenceData.Province)
+            ? RuleChoices.Of(rule)
+            : [];
         var grade = new EarlierField("grade", new("Xếp loại", "Grade"), Choice) { Options = grades };
         var rating = new EarlierKind(
             "rating-of-member",

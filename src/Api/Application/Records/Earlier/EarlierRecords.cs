@@ -68,12 +68,12 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
         Func<EarlierPlan, Refusal?> decide
     ) =>
         database.RunAsync(
-            async session =>
+            async transaction =>
             {
                 // waits for other edits of the register, so that two officers cannot enter the same record twice
-                await AuditLog.LockAsync(session);
+                await AuditLog.LockAsync(transaction);
                 var plan = await EarlierPlan.LoadAsync(
-                    session.ReadAsync,
+                    transaction.ReadAsync,
                     kind,
                     subjects,
                     by,
@@ -83,9 +83,9 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
                 if (refusal is null && plan.Changes.Count > 0)
                 {
                     var logged = plan.Changes.Select(change => AuditEntryOf(change, kind));
-                    await session.CommitAsync([
+                    await transaction.CommitAsync([
                         .. plan.Changes.Select(change => Adding(change, kind)),
-                        .. await AuditLog.AddingAsync(session, clock.Now, by.Person, by.Name, [.. logged]),
+                        .. await AuditLog.AddingAsync(transaction, clock.Now, by.Person, by.Name, [.. logged]),
                     ]);
                 }
                 return refusal;
