@@ -2,11 +2,13 @@ using Procedures.Api.Storage.Backup;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>The nightly seals over all entries, for administrators.</summary>
+/// <summary>
+/// Reads the anchors for administrators. An anchor is a nightly hash that makes changes to the history detectable.
+/// </summary>
 public sealed class AnchorQueries(AnchorStore anchors)
 {
     public Task<AnchorListing> ListAsync(string? cursor) => anchors.ListAsync(cursor);
 
-    /// <summary>Checks that the seals are still valid.</summary>
+    /// <summary>Checks that the anchors are still valid.</summary>
     public Task<AnchorReport> CheckAsync() => anchors.CheckAsync();
 }

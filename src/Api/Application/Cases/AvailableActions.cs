@@ -6,7 +6,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>
-/// Removes from a page the actions that the engine would refuse. Only the engine knows today's conditions and competent bodies.
+/// Narrows the actions that a case page offers, using dry runs. It removes interrupts whose condition is false. If the
+/// viewer is neither an administrator nor an assignee, it also removes the actions for which the engine denies
+/// permission. The remaining actions can still be refused for other reasons.
 /// </summary>
 public sealed class AvailableActions(CaseDryRun dryRuns)
 {
@@ -20,24 +22,25 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
         Command probe = offered.Resume
             ? new Resume(DummyReason, today) { By = by }
             : new Suspend(DummyReason, today) { By = by };
-        var managesAsStarter =
+        var needsPermissionCheck =
             (offered.Suspend || offered.Resume)
             && !context.Viewer.Administrator
             && !CaseActsViews.HasWork(found.State, context);
-        var keepsRight = !managesAsStarter || await HasRightAsync(probe, found);
+        var mayManageCase = !needsPermissionCheck || await HasPermissionAsync(probe, found);
 
-        var events = new List<InterruptView>();
-        foreach (var @event in offered.Interrupts)
+        var interrupts = new List<InterruptView>();
+        foreach (var interrupt in offered.Interrupts)
         {
-            var raise = new RaiseInterrupt(@event.Id, DummyReason, today) { By = by };
-            if (await IsApplicableAsync(raise, found) && (keepsRight || await HasRightAsync(raise, found)))
-                events.Add(@event);
+            var raise = new RaiseInterrupt(interrupt.Id, DummyReason, today) { By = by };
+            if (await IsApplicableAsync(raise, found) && (mayManageCase || await HasPermissionAsync(raise, found)))
+                interrupts.Add(interrupt);
         }
-        if (keepsRight)
-            return offered with { Interrupts = events };
+        if (mayManageCase)
+            return offered with { Interrupts = interrupts };
 
-        // a workflow may allow a withdrawal or an event to more people than those who manage the case
-        var mayWithdraw = offered.Withdraw && await HasRightAsync(new Withdraw(DummyReason, today) { By = by }, found);
+        // a workflow may allow a withdrawal or an interrupt to more people than those who manage the case
+        var mayWithdraw =
+            offered.Withdraw && await HasPermissionAsync(new Withdraw(DummyReason, today) { By = by }, found);
         return offered with
         {
             Suspend = false,
@@ -46,14 +49,14 @@ public sealed class AvailableActions(CaseDryRun dryRuns)
             Moves = [],
             Withdraw = mayWithdraw,
             Withdrawal = mayWithdraw ? offered.Withdrawal : null,
-            Interrupts = events,
+            Interrupts = interrupts,
         };
     }
 
-    private async Task<bool> HasRightAsync(Command command, FoundCase found) =>
+    private async Task<bool> HasPermissionAsync(Command command, FoundCase found) =>
         await dryRuns.RefusalOfAsync(found.State, command) != Refusal.NotAllowed;
 
-    /// <summary>Whether the condition of an event holds today.</summary>
+    /// <summary>Whether the condition of an interrupt holds today.</summary>
     private async Task<bool> IsApplicableAsync(RaiseInterrupt raise, FoundCase found)
     {
         var hasCondition = found.Definition.Interrupts.Any(candidate =>

@@ -89,8 +89,8 @@ public sealed class CaseCommands(
     }
 
     /// <summary>
-    /// Sends a command to a case that the viewer can see. <paramref name="may"/> checks the viewer's permission. The engine checks whether the
-    /// command is possible.
+    /// Sends a command to a case that the viewer can see. In a running case, the viewer must pass <paramref
+    /// name="may"/> or be allowed to manage the case. The engine makes all other checks.
     /// </summary>
     public async Task<CommandResult> RunAsync(
         Viewer viewer,

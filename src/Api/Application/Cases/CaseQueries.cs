@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Cases;
 
 /// <summary>What a list of cases is narrowed to.</summary>
 /// <param name="State">running, suspended, finished or withdrawn; or one of <see cref="ClosingReasons"/></param>
-/// <param name="InTrouble">with a parked token</param>
+/// <param name="InTrouble">only cases in which a step has failed</param>
 public sealed record CaseQuery(
     string? Procedure = null,
     int? Organisation = null,
@@ -61,7 +61,7 @@ public sealed class CaseQueries(
     DefinitionStore definitions,
     MemberStore members,
     DeliveryStore deliveries,
-    AvailableActions acts
+    AvailableActions availableActions
 )
 {
     public async Task<CaseView?> CaseAsync(Viewer viewer, CaseId id, Language language)
@@ -70,7 +70,7 @@ public sealed class CaseQueries(
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
         var view = CaseViews.Of(found, context with { Members = ActorsOf(found) });
-        view = view with { May = await acts.NarrowAsync(view.May, found, context) };
+        view = view with { May = await availableActions.NarrowAsync(view.May, found, context) };
         return view.Votes.Count == 0
             ? view
             : view with
@@ -79,7 +79,7 @@ public sealed class CaseQueries(
             };
     }
 
-    /// <summary>Returns the names of everybody who has acted in the case. A helper holds no post, so is not in the directory.</summary>
+    /// <summary>Returns the names of everybody who has acted in the case. A mentor holds no post, so is not in the directory.</summary>
     private static Dictionary<PersonId, string> ActorsOf(FoundCase found) =>
         found
             .Entries.Where(entry => entry.Person is not null)

@@ -59,7 +59,7 @@ public sealed record CaseView
     [JsonIgnore]
     public bool HasSentData { get; init; }
 
-    /// <summary>The case is restricted. GET /api/cases/{id}/circle lists who may know it.</summary>
+    /// <summary>The case is restricted. GET /api/cases/{id}/circle lists the people with access.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCircle { get; init; }
 
@@ -153,7 +153,8 @@ public sealed record VoteResultView(
 }
 
 /// <summary>
-/// The actions that a page offers and the API accepts from this viewer. <c>TakeBack</c> is the task that the viewer may take back.
+/// The actions that a page offers to this viewer. Each flag, such as <c>Move</c>, says whether that action is offered.
+/// <c>TakeBack</c> is the id of the task that the viewer may undo.
 /// </summary>
 public sealed record CaseActsView(
     bool Withdraw,

@@ -34,16 +34,16 @@ public sealed class CircleQueries(
             return null;
         var state = found?.State ?? (await cases.FindAsync(ReadScope.ForSystem, id))!.State;
         var context = views.Context(viewer, language);
-        var mayAsk =
+        var mayRequestAccess =
             found is null
             && (await dryRuns.RefusalOfAsync(state, AccessRequest(viewer, state, null, context)))?.Code
                 == Refusal.ReasonMissing.Code;
         var isInvolved = state.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == viewer.Person);
-        var headedAtItsEnd = isHead && state.IsClosed && isInvolved == false;
-        if (found is null && !mayAsk && !headedAtItsEnd)
+        var isHeadOfClosedCase = isHead && state.IsClosed && isInvolved == false;
+        if (found is null && !mayRequestAccess && !isHeadOfClosedCase)
             return null;
         if (found is null && !isHead)
-            return new(id.ToString(), state.Number, false, [], [], [], null, true);
+            return new(id.ToString(), state.Number, Inside: false, [], [], [], Looks: null, MayAsk: true);
         var rows = await circles.PeopleAsync(id);
         var now = viewer.ForReads().Now;
         var names = rows.Where(row => row.Person is not null)
@@ -71,7 +71,7 @@ public sealed class CircleQueries(
             ],
             [.. rows.Where(row => row.As == Knower.Involved && row.Until is null).Select(row => row.Name)],
             accessLog is null ? null : new([.. logEntries], accessLog.Next),
-            mayAsk
+            mayRequestAccess
         );
     }
 

@@ -4,8 +4,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>
-/// The result of an action: an answer or a refusal. <c>Other</c> is the existing case that prevents opening a new one. <c>Known</c> is a
-/// known person who may be the applicant.
+/// The result of an action: an answer or a refusal. <c>ExistingCase</c> prevents opening a new case. <c>KnownPerson</c>
+/// is somebody in the register who may be the applicant.
 /// </summary>
 public sealed record CommandResult(
     Answer? Answer,

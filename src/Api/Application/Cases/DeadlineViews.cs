@@ -114,19 +114,19 @@ internal static class DeadlineViews
         if (state == Late && daysLeft >= 0)
             daysLeft = -1;
         return new DeadlineView(
-            0,
+            Id: 0,
             step,
             CaseLabels.Step(step, definition, context).Name,
-            day,
-            day,
-            "",
+            Start: day,
+            Due: day,
+            Explanation: "",
             statutory,
             state,
             daysLeft,
-            0,
-            0,
-            0,
-            false,
+            DaysUsed: 0,
+            DaysAllowed: 0,
+            Extensions: 0,
+            MayExtend: false,
             ShortText(state, daysLeft, context)
         );
     }

@@ -31,7 +31,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
         "The repair failed. The requester can see why on the case page."
     );
 
-    /// <summary>Whether a viewer who knows the case may propose a repair.</summary>
+    /// <summary>Whether a viewer with access to the case may propose a repair.</summary>
     internal static bool MayAsk(CaseState @case, Viewer viewer) =>
         @case.Class.IsNeedToKnow() && @case.Subject.Person != viewer.Person && viewer.HoldsAny(Heads);
 
@@ -41,7 +41,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
             ? [.. (await faults.ListAsync(cancel)).Select(fault => new RestrictedFault(fault.Mark, fault.IsAsked))]
             : [];
 
-    /// <summary>Proposes a repair for a parked token. The repair runs when an administrator approves it.</summary>
+    /// <summary>Proposes a repair for a step that has failed. The repair runs when an administrator approves it.</summary>
     public async Task<Refusal?> ProposeAsync(
         Viewer viewer,
         CaseId id,

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Cases;
 
 /// <summary>The result of the step that somebody has just sent.</summary>
 /// <param name="Explanation">the result with its calculation, if it was computed</param>
-/// <param name="Opened">other cases that the step has opened, as far as the viewer may know them</param>
+/// <param name="Opened">other cases that the step has opened, as far as the viewer may see them</param>
 /// <param name="HasLaunched">sub-cases are being opened; the campaign's board lists them</param>
 public sealed record Receipt(
     string Step,

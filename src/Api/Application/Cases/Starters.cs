@@ -9,20 +9,24 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Finds where a viewer may start a procedure. This only decides what is offered; the engine makes the final decision.</summary>
+/// <summary>
+/// Finds the organisations where a viewer may start a procedure. This only decides what is offered; the engine makes
+/// the final decision. A "relation" is one of <see cref="Places"/>, such as the case's cell or its decider.
+/// </summary>
 internal static class Starters
 {
     private static readonly HashSet<PersonId> Nobody = [];
 
-    private static readonly DirectoryCache<Seat, OrganisationId[]> ServedBy = new(
-        (directory, day, seat) => [.. directory.WithinAt(seat.At, day).Where(id => seat.Serves(id, directory, day))]
+    private static readonly DirectoryCache<RelatedOrganisation, OrganisationId[]> ServedBy = new(
+        (directory, day, postOrganisation) =>
+            [.. directory.WithinAt(postOrganisation.At, day).Where(id => postOrganisation.Serves(id, directory, day))]
     );
 
     /// <summary>At which organisations of a unit each person gets the work of a post, as its holder or in the holder's place.</summary>
     private static readonly DirectoryCache<
         (RoutedPost Post, OrganisationId Unit),
         ILookup<PersonId, OrganisationId>
-    > RoutedPlaces = new(
+    > OrganisationsByAssignee = new(
         (directory, day, key) =>
             directory
                 .WithinAt(key.Unit, day)
@@ -31,10 +35,13 @@ internal static class Starters
     );
 
     /// <summary>
-    /// Caches a person's first two places. Finding that a person has no place, or only one, needs a walk of the whole tree below.
+    /// Most callers only ask whether there are none, one or several, so two results are enough. They are cached because
+    /// finding fewer than two needs a walk of the whole tree.
     /// </summary>
-    private static readonly DirectoryCache<PersonId, ConcurrentDictionary<PlacesKey, OrganisationId[]>> FirstPlaces =
-        new((_, _, _) => []);
+    private static readonly DirectoryCache<
+        PersonId,
+        ConcurrentDictionary<CacheKey, OrganisationId[]>
+    > FirstTwoOrganisations = new((_, _, _) => []);
 
     /// <summary>
     /// Returns the cells where the viewer may open a case (organisations, for a case about an organisation). The result is computed lazily.
@@ -46,14 +53,14 @@ internal static class Starters
         OrganisationId? only = null
     )
     {
-        var places = Find(definition, context, only);
+        var organisations = Find(definition, context, only);
         if (only is not null || !context.Viewer.Sees(OrganisationDirectory.Everywhere))
-            return places;
-        var cacheKey = new PlacesKey(definition.VersionId, context.Competence, context.Rules, context.InUse.Board);
-        var first = FirstPlaces
+            return organisations;
+        var cacheKey = new CacheKey(definition.VersionId, context.Competence, context.Rules, context.InUse.Board);
+        var first = FirstTwoOrganisations
             .Get(context.Organisations, context.Today, context.Viewer.Person)
-            .GetOrAdd(cacheKey, _ => [.. places.Take(2)]);
-        return first.Length < 2 ? first : first.Concat(places.Skip(2));
+            .GetOrAdd(cacheKey, _ => [.. organisations.Take(2)]);
+        return first.Length < 2 ? first : first.Concat(organisations.Skip(2));
     }
 
     private static IEnumerable<OrganisationId> Find(Definition definition, ViewContext context, OrganisationId? only)
@@ -65,24 +72,35 @@ internal static class Starters
         return (
             from who in definition.Start.Who
             where who.Role is not null
-            let place = who.Of ?? Places.Cell
+            let relation = who.Of ?? Places.Cell
             from unit in units
-            let seats = RoutedPlaces.Get(directory, today, (new RoutedPost(who.Role!, definition.HasCircle), unit))
-            from seat in seats[context.Viewer.Person]
-            from id in Served(seat, place)
+            let postOrganisations = OrganisationsByAssignee.Get(
+                directory,
+                today,
+                (new RoutedPost(who.Role!, definition.HasCircle), unit)
+            )
+            from postOrganisation in postOrganisations[context.Viewer.Person]
+            from id in Served(postOrganisation, relation)
             where IsOfferedAt(definition, directory.TypeAt(id, today))
             where context.InUse.At(definition.Id, id, today)
             where Applies(who, id)
             select id
         ).Distinct();
 
-        IEnumerable<OrganisationId> Served(OrganisationId seat, string place)
+        IEnumerable<OrganisationId> Served(OrganisationId postOrganisation, string relation)
         {
-            var matter = IsByTable(place) ? definition.Matter : "";
-            var key = new Seat(seat, place, context.Competence, matter, definition.SubjectKind == Subject.Member);
+            var matter = IsFromCompetenceTable(relation) ? definition.Matter : "";
+            var key = new RelatedOrganisation(
+                postOrganisation,
+                relation,
+                context.Competence,
+                matter,
+                definition.SubjectKind == Subject.Member
+            );
             if (only is not { } organisation)
                 return ServedBy.Get(directory, today, key);
-            return directory.IsWithin(organisation, seat, today) && key.Serves(organisation, directory, today)
+            return
+                directory.IsWithin(organisation, postOrganisation, today) && key.Serves(organisation, directory, today)
                 ? [organisation]
                 : [];
         }
@@ -104,11 +122,11 @@ internal static class Starters
     public static bool IncludesViewer(CaseState @case, Definition definition, ViewContext context) =>
         definition.Start.Who.Any(who =>
         {
-            var place = who.Of ?? Places.Cell;
-            var seat = IsByTable(place)
-                ? CompetentOrganisation(place, @case, definition, context)
-                : context.Organisations.Place(place, @case.Organisation, context.Today);
-            if (who.Role is not { } role || seat is not { } at)
+            var relation = who.Of ?? Places.Cell;
+            var postOrganisation = IsFromCompetenceTable(relation)
+                ? CompetentOrganisation(relation, @case, definition, context)
+                : context.Organisations.Place(relation, @case.Organisation, context.Today);
+            if (who.Role is not { } role || postOrganisation is not { } at)
                 return false;
             var holders = new RoutedPost(role, definition.HasCircle).HoldersAt(
                 at,
@@ -119,49 +137,44 @@ internal static class Starters
         });
 
     /// <summary>
-    /// Returns the organisation that last handled the case as decider or proposer. If none has yet, returns the one that is competent for
-    /// most people.
+    /// Returns the organisation that last handled the case as decider or proposer. If none has yet, it uses the
+    /// competence table, without the rows for special kinds of subject.
     /// </summary>
     private static OrganisationId? CompetentOrganisation(
-        string place,
+        string relation,
         CaseState @case,
         Definition definition,
         ViewContext context
     ) =>
         @case
-            .Visits.Where(visit => definition.IsHandledAt(visit.Key, place))
+            .Visits.Where(visit => definition.IsHandledAt(visit.Key, relation))
             .Select(visit => visit.Value)
             .MaxBy(visit => visit.Number)
             ?.Handler
         ?? OrganisationIn(
             context.Competence.Find(definition.Matter, @case.Organisation, context.Today, context.Organisations),
-            place
+            relation
         );
 
-    private static bool IsByTable(string place) => place is Places.Decider or Places.Proposer;
+    private static bool IsFromCompetenceTable(string relation) => relation is Places.Decider or Places.Proposer;
 
-    private static OrganisationId? OrganisationIn(Competence? row, string place) =>
-        place == Places.Decider ? row?.Decider : row?.Proposer;
+    private static OrganisationId? OrganisationIn(Competence? row, string relation) =>
+        relation == Places.Decider ? row?.Decider : row?.Proposer;
 
-    /// <summary>What the places of a person depend on, beside the tree and the day.</summary>
-    private sealed record PlacesKey(
-        string Version,
-        CompetenceTable Competence,
-        RuleBook Rules,
-        Switchboard Switchboard
-    );
+    /// <summary>What the result depends on, besides the person, the tree and the date.</summary>
+    private sealed record CacheKey(string Version, CompetenceTable Competence, RuleBook Rules, Switchboard Switchboard);
 
-    /// <param name="InCircle">a restricted case is opened by the next post, not by a substitute</param>
-    private sealed record RoutedPost(string Role, bool InCircle)
+    /// <param name="IsRestricted">no substitute may act, so a deputy or the same post one level up does</param>
+    private sealed record RoutedPost(string Role, bool IsRestricted)
     {
         public ImmutableArray<Holder> HoldersAt(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
-            InCircle ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
+            IsRestricted ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
     }
 
     /// <summary>An organisation in the role that a workflow gives it, such as "grassroots" or "decider".</summary>
-    private sealed record Seat(
+    private sealed record RelatedOrganisation(
         OrganisationId At,
-        string Place,
+        string Relation,
         CompetenceTable Table,
         string Matter,
         bool IsAboutMember
@@ -170,14 +183,14 @@ internal static class Starters
         /// <summary>Whether this organisation has that role for a case at the given organisation.</summary>
         public bool Serves(OrganisationId id, OrganisationDirectory directory, DateOnly day)
         {
-            if (!IsByTable(Place))
-                return directory.Place(Place, id, day) == At;
+            if (!IsFromCompetenceTable(Relation))
+                return directory.Place(Relation, id, day) == At;
             if (!IsAboutMember)
-                return OrganisationIn(Table.Find(Matter, id, day, directory), Place) == At;
+                return OrganisationIn(Table.Find(Matter, id, day, directory), Relation) == At;
             // the subject is not known yet and the competent body depends on the subject, so try every competence target
             return OrganisationTypes.IsCell(directory.TypeAt(id, day))
                 && CompetenceTargets.All.Any(target =>
-                    OrganisationIn(Table.Find(Matter, id, day, directory, target.Equals), Place) == At
+                    OrganisationIn(Table.Find(Matter, id, day, directory, target.Equals), Relation) == At
                 );
         }
     }

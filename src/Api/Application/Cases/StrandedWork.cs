@@ -16,14 +16,14 @@ public sealed class StrandedWork(StrandedWorkStore store, ViewContexts views)
         if (!viewer.Administrator)
             return [];
         var context = views.Context(viewer, language);
-        return (await store.AssigneesAsync(Most)).ConvertAll(holder =>
+        return (await store.AssigneesAsync(Most)).ConvertAll(assignee =>
         {
-            var organisation = context.OrganisationName(holder.Organisation);
+            var organisation = context.OrganisationName(assignee.Organisation);
             return new StrandedHolderView(
-                holder.Person.Value,
-                holder.Name,
-                $"{context.Role(holder.Role)}, {organisation}",
-                holder.Items
+                assignee.Person.Value,
+                assignee.Name,
+                $"{context.Role(assignee.Role)}, {organisation}",
+                assignee.Items
             );
         });
     }

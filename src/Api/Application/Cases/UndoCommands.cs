@@ -11,9 +11,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>What becomes void when a case is discarded, or reopened from a step.</summary>
-/// <param name="Steps">finished steps that count no more</param>
+/// <param name="Steps">finished steps that become void</param>
 /// <param name="Papers">papers that lose their force; their numbers stay taken</param>
-/// <param name="Register">what the register takes back</param>
+/// <param name="Register">the register changes that are undone</param>
 /// <param name="Stays">what does not change by itself</param>
 public sealed record UndoPreview(
     bool NeedsReason,

@@ -15,7 +15,7 @@ internal static class OrganisationSearch
 
     private static readonly DirectoryCache<OrganisationId, Entry> Entries = new(EntryOf);
 
-    /// <summary>Its key is the province.</summary>
+    /// <summary>One index of all organisations, cached under the id of the province.</summary>
     private static readonly DirectoryCache<OrganisationId, WordIndex> Index = new(
         (directory, day, _) => new([.. directory.All.Select(unit => Entries.Get(directory, day, unit.Id))])
     );

@@ -11,7 +11,8 @@ public static class PickedItems
     /// <summary>The most items that fit into a URL and into one sitting.</summary>
     public const int Most = 200;
 
-    private const int Size = 18;
+    /// <summary>16 for the id of the case, and 2 for the number of the task.</summary>
+    private const int BytesPerItem = 18;
 
     public static readonly Refusal TooMany = Refusal.At(
         "items",
@@ -25,7 +26,7 @@ public static class PickedItems
     public static string Write(IEnumerable<WorkItemKey> items)
     {
         var bytes = new List<byte>();
-        Span<byte> buffer = stackalloc byte[Size];
+        Span<byte> buffer = stackalloc byte[BytesPerItem];
         foreach (var item in items.Distinct().Take(Most))
         {
             item.Case.Value.TryWriteBytes(buffer, bigEndian: true, out _);
@@ -41,12 +42,12 @@ public static class PickedItems
         if (string.IsNullOrEmpty(text) || !Base64Url.IsValid(text))
             return [];
         var bytes = Base64Url.DecodeFromChars(text);
-        return bytes.Length % Size != 0
+        return bytes.Length % BytesPerItem != 0
             ? []
             :
             [
                 .. bytes
-                    .Chunk(Size)
+                    .Chunk(BytesPerItem)
                     .Take(Most)
                     .Select(chunk => new WorkItemKey(
                         new CaseId(new Guid(chunk.AsSpan(0, 16), bigEndian: true)),

@@ -32,7 +32,7 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
             paper is { Number: not null, LapsedOn: null, Correction: null } && paper.Entry >= correction.Entry
         );
         var print = new CorrectedPrint(printer, found, viewer);
-        var stating = new List<AffectedPaper>();
+        var affected = new List<AffectedPaper>();
         foreach (var paper in issuedSince)
         {
             if (await print.DifferenceAsync(paper, correction, found.State, proposal.Effects) is not { } difference)
@@ -40,9 +40,9 @@ public sealed class AffectedPapers(PaperPrinter printer, CorrectionQueries queri
             var changes = await ChangesInAsync(paper, difference, correction, found, context);
             var amendments = AmendmentsOf(paper, papers);
             if (changes.Length == 0 || !changes.All(change => CorrectedWords.AlreadyCover(amendments, change)))
-                stating.Add(new(paper, changes));
+                affected.Add(new(paper, changes));
         }
-        return stating;
+        return affected;
     }
 
     private static List<CorrectedWords> AmendmentsOf(CasePaper paper, IEnumerable<CasePaper> papers) =>

@@ -19,14 +19,14 @@ public sealed class CorrectionCommands(
     CaseStore cases,
     CorrectionQueries queries,
     PaperFollowUps followUps,
-    SuggestionFinder suggesting,
+    SuggestionFinder suggestionFinder,
     SigningStore signing,
     ViewContexts views
 )
 {
     private const string ChangesPaper = "correction-changes-paper";
 
-    /// <summary>Writes nothing.</summary>
+    /// <summary>Previews a correction without saving it.</summary>
     public async Task<(CorrectionPreview? Preview, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
         CaseId id,
@@ -74,7 +74,7 @@ public sealed class CorrectionCommands(
 
     /// <summary>Corrects a step even if numbered papers state the wrong value. See <see cref="PaperFollowUps"/>.</summary>
     internal Task<RunResult> CorrectWithPapersAsync(Viewer viewer, FoundCase found, StepCorrection correction) =>
-        HandleAsync(viewer, found, CommandOf(viewer, found, correction), idempotency: null);
+        WriteWithFollowUpsAsync(viewer, found, CommandOf(viewer, found, correction), idempotency: null);
 
     /// <summary>Returns the correction that the viewer's consent would write; null if it would write none.</summary>
     internal async Task<CorrectionProposed?> TryAgreeingAsync(Viewer viewer, FoundCase found, string step)
@@ -90,7 +90,9 @@ public sealed class CorrectionCommands(
         StepCorrection correction
     ) => TryAsync(viewer, found, CommandOf(viewer, found, correction));
 
-    /// <summary>Returns the change that the viewer asks for, whether or not it decides something.</summary>
+    /// <summary>
+    /// Returns the requested change, even if it would change a decision and so needs the step to be redone.
+    /// </summary>
     internal Task<StepCorrected> WantedAsync(Viewer viewer, FoundCase found, StepCorrection correction) =>
         WantedAsync(found, CommandOf(viewer, found, correction));
 
@@ -103,7 +105,7 @@ public sealed class CorrectionCommands(
         Idempotency? idempotency = null
     ) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
-            ? await HandleAsync(
+            ? await WriteWithFollowUpsAsync(
                 viewer,
                 found,
                 new AnswerCorrection(step, agrees, reason) { By = ActorOf(viewer, found) },
@@ -146,7 +148,12 @@ public sealed class CorrectionCommands(
         && PapersOf(found, viewer).FirstOrDefault(issued => issued.Id == paper) is { } original
         && await signing.IssuesNationallyAsync(original.Issuer);
 
-    private async Task<RunResult> HandleAsync(Viewer viewer, FoundCase found, Command command, Idempotency? idempotency)
+    private async Task<RunResult> WriteWithFollowUpsAsync(
+        Viewer viewer,
+        FoundCase found,
+        Command command,
+        Idempotency? idempotency
+    )
     {
         var (proposal, _) = await TryAsync(viewer, found, command);
         if (proposal is not { Reopens: false, To.IsEmpty: true })
@@ -180,7 +187,7 @@ public sealed class CorrectionCommands(
             idempotency
         );
         if (result is RunResult.Done && proposal is not null)
-            await suggesting.DropObsoleteAsync(proposal.Effects, context.Now);
+            await suggestionFinder.DropObsoleteAsync(proposal.Effects, context.Now);
         return result;
     }
 

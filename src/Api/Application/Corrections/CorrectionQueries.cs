@@ -40,7 +40,7 @@ public sealed class CorrectionQueries(
     WaitingCorrectionStore waiting,
     CaseDryRun dryRuns,
     MemberStore members,
-    SuggestionFinder suggesting,
+    SuggestionFinder suggestionFinder,
     UndoCommands undoCommands,
     ViewContexts views
 )
@@ -198,10 +198,10 @@ public sealed class CorrectionQueries(
             follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));
         // a suggestion is visible only to the post that it is addressed to
-        var groundless = await suggesting.ObsoleteAsync(proposal.Effects, context.Now);
+        var obsolete = await suggestionFinder.ObsoleteAsync(proposal.Effects, context.Now);
         var posts = context.Viewer.Posts.Select(post => (post.Organisation, post.Role)).ToHashSet();
         foreach (
-            var suggestion in groundless.Where(suggestion => posts.Contains((suggestion.Organisation, suggestion.Role)))
+            var suggestion in obsolete.Where(suggestion => posts.Contains((suggestion.Organisation, suggestion.Role)))
         )
             follows.Add(
                 context.Say(

@@ -24,7 +24,7 @@ public sealed class FixCommands(
     );
 
     /// <summary>Returns the refusal, or null when it is done.</summary>
-    /// <param name="shown">the way that the viewer has confirmed; no other is taken</param>
+    /// <param name="shown">the method that the viewer has confirmed; any other is refused</param>
     public async Task<Refusal?> FixAsync(Viewer viewer, CaseId id, StepCorrection correction, FixMethod shown)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)

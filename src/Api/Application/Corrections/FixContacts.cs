@@ -13,7 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Corrections;
 
 /// <summary>Names the people who can correct what the viewer cannot, and words the request to them.</summary>
-public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryRun dryRuns, ViewContexts views)
+public sealed class FixContacts(CaseStore cases, QuestionQueries questions, CaseDryRun dryRuns, ViewContexts views)
 {
     private const int MostNamed = 3;
 
@@ -59,19 +59,19 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
     }
 
     /// <param name="step">where the wrong value was entered</param>
-    internal Task<FixHelp> ForPaperAsync(AffectedPaper stating, string step, FoundCase found, ViewContext context)
+    internal Task<FixHelp> ForPaperAsync(AffectedPaper affected, string step, FoundCase found, ViewContext context)
     {
-        var name = NameOf(stating.Paper, context);
+        var name = NameOf(affected.Paper, context);
         var why = context.Say($"{name} do nơi ban hành đính chính.", $"{name} must be corrected by its issuer.");
         var request = context.Say(
-            $"Đề nghị đồng chí ban hành đính chính cho {name}.\nĐã ghi: {Truncate(stating.Wrong)}\nSửa thành: {Truncate(stating.Right)}",
-            $"Please issue a correction to {name}.\nIt says: {Truncate(stating.Wrong)}\nIt should say: "
-                + $"{Truncate(stating.Right)}"
+            $"Đề nghị đồng chí ban hành đính chính cho {name}.\nĐã ghi: {Truncate(affected.Wrong)}\nSửa thành: {Truncate(affected.Right)}",
+            $"Please issue a correction to {name}.\nIt says: {Truncate(affected.Wrong)}\nIt should say: "
+                + $"{Truncate(affected.Right)}"
         );
-        var isSecret = IsSecret(step, found) || IsSecret(stating.Paper.Step, found);
+        var isSecret = IsSecret(step, found) || IsSecret(affected.Paper.Step, found);
         return HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret);
 
-        bool MayFix(PersonId person) => MayCorrect(person, stating.Paper, found, context);
+        bool MayFix(PersonId person) => MayCorrect(person, affected.Paper, found, context);
     }
 
     /// <param name="mayFix">whether a person can do what is needed</param>
@@ -124,9 +124,11 @@ public sealed class FixContacts(CaseStore cases, QuestionQueries talks, CaseDryR
         bool isSecret
     )
     {
-        var talk = isSecret ? null : await talks.FindAsync(context.Viewer, found.State.Id, context.Language);
+        var conversation = isSecret
+            ? null
+            : await questions.FindAsync(context.Viewer, found.State.Id, context.Language);
         var authors = found.Entries.Select(entry => entry.Person?.Value).ToHashSet();
-        var colleagues = (talk?.Colleagues ?? [])
+        var colleagues = (conversation?.Colleagues ?? [])
             .Where(colleague => mayFix(new(colleague.Person)))
             .OrderBy(colleague => colleague.AwayUntil is not null)
             .ThenByDescending(colleague => authors.Contains(colleague.Person))

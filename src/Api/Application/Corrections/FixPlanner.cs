@@ -20,7 +20,7 @@ public sealed class FixPlanner(
     CorrectionCommands corrections,
     CorrectionQueries queries,
     PaperFollowUps followUps,
-    FixContacts helpers,
+    FixContacts contacts,
     ViewContexts views
 )
 {
@@ -68,7 +68,7 @@ public sealed class FixPlanner(
         if (refusal is not null && refusal.Code != Refusal.NotAllowed.Code)
             return (null, refusal);
 
-        // taking back spares the author a wait for consent, and minutes with a correction sheet
+        // undoing the step is better if a correction would need approval or affect a paper
         var isPlain = proposal is { To.IsEmpty: true } && !HasPapers(proposal.Correction, found, context);
         if (!isPlain && await PlanTakeBackAsync(correction, found, context) is { } takeBack)
             return (takeBack, null);
@@ -100,7 +100,7 @@ public sealed class FixPlanner(
         if (!proposal.To.IsEmpty)
         {
             var later = papers
-                .Select(stating => FixContacts.NameOf(stating.Paper, context))
+                .Select(affected => FixContacts.NameOf(affected.Paper, context))
                 .Select(name =>
                     context.Say(
                         $"{name} đã ghi nội dung này. Sau khi được đồng ý, nơi ban hành sẽ được đề nghị đính chính.",
@@ -131,8 +131,8 @@ public sealed class FixPlanner(
         var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
         if (proposal is not null)
         {
-            var way = proposal.To.IsEmpty ? FixMethod.Reopen : FixMethod.ProposeReopening;
-            return (new(way, await corrections.PreviewAsync(proposal, found, context)), null);
+            var method = proposal.To.IsEmpty ? FixMethod.Reopen : FixMethod.ProposeReopening;
+            return (new(method, await corrections.PreviewAsync(proposal, found, context)), null);
         }
         if (refusal!.Errors.ContainsKey("reason"))
             return (null, refusal);
@@ -222,7 +222,7 @@ public sealed class FixPlanner(
         var quoted = changes.Count == 0 ? [] : await ChangesAsync(correction, found, context, withPrivate: false);
         return new(FixMethod.Ask, new(changes, [], []))
         {
-            Help = await helpers.ForStepAsync(correction, quoted, why, mayFix, found, context),
+            Help = await contacts.ForStepAsync(correction, quoted, why, mayFix, found, context),
         };
     }
 

@@ -20,7 +20,7 @@ public sealed class MeetingCorrections(
     ListedCases listed,
     CaseStore cases,
     CaseDryRun dryRuns,
-    AffectedPapers statingPapers
+    AffectedPapers affectedPapers
 )
 {
     private const int MostNamed = 10;
@@ -68,7 +68,7 @@ public sealed class MeetingCorrections(
     private async Task<bool> CanCorrectTooAsync(
         CaseState other,
         CorrectStep command,
-        CorrectionProposed own,
+        CorrectionProposed proposal,
         FoundCase found,
         Viewer viewer
     )
@@ -76,18 +76,18 @@ public sealed class MeetingCorrections(
         var decision = await dryRuns.TryAsync(other, command);
         // a proposal is carried out by the officer who agrees, with that officer's rights
         if (decision is Refused { Refusal: var refusal })
-            return !own.To.IsEmpty && refusal.Code == Refusal.NotAllowed.Code;
+            return !proposal.To.IsEmpty && refusal.Code == Refusal.NotAllowed.Code;
         var events = ((Accepted)decision).Events;
         if (events.OfType<StepCorrected>().FirstOrDefault() is not { } corrected)
-            return !own.To.IsEmpty;
+            return !proposal.To.IsEmpty;
 
         var ownPapers = other.Papers.Where(paper => !paper.Lapsed).Except(found.State.Papers).ToArray();
         if (ownPapers.Length == 0)
             return true;
         if (await cases.FindAsync(viewer.ForReads(), other.Id) is not { } history)
             return false;
-        var stating = await statingPapers.OfAsync(new(corrected, [], []), history, viewer);
-        return !stating.Exists(affected => ownPapers.Any(paper => paper.Number == affected.Paper.Number));
+        var papersToCorrect = await affectedPapers.OfAsync(new(corrected, [], []), history, viewer);
+        return !papersToCorrect.Exists(affected => ownPapers.Any(paper => paper.Number == affected.Paper.Number));
     }
 
     private static JsonElement ValuesOf(string[] fields, JsonElement form) =>

@@ -16,15 +16,15 @@ internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Wor
 
 /// <summary>Follows up a correction in the numbered papers and shared minutes that state the old value.</summary>
 public sealed class PaperFollowUps(
-    AffectedPapers statingPapers,
+    AffectedPapers affectedPapers,
     MeetingCorrections meetings,
-    FixContacts helpers,
+    FixContacts contacts,
     PaperRequests requests,
     SigningStore signing
 )
 {
     internal Task<List<AffectedPaper>> AffectedAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
-        statingPapers.OfAsync(proposal, found, viewer);
+        affectedPapers.OfAsync(proposal, found, viewer);
 
     internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
         meetings.OfAsync(proposal, found, context);
@@ -51,29 +51,29 @@ public sealed class PaperFollowUps(
     )
     {
         var by = Actors.At(context.Viewer, found.State.Organisation, context);
-        var byOwner = papers.ToLookup(stating =>
-            FixContacts.MayCorrect(context.Viewer.Person, stating.Paper, found, context)
+        var byOwner = papers.ToLookup(affected =>
+            FixContacts.MayCorrect(context.Viewer.Person, affected.Paper, found, context)
         );
         var followUps = new List<PaperFollowUp>();
-        foreach (var stating in byOwner[true])
-            followUps.Add(await IssueAsync(stating, correction.Reason, by, found, context));
-        foreach (var stating in byOwner[false])
-            followUps.Add(await RequestAsync(stating, correction, by, found, context));
+        foreach (var affected in byOwner[true])
+            followUps.Add(await IssueAsync(affected, correction.Reason, by, found, context));
+        foreach (var affected in byOwner[false])
+            followUps.Add(await RequestAsync(affected, correction, by, found, context));
         return followUps;
     }
 
     private async Task<PaperFollowUp> IssueAsync(
-        AffectedPaper stating,
+        AffectedPaper affected,
         string reason,
         Actor by,
         FoundCase found,
         ViewContext context
     )
     {
-        var paper = stating.Paper;
+        var paper = affected.Paper;
         var name = FixContacts.NameOf(paper, context);
         // the national system gives the number, and a private value is worded by hand
-        if (stating.Changes.Count == 0 || await signing.IssuesNationallyAsync(paper.Issuer))
+        if (affected.Changes.Count == 0 || await signing.IssuesNationallyAsync(paper.Issuer))
             return new(
                 [],
                 context.Say(
@@ -82,7 +82,7 @@ public sealed class PaperFollowUps(
                         + "issue a correction."
                 )
             );
-        var correct = new CorrectPaper(paper.Definition.Code, paper.Number!, stating.Wrong, stating.Right, reason)
+        var correct = new CorrectPaper(paper.Definition.Code, paper.Number!, affected.Wrong, affected.Right, reason)
         {
             By = by,
             Date = paper.Date,
@@ -97,20 +97,20 @@ public sealed class PaperFollowUps(
     }
 
     private async Task<PaperFollowUp> RequestAsync(
-        AffectedPaper stating,
+        AffectedPaper affected,
         StepCorrected correction,
         Actor by,
         FoundCase found,
         ViewContext context
     )
     {
-        var name = FixContacts.NameOf(stating.Paper, context);
-        var help = await helpers.ForPaperAsync(stating, correction.Step, found, context);
+        var name = FixContacts.NameOf(affected.Paper, context);
+        var help = await contacts.ForPaperAsync(affected, correction.Step, found, context);
         if (help.Colleagues is not [var issuer, ..])
         {
             var people = string.Join(
                 ", ",
-                help.Others.DefaultIfEmpty(context.Organisations.NameOf(stating.Paper.Issuer))
+                help.Others.DefaultIfEmpty(context.Organisations.NameOf(affected.Paper.Issuer))
             );
             var inPerson = context.Say(
                 $"{name} đã ghi nội dung này. Đề nghị báo trực tiếp để đính chính: {people}.",
@@ -123,7 +123,7 @@ public sealed class PaperFollowUps(
         var ask = new AskColleague(question, new(issuer.Person), issuer.Name, help.Request, Step: null)
         {
             By = by,
-            Request = new(stating.Paper.Id, stating.Wrong, stating.Right, correction.Reason),
+            Request = new(affected.Paper.Id, affected.Wrong, affected.Right, correction.Reason),
         };
         var words = context.Say(
             $"{name} đã ghi nội dung này. Đồng chí {issuer.Name} sẽ nhận được đề nghị ban hành đính chính.",

@@ -25,7 +25,7 @@ public sealed class DefinitionCommands(
     ReferenceDataCache referenceData,
     DraftChecks checks,
     Rehearsals rehearsals,
-    RetirementCommands retiring,
+    RetirementCommands retirements,
     VersionInForce inForce
 )
 {
@@ -129,7 +129,7 @@ public sealed class DefinitionCommands(
         {
             if (
                 !latest.Version.Published
-                && await retiring.ReinstateAsync(procedure, ActingUser.Of(viewer), reason) is { } refusal
+                && await retirements.ReinstateAsync(procedure, ActingUser.Of(viewer), reason) is { } refusal
             )
                 return refusal;
             return new(await ByIdAsync(latest.Version.Id, cancel), null, WasAlreadyDone: latest.Version.Published);
@@ -162,7 +162,7 @@ public sealed class DefinitionCommands(
         CancellationToken cancel = default
     )
     {
-        var refusal = await retiring.RetireAsync(procedure, reason, ActingUser.Of(viewer));
+        var refusal = await retirements.RetireAsync(procedure, reason, ActingUser.Of(viewer));
         return refusal is null || refusal == RetirementCommands.NotInUse
             ? new DefinitionResult(
                 await FindAsync(procedure, VersionOptions.Latest, cancel),
@@ -211,7 +211,7 @@ public sealed class DefinitionCommands(
             if (await versions.HasCasesAsync(version.Id, cancel))
                 return DefinitionRefusals.InUse;
         if (all.Any(version => version.Published))
-            await retiring.RetireAsync(procedure, "Xóa quy trình", ActingUser.Of(viewer));
+            await retirements.RetireAsync(procedure, "Xóa quy trình", ActingUser.Of(viewer));
         var isAnyLeft = false;
         foreach (var version in all)
             isAnyLeft |= !await versions.DeleteAsync(version.Id, cancel);
@@ -220,7 +220,7 @@ public sealed class DefinitionCommands(
 
     /// <summary>
     /// A version with restricted content is never deleted. Otherwise the response would reveal whether it has cases, and the procedure
-    /// could be drawn again without its secrets and without a second person.
+    /// could be recreated without its restrictions and without a second person.
     /// </summary>
     private bool HasRestrictedContent(string versionId) =>
         referenceData.Current.Definitions.Find(versionId) is { } published
@@ -265,7 +265,7 @@ public sealed class DefinitionCommands(
         }
     }
 
-    /// <summary>The versions that fit, with their workflows.</summary>
+    /// <summary>Returns the first 1,000 matching versions, with their workflows.</summary>
     public async Task<IReadOnlyList<StoredDefinition>> ManyAsync(
         Func<DefinitionVersion, bool> predicate,
         CancellationToken cancel = default

@@ -17,7 +17,7 @@ public sealed class DraftPapers(
     Simulations simulations,
     SimulatedPapers simulated,
     DraftChecks checks,
-    TemplateCatalogue press,
+    TemplateCatalogue catalogue,
     CaseClock clock
 )
 {
@@ -36,7 +36,7 @@ public sealed class DraftPapers(
         if (Find(draft, step, index) is not { } paper)
             return null;
         var data = simulations.DataFor(draft);
-        var templates = press.On(data.Overrides, clock.Today);
+        var templates = catalogue.On(data.Overrides, clock.Today);
         var inForce = templates.TextOf(paper.Template);
         var text = paper.OwnTextIn(draft) ?? inForce;
         var fields = PaperFields.Of([(draft, paper)], data.Rules);

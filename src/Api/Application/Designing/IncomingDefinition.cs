@@ -394,7 +394,10 @@ public static class NodeIds
     public static string StepOf(string nodeId) => nodeId[(nodeId.LastIndexOf(':') + 1)..];
 }
 
-/// <summary>Steps of a kind that Studio cannot draw are shown as Elsa.NotFoundActivity and restored on saving: an unknown type leaves its whole canvas empty.</summary>
+/// <summary>
+/// Steps of a type that this program does not support go to Studio as Elsa.NotFoundActivity, and are restored on
+/// saving. Otherwise Studio would show an empty canvas.
+/// </summary>
 public static class Placeholders
 {
     public static void ReplaceUnknownSteps(JsonObject root)

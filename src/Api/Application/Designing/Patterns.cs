@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>A workflow from which a new procedure may begin.</summary>
 public sealed record PatternView(string Id, JsonElement Definition);
 
-/// <summary>The patterns that come with the program: <c>workflows/patterns</c>, each a procedure that works as it is drawn.</summary>
+/// <summary>The patterns that come with the program: <c>workflows/patterns</c>, each a procedure that works without changes.</summary>
 public sealed class Patterns(ShippedFiles files)
 {
     private readonly Lazy<ImmutableArray<PatternView>> all = new(() =>

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Designing;
 
 /// <summary>
 /// Studio knows only the ports of a kind of step, unless the step lists its own in an input with the hint "dynamic-outcomes". So our
-/// responses add that list to steps with drawn outcomes, and steps from Studio's palette start with it. The list is not part of the workflow
+/// responses add that list to steps with custom outcomes, and steps from Studio's palette start with it. The list is not part of the workflow
 /// and is removed when a workflow comes in.
 /// </summary>
 public static class PortLists
@@ -25,7 +25,7 @@ public static class PortLists
             activity.Remove(Property);
     }
 
-    /// <summary>Returns the port list for a step with these outcomes. If none are drawn, uses the outcomes of its kind.</summary>
+    /// <summary>Returns the port list for a step with these outcomes. If there are none, uses the outcomes of its kind.</summary>
     public static JsonObject Of(StepKind kind, JsonArray? outcomes)
     {
         string[] outcomeIds =

@@ -103,7 +103,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
             definition.SubjectKind == Subject.OrganisationKind ? place : null,
             ""
         );
-        // The form depends on the member. Until the member is chosen, the fields are shown as drawn.
+        // The form depends on the member. Until the member is chosen, the fields are shown as defined.
         if (definition.SubjectKind == Subject.Member)
             return FieldViews.Of(intake.Fields, FormSources.None, context);
         if (

@@ -17,7 +17,7 @@ public sealed record ProcedureView(
 /// <param name="Roles">the posts that may open a case: "cell-secretary"</param>
 /// <param name="SubjectKind">applicant, member or organisation</param>
 /// <param name="MayStart">whether the viewer may open a case</param>
-/// <param name="Organisations">the organisations in which the viewer holds one of these posts</param>
+/// <param name="Organisations">the organisations for which the viewer may open a case</param>
 /// <param name="Form">the intake's fields with examples</param>
 public sealed record StartView(
     IReadOnlyList<string> Roles,

@@ -58,7 +58,7 @@ public sealed record PublicationView(
 );
 
 /// <summary>
-/// Publishes a draft. It describes the changes and which running cases would become overdue, and moves the chosen groups in blocks. All of
+/// Publishes a draft. It describes the changes and which running cases would become overdue, and moves the chosen groups in batches. All of
 /// this can be undone until somebody acts. The request is stored with the version, so repeating it continues an interrupted move.
 /// </summary>
 public sealed class PublishingCommands(
@@ -498,8 +498,8 @@ public sealed class PublishingCommands(
         next.Nodes.ContainsKey(node) && (!fromSecret || next.Class.IsNeedToKnow() || next.SecretSteps().Contains(node));
 
     /// <summary>
-    /// The cases that cannot go back: opened under the version, or worked on since they were moved to it.
-    /// Restricted cases do not count. They stay on the version, so that the answer reveals none.
+    /// Counts the cases that cannot go back: opened under the version, or worked on since they were moved to it.
+    /// Restricted cases are not counted, so that the answer reveals none. They stay on the version.
     /// </summary>
     private async Task<int> CountTouchedCasesAsync(string version)
     {

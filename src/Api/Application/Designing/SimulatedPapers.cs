@@ -12,7 +12,11 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their workflows.</summary>
-public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, TemplateCatalogue press)
+public sealed class SimulatedPapers(
+    Simulations simulations,
+    ReferenceDataCache referenceData,
+    TemplateCatalogue catalogue
+)
 {
     private const int MaxCacheSize = 60;
 
@@ -52,7 +56,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
             if (
                 simulation is not null
-                && Of(simulation.Run.Province, press.Citations)
+                && Of(simulation.Run.Province, catalogue.Citations)
                     .Where(printed =>
                         printed.Procedure == definition.Id
                         && printed.Paper.Definition.Code == paper.Code
@@ -84,8 +88,8 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             where only is null || @case == only
             from paper in CasePapers.Of(@case.Entries, @case.Definition, context)
             // a paper that lists many cases gets one row, for this case
-            let writer = Writer(@case, paper, paper.Definition.List ? [Writer(@case, paper, []).AsRow(1)] : [])
-            select (@case.Definition.Id, paper, writer);
+            let builder = Writer(@case, paper, paper.Definition.List ? [Writer(@case, paper, []).AsRow(1)] : [])
+            select (@case.Definition.Id, paper, builder);
 
         MergeFieldBuilder Writer(SimulatedCase @case, CasePaper paper, Dictionary<string, object?>[] list)
         {

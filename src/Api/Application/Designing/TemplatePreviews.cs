@@ -43,7 +43,7 @@ public sealed class TemplatePreviews(
     PaperQueries papers,
     SimulatedPapers simulated,
     CaseStore cases,
-    TemplateCatalogue press,
+    TemplateCatalogue catalogue,
     CaseClock clock
 )
 {
@@ -64,7 +64,7 @@ public sealed class TemplatePreviews(
     )
     {
         var context = referenceData.Current.ContextOn(clock.Today);
-        var templates = press.On(referenceData.Current.Overrides, clock.Today);
+        var templates = catalogue.On(referenceData.Current.Overrides, clock.Today);
         var name = key ?? "";
         text ??= templates.Texts[name] ?? "";
         var edited = templates.Texts.With(name, text);
@@ -156,7 +156,7 @@ public sealed class TemplatePreviews(
         [
             .. TemplateKind.UsesOf(
                 key,
-                press.On(referenceData.Current.Overrides, clock.Today).Texts,
+                catalogue.On(referenceData.Current.Overrides, clock.Today).Texts,
                 referenceData.Current.ContextOn(clock.Today).Drawn
             ),
         ];

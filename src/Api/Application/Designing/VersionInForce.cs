@@ -136,7 +136,7 @@ public sealed class VersionInForce(
             return (Refusal?)null;
         });
 
-    /// <summary>The office may have put a field of the newer version into a template since.</summary>
+    /// <summary>Refuses if today's templates use a field that the previous version does not have.</summary>
     private static Refusal? CheckTemplates(string previous, ReferenceData data)
     {
         var facts = ReferenceDataCache.CheckFacts(data, today: null);

@@ -16,7 +16,7 @@ public sealed record WordView(string Id, Text Label);
 
 public sealed record RecordKindView(string Id, Text Label, ImmutableArray<EffectValueView> Values);
 
-/// <param name="Kind">fraction, count, duration, flag, list, date, extension, ladder, cap, grades, bands, gates or criteria</param>
+/// <param name="Kind">fraction, count, duration, flag, list, date, extension, ladder, cap, grades, bands, gates, criteria or record</param>
 public sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values)
 {
     /// <summary>For a rule that lists grades: their names.</summary>
@@ -42,7 +42,7 @@ public sealed record RuleValueView(
     public ImmutableArray<LadderRung>? Rungs { get; init; }
 }
 
-/// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer keeps it under its ETag.</summary>
+/// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer caches it under its ETag.</summary>
 public sealed record Vocabulary(
     ImmutableArray<WordView> Roles,
     ImmutableArray<WordView> Places,

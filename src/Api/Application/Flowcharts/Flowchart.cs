@@ -5,13 +5,13 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts;
 
-/// <summary>A procedure with a note at each step, ready to be drawn. It knows only the steps that the given definition has.</summary>
+/// <summary>A procedure with a note at each step, ready to be drawn. It shows only the steps that the given definition has.</summary>
 public sealed class Flowchart
 {
     /// <summary>Two columns, for a phone.</summary>
     public const int Narrow = 328;
 
-    /// <summary>Four columns, for a desk and for A4.</summary>
+    /// <summary>Four columns, for a desktop screen and for A4.</summary>
     public const int Wide = 660;
 
     /// <summary>The steps whose side paths a case has taken. They are always unfolded.</summary>

@@ -85,17 +85,17 @@ internal static class FormChanges
         if (field.Type != FieldType.Repeat || was.Length != now.Length)
             return [new(label, PrintValues([field], before, context), PrintValues([field], after, context))];
         return from index in Enumerable.Range(0, was.Length)
-            let row = NameOfRow(index)
+            let row = LabelOfRow(index)
             from column in field.Fields
             select OfCell(InColumn(row, column, context), column, was[index], now[index], context);
 
-        // a row that begins with a choice, such as a grade, is known by it
-        string NameOfRow(int index)
+        // a row that begins with a choice, such as a grade, is labelled with that choice
+        string LabelOfRow(int index)
         {
             var first = field.Fields[0];
             var name = PrintValues([first], was[index], context);
-            var isKnown = first.Type == FieldType.Choice && name == PrintValues([first], now[index], context);
-            return isKnown
+            var isNamedByChoice = first.Type == FieldType.Choice && name == PrintValues([first], now[index], context);
+            return isNamedByChoice
                 ? $"{label}: {name}"
                 : context.Say($"{label}, dòng {index + 1}", $"{label}, row {index + 1}");
         }

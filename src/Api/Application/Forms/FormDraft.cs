@@ -32,17 +32,17 @@ public sealed record FormDraft(
     public static FormDraft Read(Draft stored)
     {
         var data = JsonNode.Parse(stored.Data.GetRawText()) as JsonObject ?? [];
-        JsonNode? Take(string key)
+        JsonNode? Extract(string key)
         {
             var node = data[key];
             data.Remove(key);
             return node;
         }
-        var outcome = (string?)Take(OutcomeKey);
-        var returnTo = (string?)Take(ReturnToKey);
-        var comment = (string?)Take(CommentKey);
-        var item = (int?)Take(ItemKey) ?? 0;
-        var dossier = Take(DossierKey)?.Deserialize<Dictionary<string, TypedLine>>(JsonSerializerOptions.Web) ?? [];
+        var outcome = (string?)Extract(OutcomeKey);
+        var returnTo = (string?)Extract(ReturnToKey);
+        var comment = (string?)Extract(CommentKey);
+        var item = (int?)Extract(ItemKey) ?? 0;
+        var dossier = Extract(DossierKey)?.Deserialize<Dictionary<string, TypedLine>>(JsonSerializerOptions.Web) ?? [];
         data.Remove(PassagesKey);
         return new FormDraft(JsonSerializer.SerializeToElement(data), outcome, returnTo, comment, stored.Version, item)
         {

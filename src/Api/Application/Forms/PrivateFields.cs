@@ -22,7 +22,7 @@ internal static class PrivateFields
                     .Select(field => field with { Fields = Visible(field.Fields, seesPrivate) }),
             ];
 
-    /// <summary>What was recorded, without its private values.</summary>
+    /// <summary>Returns the recorded data. Private values are removed unless the viewer may see them.</summary>
     public static JsonElement Visible(JsonElement data, ImmutableArray<Field> fields, bool seesPrivate) =>
         seesPrivate || data.ValueKind != JsonValueKind.Object || !HasAny(fields)
             ? data

@@ -19,7 +19,9 @@ public sealed class WorkGuards(CampaignPreview launches, ApprovalGuard approvals
     )
     {
         var refusals = await CheckEachAsync(commands, context, needsApproval: true);
-        return await quota.WriteAsync(Passed(commands, refusals), context, over => write(Merged(refusals, over)));
+        return await quota.WriteAsync(Passed(commands, refusals), context, quotaRefusals =>
+            write(Merged(refusals, quotaRefusals))
+        );
     }
 
     /// <summary>Says what <see cref="WriteAsync"/> would refuse now.</summary>

@@ -38,7 +38,7 @@ public sealed class IssueQueries(
             held.Where(document => document.Keys.Any(key => key.Case.Value == id));
     }
 
-    /// <summary>The papers that these tasks have issued, as far as the viewer may know them.</summary>
+    /// <summary>The papers that these tasks have issued, as far as the viewer may see them.</summary>
     public async Task<NumberedPapersView> IssuedAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,

@@ -23,7 +23,7 @@ public sealed class DailyOpenings(
     DueWorkStore reads,
     ScheduleStore schedules,
     PeriodOpenings periods,
-    SuggestionFinder suggesting,
+    SuggestionFinder suggestionFinder,
     ILogger<DailyOpenings> log
 )
 {
@@ -81,7 +81,7 @@ public sealed class DailyOpenings(
     {
         foreach (var definition in current.Definitions.Published)
             if (definition.Start.Openings.Any(opening => opening.Suggest is not null))
-                await suggesting.RunAsync(definition, now, cancel);
+                await suggestionFinder.RunAsync(definition, now, cancel);
     }
 
     /// <summary>Counts the cases that a procedure would open on the morning of a day, with the register as it is now.</summary>

@@ -27,7 +27,7 @@ public sealed record SuggestionView(
 /// </summary>
 public sealed class SuggestedWork(
     SuggestionStore suggestions,
-    SuggestionFinder suggesting,
+    SuggestionFinder suggestionFinder,
     CaseRunner runner,
     ReferenceDataCache referenceData,
     CaseClock clock,
@@ -61,7 +61,7 @@ public sealed class SuggestedWork(
                 : 0;
         var reader = ReaderOf(viewer);
         var found = await suggestions.OfAsync(reader, after, size + 1, cancel);
-        while (await suggesting.DropOutdatedAsync(found, clock.Now))
+        while (await suggestionFinder.DropOutdatedAsync(found, clock.Now))
             found = await suggestions.OfAsync(reader, after, size + 1, cancel);
         var definitions = referenceData.Current.Definitions;
         return new(

@@ -84,10 +84,10 @@ public sealed class SuggestionFinder(
 
     private async Task<bool> DropObsoleteAsync(IEnumerable<PersonId> people, Instant now)
     {
-        var groundless = await ObsoleteAsync(people, annulled: [], now);
-        if (groundless.Count > 0)
-            await suggestions.DropAsync(groundless);
-        return groundless.Count > 0;
+        var obsolete = await ObsoleteAsync(people, annulled: [], now);
+        if (obsolete.Count > 0)
+            await suggestions.DropAsync(obsolete);
+        return obsolete.Count > 0;
     }
 
     private static IEnumerable<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>
@@ -104,7 +104,7 @@ public sealed class SuggestionFinder(
         var definitions = current.Definitions.Published.Where(definition =>
             definition.Start.Openings.Any(opening => opening.Suggest is not null)
         );
-        var groundless = new List<StoredSuggestion>();
+        var obsolete = new List<StoredSuggestion>();
         foreach (var person in people)
         foreach (var definition in definitions)
         {
@@ -119,7 +119,7 @@ public sealed class SuggestionFinder(
                 if (value is ImmutableArray<RegisterRecord> records)
                     preloaded[key] = records.RemoveAll(record => annulled.Contains(record.Id));
             var found = await EvaluateAsync(definition, current, Subjects([member]), preloaded, now, default);
-            groundless.AddRange(
+            obsolete.AddRange(
                 existing
                     .Where(old =>
                         !found.Any(fresh => fresh.Key.SequenceEqual(old.Key) && fresh.Place == old.Suggestion.Place)
@@ -127,7 +127,7 @@ public sealed class SuggestionFinder(
                     .Select(old => old.Suggestion)
             );
         }
-        return groundless;
+        return obsolete;
     }
 
     private async Task<int> FindAndSaveAsync(

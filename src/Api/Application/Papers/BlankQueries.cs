@@ -11,7 +11,10 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="Label">the words around the blank</param>
 public sealed record PaperGapView(string Paper, string Id, string Label);
 
-/// <summary>The pages ask for every blank before a step is sent. The API does not, and reports them afterwards.</summary>
+/// <summary>
+/// Finds the unfilled blanks of existing papers. Pages ask for every blank before a step is sent, but the API reports
+/// them afterwards.
+/// </summary>
 public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
     /// <summary>Returns the gaps in the papers that a task has made. Of a list, only the row of its own case is read.</summary>

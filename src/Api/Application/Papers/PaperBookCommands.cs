@@ -72,8 +72,8 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
             return Refusals.NotFound;
         // the series in the workflow is accepted too: the issuer's own series continues from its last number
-        var known = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
-        known.UnionWith(DefinedPapersOf(issuer).Select(paper => paper.Series));
+        var validSeries = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
+        validSeries.UnionWith(DefinedPapersOf(issuer).Select(paper => paper.Series));
         return await database.RunAsync<Refusal?>(
             async session =>
             {
@@ -81,7 +81,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                 var calls = new List<Call>();
                 foreach (var (series, used) in last.OrderBy(pair => pair.Key, StringComparer.Ordinal))
                 {
-                    if (!known.Contains(series))
+                    if (!validSeries.Contains(series))
                         return Refusal.At(
                             series,
                             "invalid",

@@ -44,24 +44,24 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     public string In(Language language) => $"{Title.In(language)}. {Detail?.In(language)}".TrimEnd();
 
     /// <summary>Returns every notice of a paper. A new kind of notice is added here.</summary>
-    internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperUpdates fate)
+    internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperUpdates updates)
     {
-        if (fate.VoidRows.Count > 0)
-            yield return PartlyVoid(fate.VoidRows);
+        if (updates.VoidRows.Count > 0)
+            yield return PartlyVoid(updates.VoidRows);
         else if (paper.LapsedOn is { } day)
             yield return new(
                 new Text($"Hết hiệu lực từ ngày {day.Print()}", $"No longer in force as of {day.Print()}")
             );
-        if (fate.RevokedBy is { } other)
+        if (updates.RevokedBy is { } other)
             yield return new(new Text($"Đã bị văn bản số {other} bãi bỏ", $"Revoked by no. {other}"));
         if (content.IsReworded)
             yield return Reworded;
-        if (fate.Corrections.Count > 0)
-            yield return Corrected(fate.Corrections);
-        if (fate.CorrectedOn.Count > 0)
-            yield return Outdated(fate.CorrectedOn);
-        if (fate.Changes.Count > 0)
-            yield return Changed(fate.Changes);
+        if (updates.Corrections.Count > 0)
+            yield return Corrected(updates.Corrections);
+        if (updates.CorrectedOn.Count > 0)
+            yield return Outdated(updates.CorrectedOn);
+        if (updates.Changes.Count > 0)
+            yield return Changed(updates.Changes);
     }
 
     internal static PaperNotice PartlyVoid(IReadOnlyList<VoidRow> rows) =>

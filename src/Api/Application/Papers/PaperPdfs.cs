@@ -11,7 +11,7 @@ public sealed record PaperPdf(string Title, byte[] Bytes);
 public sealed class PaperPdfs(PaperQueries papers)
 {
     /// <summary>
-    /// Returns one file in which each paper starts on a new page. Papers that the reader may not know are left out, and a list that several
+    /// Returns one file in which each paper starts on a new page. Papers that the reader may not see are left out, and a list that several
     /// cases share appears once. Null if no paper is left.
     /// </summary>
     public async Task<byte[]?> CombineAsync(

@@ -81,7 +81,7 @@ public sealed class PaperQueries(
     PaperPrinter printer,
     FrozenPapers frozen,
     PaperCorrections corrections,
-    PaperUpdateQueries fates,
+    PaperUpdateQueries updateQueries,
     PaperQrCodes codes
 )
 {
@@ -145,12 +145,12 @@ public sealed class PaperQueries(
         foreach (var correction in await corrections.OfAsync(wanted, viewer, context))
             sheets.Add(await ReadAsync(correction, viewer, context));
         var content = await frozen.ReadAsync(paper, found, viewer);
-        var fate = await fates.OfAsync(wanted, [.. sheets.Select(sheet => sheet.Paper)], context);
+        var updates = await updateQueries.OfAsync(wanted, [.. sheets.Select(sheet => sheet.Paper)], context);
         return View(paper, content, found, context) with
         {
             Corrections = sheets,
-            Notices = [.. PaperNotice.On(paper, content, fate)],
-            PartlyVoid = fate.VoidRows.Count > 0 ? PaperNotice.PartlyVoid(fate.VoidRows) : null,
+            Notices = [.. PaperNotice.On(paper, content, updates)],
+            PartlyVoid = updates.VoidRows.Count > 0 ? PaperNotice.PartlyVoid(updates.VoidRows) : null,
         };
     }
 

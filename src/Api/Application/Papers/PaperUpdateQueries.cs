@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Papers;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Finds what has happened to a paper since it was made, as far as a reader may know it.</summary>
+/// <summary>Finds what has happened to a paper since it was made, as far as a reader may see it.</summary>
 public sealed class PaperUpdateQueries(
     IDatabase database,
     PaperCorrections corrections,

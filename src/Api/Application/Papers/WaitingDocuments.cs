@@ -42,7 +42,7 @@ public sealed record WaitingDocument(IssuedDocument Paper, IReadOnlyList<InboxEn
     public string Subject => Work.Count == 1 ? Work[0].SubjectName : $"{Work[0].SubjectName} (+{Work.Count - 1})";
 }
 
-/// <summary>Finds the Document steps that a person holds, and dry-runs them with the next number of the register.</summary>
+/// <summary>Finds the Document steps assigned to a person, and dry-runs them with the next number of the register.</summary>
 public sealed class WaitingDocuments(
     InboxStore inbox,
     DefinitionStore definitions,
@@ -58,7 +58,7 @@ public sealed class WaitingDocuments(
         "This step does not issue a paper with these details and this date. Open the task to see why."
     );
 
-    private static readonly Refusal NotHeld = new(
+    private static readonly Refusal NotAssigned = new(
         Refusal.AlreadyDone.Code,
         "Có văn bản đã ban hành hoặc không còn do đồng chí giữ. Đề nghị chọn lại.",
         "One of the papers has already been issued or is no longer assigned to you. Select the papers again."
@@ -97,7 +97,7 @@ public sealed class WaitingDocuments(
                 !WorkItemKey.TryParse(item, out var key)
                 || assigned.Find(paper => paper.Keys.Contains(key)) is not { } document
             )
-                return ([], NotHeld);
+                return ([], NotAssigned);
             picked.Add(document);
         }
         return ([.. picked.Distinct()], null);

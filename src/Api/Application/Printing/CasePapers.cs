@@ -31,7 +31,7 @@ public sealed record CasePaper(
     /// <summary>What this paper corrects; null if it is not a correction.</summary>
     public CorrectedPaper? Correction { get; init; }
 
-    /// <summary>Its place in the run of numbers of a congress; null for other papers, and for one that the register numbers.</summary>
+    /// <summary>Its place in the number sequence of a congress; null for other papers, and for one that the register numbers.</summary>
     public int? CongressSerial { get; init; }
 
     /// <summary>A numbered paper is corrected by a paper with a number of its own instead.</summary>

@@ -5,14 +5,16 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Printing;
 
 /// <summary>
-/// The papers of a congress share one run of numbers: 01-NQ/ĐH, 02-BB/ĐH and so on. The resolution takes its number from the register. The
+/// The papers of a congress share one sequence of numbers: 01-NQ/ĐH, 02-BB/ĐH and so on. The resolution takes its number from the register. The
 /// minutes follow it in the order in which they were made.
 /// </summary>
 internal static class CongressNumbers
 {
     private const int ResolutionSerial = 1;
 
-    /// <summary>Sets <see cref="CasePaper.CongressSerial"/>. A procedure without the resolution does not know the run, and gets no numbers.</summary>
+    /// <summary>
+    /// Sets <see cref="CasePaper.CongressSerial"/>. Papers get no such number if the procedure issues no resolution.
+    /// </summary>
     public static ImmutableList<CasePaper> Assign(ImmutableList<CasePaper> papers, Definition definition)
     {
         var issuesResolution = definition

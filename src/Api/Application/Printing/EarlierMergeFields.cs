@@ -37,52 +37,55 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
         return (post, holder);
     }
 
-    /// <param name="words">the merge fields of today, which are changed in place</param>
+    /// <param name="mergeFields">the merge fields of today, which are changed in place</param>
     /// <param name="rows">the cases that the paper lists</param>
     public void Restore(
-        Dictionary<string, object?> words,
-        MergeFieldBuilder writer,
+        Dictionary<string, object?> mergeFields,
+        MergeFieldBuilder builder,
         Definition definition,
         ImmutableArray<ListedCase> rows
     )
     {
-        words["grounds"] = Grounds(writer);
-        RestorePaper(Group(words, "paper")!, writer.Head);
-        RestoreSteps(words, state, definition);
+        mergeFields["grounds"] = Grounds(builder);
+        RestorePaper(Group(mergeFields, "paper")!, builder.Head);
+        RestoreSteps(mergeFields, state, definition);
         if (IsFirstRelease)
-            Group(words, "subject")!["name"] = state.Subject.Name;
-        foreach (var (row, listed) in writer.List.Zip(rows))
+            Group(mergeFields, "subject")!["name"] = state.Subject.Name;
+        foreach (var (row, listed) in builder.List.Zip(rows))
         {
             RestoreSteps(row, listed.State, listed.Definition);
             RestoreGrade(row, listed);
         }
-        words["totals"] = Totals(writer.List);
+        mergeFields["totals"] = Totals(builder.List);
     }
 
-    private List<string> Grounds(MergeFieldBuilder writer)
+    private List<string> Grounds(MergeFieldBuilder builder)
     {
-        var cited = writer.Grounds().Select(ground => ground.Cited).OfType<string>().Distinct().ToList();
+        var cited = builder.Grounds().Select(ground => ground.Cited).OfType<string>().Distinct().ToList();
         return IsFirstRelease ? cited : cited.FindAll(text => !IsCitedWithArticle(text));
 
         bool IsCitedWithArticle(string text) =>
             cited.Exists(other => other.StartsWith($"{text}, ", StringComparison.Ordinal));
     }
 
-    private void RestorePaper(Dictionary<string, object?> words, PaperHead head)
+    private void RestorePaper(Dictionary<string, object?> mergeFields, PaperHead head)
     {
         var committee = CommitteeNames.Of(NameOf(paper.Issuer));
-        Set(words, "series", paper.Definition.Series);
-        Set(words, "above", head.Above?.ToUpperInvariant());
-        words["issuer"] = committee.ToUpperInvariant();
-        words["issuerName"] = committee;
-        words["body"] = OnBehalfLine();
+        Set(mergeFields, "series", paper.Definition.Series);
+        Set(mergeFields, "above", head.Above?.ToUpperInvariant());
+        mergeFields["issuer"] = committee.ToUpperInvariant();
+        mergeFields["issuerName"] = committee;
+        mergeFields["body"] = OnBehalfLine();
     }
 
-    private void RestoreSteps(Dictionary<string, object?> words, CaseState @case, Definition definition)
+    private void RestoreSteps(Dictionary<string, object?> mergeFields, CaseState @case, Definition definition)
     {
         foreach (var (id, visit) in @case.Written)
         {
-            if (Group(words, id) is not { } fields || definition.Nodes.GetValueOrDefault(id) is not HumanStep step)
+            if (
+                Group(mergeFields, id) is not { } fields
+                || definition.Nodes.GetValueOrDefault(id) is not HumanStep step
+            )
                 continue;
             if (Group(fields, "paper") is { } issued)
                 issued["date"] = LongDay(@case.Papers.Last(other => other.Step == id).Date);
@@ -93,21 +96,21 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
         }
     }
 
-    private void RestoreVote(Dictionary<string, object?> words, VoteRecord vote)
+    private void RestoreVote(Dictionary<string, object?> mergeFields, VoteRecord vote)
     {
-        Set(words, "words", vote.Vi);
-        Set(words, "threshold", RuleInWords(vote.Rule));
-        Set(words, "quorum", RuleInWords(vote.Quorum));
+        Set(mergeFields, "words", vote.Vi);
+        Set(mergeFields, "threshold", RuleInWords(vote.Rule));
+        Set(mergeFields, "quorum", RuleInWords(vote.Quorum));
         if (IsFirstRelease && vote.Organisation is { } voting)
-            words["organisation"] = NameOf(voting);
+            mergeFields["organisation"] = NameOf(voting);
     }
 
     /// <summary>A step's results were printed as they are recorded, with their calculation.</summary>
-    private static void RestoreRecord(Dictionary<string, object?> words, HumanStep step, JsonElement record)
+    private static void RestoreRecord(Dictionary<string, object?> mergeFields, HumanStep step, JsonElement record)
     {
         foreach (var path in step.Paths.Where(path => path.Type is RecordPath.Text or RecordPath.Number))
-            if (words.ContainsKey(path.Path) && step.Field(path.Path) is null)
-                Set(words, path.Path, Value.At(record, path.Path).Print());
+            if (mergeFields.ContainsKey(path.Path) && step.Field(path.Path) is null)
+                Set(mergeFields, path.Path, Value.At(record, path.Path).Print());
     }
 
     private static void RestoreGrade(Dictionary<string, object?> row, ListedCase listed)
@@ -185,15 +188,15 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
             CultureInfo.InvariantCulture
         );
 
-    private static Dictionary<string, object?>? Group(Dictionary<string, object?> words, string name) =>
-        words.GetValueOrDefault(name) as Dictionary<string, object?>;
+    private static Dictionary<string, object?>? Group(Dictionary<string, object?> mergeFields, string name) =>
+        mergeFields.GetValueOrDefault(name) as Dictionary<string, object?>;
 
     /// <summary>An empty value is left out, so that the paper shows a dotted line.</summary>
-    private static void Set(Dictionary<string, object?> words, string name, string? value)
+    private static void Set(Dictionary<string, object?> mergeFields, string name, string? value)
     {
         if (string.IsNullOrEmpty(value))
-            words.Remove(name);
+            mergeFields.Remove(name);
         else
-            words[name] = value;
+            mergeFields[name] = value;
     }
 }

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Printing;
 
 /// <summary>A paragraph of a paper that the office may word freely.</summary>
 /// <param name="Id">the template and the passage's name: "submission.closing"</param>
-/// <param name="Standard">the template's words, as plain text</param>
+/// <param name="Standard">the default text from the template, as plain text</param>
 /// <param name="Words">the office's own words; null if it keeps the standard ones</param>
 public sealed record FreePassage(string Id, string Standard, string? Words)
 {
@@ -14,8 +14,8 @@ public sealed record FreePassage(string Id, string Standard, string? Words)
     public IReadOnlyList<string> Omitted { get; init; } = [];
 }
 
-/// <summary>A stretch of a printed paper, as HTML.</summary>
-/// <param name="Passage">null if the stretch is fixed</param>
+/// <summary>A segment of a printed paper, as HTML.</summary>
+/// <param name="Passage">null if the segment cannot be edited</param>
 public sealed record PaperSegment(string Html, FreePassage? Passage);
 
 /// <summary>The place of a free passage in a printed paper.</summary>

@@ -26,9 +26,9 @@ public sealed partial class FrozenPapers(
     private const int BatchSize = 200;
 
     /// <summary>
-    /// Returns the stored paper. A reader who may not know all of it gets an extract, printed from what that reader may know.
+    /// Returns the stored paper. A reader who may not know all of it gets an extract, printed from what that reader may see.
     /// </summary>
-    /// <param name="visibleCase">the case as the reader may know it</param>
+    /// <param name="visibleCase">the case as the reader may see it</param>
     public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase visibleCase, Viewer reader)
     {
         var directory = views.Context(reader, Language.Vietnamese).Organisations;
@@ -49,7 +49,10 @@ public sealed partial class FrozenPapers(
         return content with { IsReworded = await IsRewordedAsync(content, paper, visibleCase, reader) };
     }
 
-    /// <summary>Some releases froze the papers of earlier ones with their own templates.</summary>
+    /// <summary>
+    /// Whether the stored text differs from the original wording. Some releases stored older papers with newer
+    /// templates.
+    /// </summary>
     private async Task<bool> IsRewordedAsync(
         PaperContent content,
         CasePaper paper,
@@ -124,14 +127,19 @@ public sealed partial class FrozenPapers(
         var content = await printer.PrintAsync(original, fullCase, provinceReader, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
-            new(owningCase, key, listed, await IsOpenAsync(content, key, fullCase, provinceReader), json),
+            new(owningCase, key, listed, await IsUnrestrictedAsync(content, key, fullCase, provinceReader), json),
             views.Context(provinceReader, Language.Vietnamese).Now,
             cancel
         );
     }
 
     /// <summary>Whether the paper would print the same for somebody without access to restricted data.</summary>
-    private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase fullCase, Viewer provinceReader)
+    private async Task<bool> IsUnrestrictedAsync(
+        PaperContent content,
+        string key,
+        FoundCase fullCase,
+        Viewer provinceReader
+    )
     {
         if (cases.ForOutsiders(fullCase) is not { } redacted)
             return false;

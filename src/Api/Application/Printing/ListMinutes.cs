@@ -105,7 +105,8 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
 
     private static MergeFields VoteOf(MergeFields row) => row["step"] as MergeFields ?? [];
 
-    private static string? TextAt(MergeFields words, string field) => words.GetValueOrDefault(field) as string;
+    private static string? TextAt(MergeFields mergeFields, string field) =>
+        mergeFields.GetValueOrDefault(field) as string;
 
     private static string[] TellersOf(MergeFields vote)
     {

@@ -36,7 +36,7 @@ public sealed class MergeFieldBuilder(
 
     public PaperHead Head
     {
-        get => field ??= new(Above(paper.Issuer), Place(paper.Issuer)) { Addressees = AddresseesByTree() };
+        get => field ??= new(ParentName(paper.Issuer), PlaceName(paper.Issuer)) { Addressees = AddresseesByTree() };
         set;
     }
 
@@ -76,11 +76,11 @@ public sealed class MergeFieldBuilder(
     {
         foreach (var (step, visit) in state.Written)
         {
-            var words = OfVisit(step, visit);
+            var mergeFields = OfVisit(step, visit);
             // a form field named "comment" takes precedence
             if (Comments.TryGetValue(step, out var remark))
-                words.TryAdd("comment", remark);
-            root[step] = words;
+                mergeFields.TryAdd("comment", remark);
+            root[step] = mergeFields;
         }
         var stepFields = root.GetValueOrDefault(paper.Step) as Dictionary<string, object?> ?? [];
         if (List.Count > 0 && Revision != MergeFieldRevision.First && ListMinutes.IsListMinutes(paper, definition))
@@ -96,7 +96,7 @@ public sealed class MergeFieldBuilder(
             .Where(field => field.Words is not null)
             .Select(field => MergeFields(("label", field.Vi), ("words", field.Words)))
             .ToList();
-        if (paper.Row is { } row && Repeat(paper.Definition.Rows) is { } repeat)
+        if (paper.Row is { } row && RepeatField(paper.Definition.Rows) is { } repeat)
             root["row"] = OfRow(repeat.Fields, row);
         root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? MergeFields((from, true)) : [];
         root["grounds"] = Citations.Joined(
@@ -111,7 +111,7 @@ public sealed class MergeFieldBuilder(
             ("name", state.Name),
             ("procedure", definition.Name.Vi),
             ("organisation", Name(state.Organisation)),
-            ("above", Above(state.Organisation)),
+            ("above", ParentName(state.Organisation)),
             ("grassroots", addressees.Grassroots),
             ("between", addressees.Between),
             ("decider", addressees.Decider),
@@ -166,7 +166,7 @@ public sealed class MergeFieldBuilder(
                 if (Competence is { } table)
                     yield return (table.State == "assumed" ? null : table.Basis, new(table.Basis, table.Basis), null);
             }
-            else if (InForce(id) is { } rule)
+            else if (ApplicableRule(id) is { } rule)
                 yield return (rule.Basis?.InFull, new(rule.ViWithSource, rule.EnWithSource), rule.Id);
     }
 
@@ -174,7 +174,7 @@ public sealed class MergeFieldBuilder(
     /// Returns the rule value of the paper's date. If the workflow binds the rule to another day (the end of the rating year), returns the
     /// value that the case used.
     /// </summary>
-    private RuleValue? InForce(string id)
+    private RuleValue? ApplicableRule(string id)
     {
         if (
             IsOfAnotherDay(id)
@@ -196,7 +196,7 @@ public sealed class MergeFieldBuilder(
                 if (Competence is { State: "assumed" } table)
                     yield return (new(table.Basis, table.Basis), null);
             }
-            else if (InForce(id) is { State: Confidence.Assumed } rule)
+            else if (ApplicableRule(id) is { State: Confidence.Assumed } rule)
                 yield return (new(rule.Vi, rule.En), rule.Id);
         foreach (var (step, visit) in state.Visits)
             if (
@@ -251,7 +251,7 @@ public sealed class MergeFieldBuilder(
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
     }
 
-    /// <summary>The number in the paper's head: from the register, typed at its step, or from the run of a congress.</summary>
+    /// <summary>The number in the paper's head: from the register, typed at its step, or from a congress's own sequence.</summary>
     internal string? Number => paper.Number ?? TypedNumber(Signer.Series) ?? NumberInCongress(Signer.Series);
 
     private Dictionary<string, object?> OfPaper()
@@ -260,7 +260,7 @@ public sealed class MergeFieldBuilder(
         var committee = Committee(paper.Issuer);
         var above = Head.Above;
         var organ = signer.Organ;
-        var words = MergeFields(
+        var mergeFields = MergeFields(
             ("code", paper.Definition.Code),
             ("name", paper.Definition.Name.Vi),
             ("number", Number),
@@ -279,8 +279,8 @@ public sealed class MergeFieldBuilder(
             ("signer", Signature.Name)
         );
         // set even when empty: the head of a board signs in their own name, and a missing value would print a dotted line
-        words["body"] = signer.Behalf;
-        return words;
+        mergeFields["body"] = signer.Behalf;
+        return mergeFields;
     }
 
     private string? TypedNumber(string series) =>
@@ -335,19 +335,19 @@ public sealed class MergeFieldBuilder(
 
     private Dictionary<string, object?> OfVisit(string step, Visit visit)
     {
-        var words = OfRow(FieldsAt(step), visit.Data);
-        words["eventDate"] = visit.EventDate.Print();
-        words["times"] = visit.Count;
+        var mergeFields = OfRow(FieldsAt(step), visit.Data);
+        mergeFields["eventDate"] = visit.EventDate.Print();
+        mergeFields["times"] = visit.Count;
         if (definition.Nodes.GetValueOrDefault(step) is HumanStep human)
         {
-            words["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;
-            words[$"outcome-{visit.Outcome}"] = true;
+            mergeFields["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;
+            mergeFields[$"outcome-{visit.Outcome}"] = true;
             if (
                 human.Issues is not null
                 && state.Papers.LastOrDefault(candidate => candidate.Step == step) is { } issued
             )
-                words["paper"] = MergeFields(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
-            var minutes = new MinutesMergeFields(human, visit, words);
+                mergeFields["paper"] = MergeFields(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
+            var minutes = new MinutesMergeFields(human, visit, mergeFields);
             minutes.AddTaker();
             minutes.AddMeeting();
             minutes.AddTally();
@@ -355,52 +355,56 @@ public sealed class MergeFieldBuilder(
             minutes.AddElection(state, definition, Name);
             if (visit.Vote is { } vote)
             {
-                words["vote"] = OfVote(vote, visit);
+                mergeFields["vote"] = OfVote(vote, visit);
                 minutes.AddVote(vote, PersonNames.Written(state.Subject.Name), WrittenVotes.GetValueOrDefault(step));
             }
             if (visit.Found is { } record)
             {
-                Add(words, human.Paths, record);
-                ResultPhrases.Reword(words, human, visit.Outcome, record, RuleFromStoredSentence);
+                AddComputedValues(mergeFields, human.Paths, record);
+                ResultPhrases.Reword(mergeFields, human, visit.Outcome, record, RuleFromStoredSentence);
             }
         }
-        return words;
+        return mergeFields;
     }
 
     /// <summary>Adds what the step's kind computed, under the names of its paths. A form field of the same name takes precedence.</summary>
-    private void Add(Dictionary<string, object?> words, ImmutableArray<RecordPath> paths, JsonElement record)
+    private void AddComputedValues(
+        Dictionary<string, object?> mergeFields,
+        ImmutableArray<RecordPath> paths,
+        JsonElement record
+    )
     {
         foreach (var path in paths)
         {
             if (Value.At(record, path.Path) is not { IsEmpty: false } value)
                 continue;
             if (path.Columns.IsEmpty)
-                Put(words, path.Path, PrintValue(path, path.Read(value)));
+                Put(mergeFields, path.Path, PrintValue(path, path.Read(value)));
             else
-                Put(words, path.Path, value.Items.OfType<ObjectValue>().Select(CellsOf).ToList());
+                Put(mergeFields, path.Path, value.Items.OfType<ObjectValue>().Select(CellsOf).ToList());
 
             Dictionary<string, object?> CellsOf(ObjectValue row, int index)
             {
                 var cells = new Dictionary<string, object?>();
-                Add(cells, path.Columns, row.Json);
+                AddComputedValues(cells, path.Columns, row.Json);
                 return WithRowNumber(cells, index);
             }
         }
     }
 
     /// <summary>Stores a value under a dotted path such as "count.good", in nested dictionaries.</summary>
-    internal static void Put(Dictionary<string, object?> words, string path, object value)
+    internal static void Put(Dictionary<string, object?> mergeFields, string path, object value)
     {
         var names = path.Split('.');
         foreach (var name in names[..^1])
         {
-            if (!words.TryGetValue(name, out var inside))
-                words[name] = inside = new Dictionary<string, object?>();
+            if (!mergeFields.TryGetValue(name, out var inside))
+                mergeFields[name] = inside = new Dictionary<string, object?>();
             if (inside is not Dictionary<string, object?> deeper)
                 return;
-            words = deeper;
+            mergeFields = deeper;
         }
-        words.TryAdd(names[^1], value);
+        mergeFields.TryAdd(names[^1], value);
     }
 
     private string PrintValue(RecordPath path, Value value) =>
@@ -427,7 +431,7 @@ public sealed class MergeFieldBuilder(
             { } id when vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers => Committee(id),
             { } id => Name(id),
         };
-        var words = MergeFields(
+        var mergeFields = MergeFields(
             ("body", bodyName),
             ("organisation", organisationName),
             ("base", vote.Base),
@@ -441,12 +445,12 @@ public sealed class MergeFieldBuilder(
             ("words", ResultPhrases.OfVote(vote, visit.Outcome))
         );
         if (visit.Outcome == Vote.Reached)
-            words["reached"] = true;
-        words["excluded"] = ExclusionReasons
+            mergeFields["reached"] = true;
+        mergeFields["excluded"] = ExclusionReasons
             .OnMinutes([.. vote.Excluded.Select(voter => (Name(voter.Person), voter.Reason))])
             .Select(pair => MergeFields(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
-        return words;
+        return mergeFields;
     }
 
     /// <summary>The rule value by "id@version", as part of a sentence.</summary>
@@ -454,30 +458,30 @@ public sealed class MergeFieldBuilder(
 
     /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
     private string RuleFromStoredSentence(string sentence) =>
-        vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == sentence) is { } known
-            ? WithSource(known)
+        vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == sentence) is { } matching
+            ? WithSource(matching)
             : sentence;
 
     private string WithSource(RuleValue rule)
     {
-        var words = ResultPhrases.OfRule(rule.Vi);
+        var phrase = ResultPhrases.OfRule(rule.Vi);
         var day = IsOfAnotherDay(rule.Id) ? (DateOnly?)null : paper.Date;
         var source = rule.Basis is { } basis ? citations.Of(basis.InFull, day).FirstOrDefault() : null;
-        return source is null ? words : $"{words}, theo {source}";
+        return source is null ? phrase : $"{phrase}, theo {source}";
     }
 
     private Dictionary<string, object?> OfRow(ImmutableArray<Field> fields, JsonElement data)
     {
-        var words = new Dictionary<string, object?>();
+        var mergeFields = new Dictionary<string, object?>();
         if (data.ValueKind != JsonValueKind.Object)
-            return words;
+            return mergeFields;
         foreach (
             var (field, view) in fields.Zip(FieldViews.Of(fields, FormSources.None with { Values = data }, vietnamese))
         )
         {
             if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } text)
                 continue;
-            words[field.Id] = field.Type switch
+            mergeFields[field.Id] = field.Type switch
             {
                 FieldType.Member when Value.From(value).Number is { } id => Name(new PersonId((int)id)),
                 FieldType.Organisation when Value.From(value).Whole is { } id => Name(new OrganisationId(id)),
@@ -500,7 +504,7 @@ public sealed class MergeFieldBuilder(
                 field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } memberColumn
                 && value.ValueKind == JsonValueKind.Array
             )
-                words[field.Id + PaperWords.ByName] = value
+                mergeFields[field.Id + PaperWords.ByName] = value
                     .EnumerateArray()
                     .Select(row => OfRow(field.Fields, row))
                     .OrderBy(
@@ -509,16 +513,16 @@ public sealed class MergeFieldBuilder(
                     )
                     .Select(WithRowNumber)
                     .ToList();
-            if (field.Type == FieldType.Organisation && words[field.Id] is string organisation)
-                words[field.Id + PaperWords.Committee] = CommitteeNames.Of(organisation);
+            if (field.Type == FieldType.Organisation && mergeFields[field.Id] is string organisation)
+                mergeFields[field.Id + PaperWords.Committee] = CommitteeNames.Of(organisation);
             if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True)
-                words[$"{field.Id}-yes"] = true;
+                mergeFields[$"{field.Id}-yes"] = true;
             if (field.Type == FieldType.Choice && value.ValueKind == JsonValueKind.String)
-                words[$"{field.Id}-{value.GetString()}"] = true;
+                mergeFields[$"{field.Id}-{value.GetString()}"] = true;
             if (ChosenRow(field, value) is var (fieldsThere, row))
-                words[field.Id] = OfRow(fieldsThere, row);
+                mergeFields[field.Id] = OfRow(fieldsThere, row);
         }
-        return words;
+        return mergeFields;
     }
 
     /// <summary>Gives a row its number, unless it has a field of that name.</summary>
@@ -544,7 +548,7 @@ public sealed class MergeFieldBuilder(
         return FieldViews.RowAt(visit.Data, repeat, number - 1) is { } row ? (rows.Fields, row) : null;
     }
 
-    private Field? Repeat(string? rows) =>
+    private Field? RepeatField(string? rows) =>
         rows is null ? null : FieldsAt(paper.Step).FirstOrDefault(field => field.Id == rows);
 
     private ImmutableArray<Field> FieldsAt(string step) => FieldsOf(definition, step);
@@ -573,13 +577,13 @@ public sealed class MergeFieldBuilder(
 
     private string Committee(OrganisationId id) => CommitteeNames.Of(Name(id));
 
-    private string? Above(OrganisationId id) =>
+    private string? ParentName(OrganisationId id) =>
         vietnamese.Organisations.Find(id) is not null
         && vietnamese.Organisations.AncestorsAt(id, paper.Date) is [var up, ..]
             ? Name(up)
             : null;
 
-    private string? Place(OrganisationId id) =>
+    private string? PlaceName(OrganisationId id) =>
         vietnamese.Organisations.Find(id) is null
             ? null
             : CommitteeNames.PlaceOf(id, vietnamese.Organisations, paper.Date, entry.At);
@@ -591,12 +595,14 @@ public sealed class MergeFieldBuilder(
         FormattableString.Invariant($"tháng {(day.Month < 3 ? "0" : "")}{day.Month} năm {day.Year}");
 
     /// <summary>Builds merge fields, leaving out null and empty values.</summary>
-    private static Dictionary<string, object?> MergeFields(params ReadOnlySpan<(string Name, object? Value)> words)
+    private static Dictionary<string, object?> MergeFields(
+        params ReadOnlySpan<(string Name, object? Value)> mergeFields
+    )
     {
-        var known = new Dictionary<string, object?>();
-        foreach (var (name, value) in words)
+        var fields = new Dictionary<string, object?>();
+        foreach (var (name, value) in mergeFields)
             if (value is not (null or ""))
-                known[name] = value;
-        return known;
+                fields[name] = value;
+        return fields;
     }
 }

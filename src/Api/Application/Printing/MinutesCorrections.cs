@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Printing;
 /// <param name="Row">whom it concerns; null: it is a fact of the whole meeting</param>
 internal sealed record MinutesChange(DateOnly On, string? Row, FormChange Change);
 
-/// <summary>Finds what was corrected on <see cref="ListMinutes"/>, in any of their cases that the reader may know.</summary>
+/// <summary>Finds what was corrected on <see cref="ListMinutes"/>, in any of their cases that the reader may see.</summary>
 public sealed class MinutesCorrections(ListedCases listed, CaseStore cases, MemberStore members, ViewContexts views)
 {
     /// <summary>Each row costs the reading of a history. Longer minutes show only the corrections of the case that they are read in.</summary>

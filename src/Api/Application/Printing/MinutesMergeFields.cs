@@ -7,8 +7,8 @@ using Procedures.Votes;
 namespace Procedures.Api.Application.Printing;
 
 /// <summary>Adds the merge fields that minutes need and that nobody types: hours, the split roll, shares, and the question of a vote.</summary>
-/// <param name="words">the merge fields of the step, with its form already in them</param>
-internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary<string, object?> words)
+/// <param name="mergeFields">the merge fields of the step, with its form already in them</param>
+internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary<string, object?> mergeFields)
 {
     private static readonly HashSet<string> VoteFieldIds =
     [
@@ -21,7 +21,7 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
     public void AddTaker()
     {
         if (FormValue(VoteSheetFields.MinutesTaker).Whole != FormValue(VoteSheetFields.Chair).Whole)
-            Put("minutes.taker", words.GetValueOrDefault(VoteSheetFields.MinutesTaker));
+            Put("minutes.taker", mergeFields.GetValueOrDefault(VoteSheetFields.MinutesTaker));
     }
 
     public void AddMeeting()
@@ -79,22 +79,25 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
             Put("minutes.chairElected", true);
     }
 
-    /// <param name="asking">null if the system did not send the question itself</param>
-    public void AddVote(VoteRecord vote, string subject, WrittenVoteRequest? asking)
+    /// <param name="request">null if the system did not send the question itself</param>
+    public void AddVote(VoteRecord vote, string subject, WrittenVoteRequest? request)
     {
         var isWritten = FormValue(VoteSheetFields.Form).Print() == VoteSheetFields.WrittenOpinion;
-        var day = words.GetValueOrDefault(VoteSheetFields.MeetingDate) ?? TemplateCatalogue.Blank;
+        var day = mergeFields.GetValueOrDefault(VoteSheetFields.MeetingDate) ?? TemplateCatalogue.Blank;
         Put("vote.occasion", isWritten ? $"bằng văn bản ngày {day}" : $"tại hội nghị ngày {day}");
         Put("vote.question", step.Question?.Vi.Replace("{name}", subject, StringComparison.Ordinal) ?? step.Label.Vi);
-        Put("vote.form", IsByHands ? VoteSheetFields.ShowOfHands.Vi : words.GetValueOrDefault(VoteSheetFields.Form));
+        Put(
+            "vote.form",
+            IsByHands ? VoteSheetFields.ShowOfHands.Vi : mergeFields.GetValueOrDefault(VoteSheetFields.Form)
+        );
         Put("vote.details", Details());
         foreach (var count in Counts)
             Put($"vote.{count}Share", Share(FormValue(count).Whole, vote.Base));
         if (!isWritten)
             return;
         Put("vote.written", true);
-        Put("vote.sentOn", asking is null ? null : asking.SentOn.Print());
-        Put("vote.sent", asking?.Asked ?? FormValue(VoteSheetFields.Issued).Whole);
+        Put("vote.sentOn", request is null ? null : request.SentOn.Print());
+        Put("vote.sent", request?.Asked ?? FormValue(VoteSheetFields.Issued).Whole);
     }
 
     private bool IsByHands =>
@@ -102,7 +105,7 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
 
     private void AddTally(string repeat, string nameColumn, string votesColumn, int? all)
     {
-        var printedRows = words.GetValueOrDefault(repeat) as List<Dictionary<string, object?>> ?? [];
+        var printedRows = mergeFields.GetValueOrDefault(repeat) as List<Dictionary<string, object?>> ?? [];
         var counts = FormValue(repeat).Items.OfType<ObjectValue>().Select(row => Value.At(row.Json, votesColumn).Whole);
         var tally = printedRows.Zip(counts, (row, votes) => new Dictionary<string, object?>(row)
             {
@@ -117,7 +120,7 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
     /// <summary>The members whom the workflow's repeat "visitors" names, and then the guests of the invitation.</summary>
     private IEnumerable<string> Guests()
     {
-        var visitors = words.GetValueOrDefault("visitors") as List<Dictionary<string, object?>> ?? [];
+        var visitors = mergeFields.GetValueOrDefault("visitors") as List<Dictionary<string, object?>> ?? [];
         return visitors
             .Select(visitor => visitor.GetValueOrDefault(MeetingFields.Member))
             .OfType<string>()
@@ -155,7 +158,9 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
         };
     }
 
-    /// <summary>A motion without any count is recorded as unanimous, although nobody has said so.</summary>
+    /// <summary>
+    /// Whether any votes were entered for the motion. Without them, the record assumes that it was unanimous.
+    /// </summary>
     private bool HasCount(Motion motion) =>
         FormValue(MeetingFields.Motions)
             .Items.OfType<ObjectValue>()
@@ -167,7 +172,7 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
         [
             .. from field in step.Fields
             where !field.Private && field.Type != FieldType.File && !VoteFieldIds.Contains(field.Id)
-            let text = words.GetValueOrDefault(field.Id) as string
+            let text = mergeFields.GetValueOrDefault(field.Id) as string
             where text is not null
             select new Dictionary<string, object?> { ["label"] = field.Label.Vi, ["words"] = text },
         ];
@@ -186,6 +191,6 @@ internal sealed class MinutesMergeFields(HumanStep step, Visit visit, Dictionary
     private void Put(string path, object? value)
     {
         if (value is not (null or ""))
-            MergeFieldBuilder.Put(words, path, value);
+            MergeFieldBuilder.Put(mergeFields, path, value);
     }
 }

@@ -18,22 +18,22 @@ internal static class NumberAndDate
     public static JsonElement LeaveOut(HumanStep step, JsonElement form) => Rewrite(step, form, _ => null);
 
     /// <summary>Removes the merge fields that show the number or the date and do not come from the form.</summary>
-    public static Dictionary<string, object?> LeaveOut(Dictionary<string, object?> words)
+    public static Dictionary<string, object?> LeaveOut(Dictionary<string, object?> mergeFields)
     {
-        if (words.GetValueOrDefault("paper") is Dictionary<string, object?> paper)
+        if (mergeFields.GetValueOrDefault("paper") is Dictionary<string, object?> paper)
         {
             paper.Remove("number");
             paper["date"] =
                 $"ngày {TemplateCatalogue.Blank} tháng {TemplateCatalogue.Blank} năm {TemplateCatalogue.Blank}";
         }
-        if (words.GetValueOrDefault("step") is Dictionary<string, object?> step)
+        if (mergeFields.GetValueOrDefault("step") is Dictionary<string, object?> step)
         {
             step.Remove("paper");
             step.Remove("eventDate");
         }
-        foreach (var row in words.GetValueOrDefault("list") as IEnumerable<Dictionary<string, object?>> ?? [])
+        foreach (var row in mergeFields.GetValueOrDefault("list") as IEnumerable<Dictionary<string, object?>> ?? [])
             LeaveOut(row);
-        return words;
+        return mergeFields;
     }
 
     private static JsonElement Rewrite(HumanStep step, JsonElement form, Func<string?, string?> dateFor)

@@ -7,10 +7,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Printing;
 
-/// <summary>A paper with its case and all papers of that case, as one reader may know them.</summary>
+/// <summary>A paper with its case and all papers of that case, as one reader may see them.</summary>
 public sealed record PaperInCase(CasePaper Paper, FoundCase Case, IReadOnlyList<CasePaper> All);
 
-/// <summary>Finds the papers that correct a paper, as far as a reader may know them.</summary>
+/// <summary>Finds the papers that correct a paper, as far as a reader may see them.</summary>
 public sealed class PaperCorrections(
     CaseStore cases,
     SubCaseStore subCases,
@@ -39,8 +39,8 @@ public sealed class PaperCorrections(
     }
 
     /// <summary>
-    /// A step that prints nothing gets no correction sheet, though a later paper may state what was wrong.
-    /// Nor does a sheet correct a numbered paper, which waits for a correcting paper of its issuer.
+    /// Returns the dates of the corrections that affect this paper but have no correction sheet for it. Either the
+    /// corrected step prints nothing, or this paper is numbered and its issuer has not corrected it yet.
     /// </summary>
     public async Task<List<DateOnly>> DaysWithoutSheetAsync(PaperInCase corrected, Viewer reader)
     {
@@ -54,7 +54,7 @@ public sealed class PaperCorrections(
         foreach (var entry in found.Entries.Where(entry => entry.Number > amendedIn))
         {
             foreach (var step in entry.Events.OfType<StepCorrected>().Where(step => !withSheet.Contains(step)))
-                if (await ChangesAsync(step, entry.Number, paper, found, reader))
+                if (await WouldChangePaperAsync(step, entry.Number, paper, found, reader))
                     days.Add(entry.At.Day);
         }
         return days;
@@ -71,12 +71,12 @@ public sealed class PaperCorrections(
             return true;
         return paper.Number is null
             && correction.Step is { } step
-            && await ChangesAsync(step, sheet.Entry, paper, found, reader);
+            && await WouldChangePaperAsync(step, sheet.Entry, paper, found, reader);
     }
 
     /// <summary>Whether a paper would read differently if the step had been right from the start.</summary>
     /// <param name="correctedIn">the entry of the correction</param>
-    private async Task<bool> ChangesAsync(
+    private async Task<bool> WouldChangePaperAsync(
         StepCorrected step,
         int correctedIn,
         CasePaper paper,

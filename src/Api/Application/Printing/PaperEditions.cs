@@ -13,7 +13,7 @@ internal sealed record OpenEdition(PaperEdition Edition, TemplateCatalogue Press
 /// <summary>
 /// Gives each paper the templates and rule values of the release that created it. The office's overrides still apply.
 /// </summary>
-public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue press)
+public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue catalogue)
 {
     private readonly ConcurrentDictionary<string, EarlierEdition> earlierEditions = [];
 
@@ -27,7 +27,7 @@ public sealed class PaperEditions(PaperEditionStore store, TemplateCatalogue pre
     {
         var edition = store[number];
         if (edition.Name == store.Current.Name)
-            return new(edition, press, data);
+            return new(edition, catalogue, data);
         var loaded = await LoadAsync(edition);
         return new(edition, loaded.Press, loaded.In(data));
     }

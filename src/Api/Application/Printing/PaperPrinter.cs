@@ -61,7 +61,7 @@ public sealed record PaperSignature(string Post, string? Name);
 public sealed record PaperGround(Text Words, string? Rule, bool Cited);
 
 /// <summary>
-/// Prints a paper from what a reader may know of its case. It uses the templates, names and rule values that were known when the paper was
+/// Prints a paper from what a reader may see of its case. It uses the templates, names and rule values that were known when the paper was
 /// made. Later entries do not change it, even if they apply from an earlier day, and neither does an upgrade.
 /// </summary>
 public sealed class PaperPrinter(
@@ -94,27 +94,27 @@ public sealed class PaperPrinter(
             var number = (await PrepareAsync(minutes, found, reader, stored: null)).Writer.Number;
             paper = paper with { Correction = correction with { Original = minutes with { Number = number } } };
         }
-        var (writer, words, templates, context, edition, ownWords) = prepared;
+        var (builder, mergeFields, templates, context, edition, typedTexts) = prepared;
         if (paper.Correction is not null)
             return new(
-                CorrectionSheet.Print(paper, words, templates, found.Definition, context, writer.Revision),
+                CorrectionSheet.Print(paper, mergeFields, templates, found.Definition, context, builder.Revision),
                 [],
                 []
             )
             {
                 Edition = edition,
             };
-        var filled = new FilledPaper(templates.PrintMarked(paper.Definition.Template, words), paper, ownWords);
-        var grounds = writer
+        var filled = new FilledPaper(templates.PrintMarked(paper.Definition.Template, mergeFields), paper, typedTexts);
+        var grounds = builder
             .Grounds()
             .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null));
-        var assumed = writer
+        var assumed = builder
             .Assumed(templates.TextOf(paper.Definition.Template))
             .Select(value => new PaperGround(value.Words, value.Rule, Cited: false));
         return new(filled.Html, [.. grounds], [.. assumed])
         {
-            Signature = writer.Signature,
-            Head = writer.Head,
+            Signature = builder.Signature,
+            Head = builder.Head,
             Edition = edition,
             Stretches = filled.Stretches,
             Blanks = filled.Blanks,
@@ -193,8 +193,10 @@ public sealed class PaperPrinter(
         var paperEntry = EntryOf(paper, found);
         var dataAtEntry = referenceData.Current.AsEnteredUntil(paperEntry.At);
         var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(paperEntry.At);
-        var (edition, press, editionData) = await editions.OpenAsync(number, dataAtEntry);
-        var templates = press.On(editionData.Overrides, paper.Date).For(WithOriginalWording(paper, found), definition);
+        var (edition, catalogue, editionData) = await editions.OpenAsync(number, dataAtEntry);
+        var templates = catalogue
+            .On(editionData.Overrides, paper.Date)
+            .For(WithOriginalWording(paper, found), definition);
         var people = await members.NamesAsync(
             MergeFieldBuilder.PeopleIn(paper, state, definition, editionData.Directory),
             paperEntry.At
@@ -209,7 +211,7 @@ public sealed class PaperPrinter(
         };
 
         var areMinutes = ListMinutes.IsListMinutes(paper, definition);
-        // the other rows of such minutes have their corrections, so the own row gets them too
+        // the other rows of such minutes have their corrections, so this case's row gets them too
         if (areMinutes)
             state = MinutesCorrections
                 .In(found, paper.Step, paper.Entry)
@@ -228,7 +230,7 @@ public sealed class PaperPrinter(
         var printsQuotas = paper.Definition.List && templates.Contains(paper.Definition.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
         var forEngine = dataAtEntry with { Competence = editionData.Competence };
-        var writer = new MergeFieldBuilder(paper, state, paperEntry, definition, context, people, press.Citations)
+        var builder = new MergeFieldBuilder(paper, state, paperEntry, definition, context, people, catalogue.Citations)
         {
             Comments = MergeFieldBuilder.CommentsIn(found.Entries, paper.Entry),
             WrittenVotes = WrittenVoteRequest.In(found.Entries, paper.Entry),
@@ -247,26 +249,33 @@ public sealed class PaperPrinter(
             ? new EarlierMergeFields(edition.Name, paper, state, context)
             : null;
         if ((stored?.Signature ?? await SignatureAsync(earlier, paperEntry.At)) is { } signature)
-            writer.Signature = signature;
+            builder.Signature = signature;
         if (stored?.Head is { } head)
-            writer.Head = head;
-        var words = writer.Build();
-        earlier?.Restore(words, writer, definition, rows);
-        return new(writer, words, templates, context, edition.Number, TypedTexts.For(paper, found.Entries, state));
+            builder.Head = head;
+        var mergeFields = builder.Build();
+        earlier?.Restore(mergeFields, builder, definition, rows);
+        return new(
+            builder,
+            mergeFields,
+            templates,
+            context,
+            edition.Number,
+            TypedTexts.For(paper, found.Entries, state)
+        );
 
         Dictionary<string, object?> RowOf(ListedCase row, int index)
         {
             var ofRow = paper with { Step = row.Step };
-            var rowWriter = new MergeFieldBuilder(
+            var rowBuilder = new MergeFieldBuilder(
                 ofRow,
                 row.State,
                 paperEntry,
                 row.Definition,
                 context,
                 people,
-                press.Citations
+                catalogue.Citations
             );
-            return rowWriter.AsRow(index + 1);
+            return rowBuilder.AsRow(index + 1);
         }
     }
 

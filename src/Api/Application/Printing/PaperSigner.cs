@@ -31,8 +31,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == paper.Issuer);
 
     /// <summary>
-    /// Whether the holder of the post made the paper on its day, and the register has since ended that post before the day. A congress
-    /// that is entered later does this. The paper keeps its author as its signer.
+    /// Whether the author held the signing post when the paper was made, but has since lost it with effect from an
+    /// earlier date. This happens when a congress is entered late. The author remains the signer.
     /// </summary>
     public bool WasReplacedAfter(CaseEntry entry) =>
         entry is { Person: { } author }
@@ -51,7 +51,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             var other => organisations.Roles.NameOf(other).ToUpperInvariant(),
         };
 
-    /// <summary>The organ of the committee that issues the paper. Null: the committee or the cell issues it itself.</summary>
+    /// <summary>
+    /// The board or commission that issues the paper. Null if the committee or the cell issues it itself.
+    /// </summary>
     public string? Organ
     {
         get
@@ -143,7 +145,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
 
     private string Role => paper.Definition.Signs is { } role && !IsMissingInCell(role) ? role : HeadRole;
 
-    /// <summary>A cell has no organs. Its secretary signs what their heads would.</summary>
+    /// <summary>
+    /// Whether the issuer is a cell that has no such post, such as head of a board. Its secretary then signs.
+    /// </summary>
     private bool IsMissingInCell(string role) =>
         !IsOfFirstRevision
         && IsOfCell

@@ -10,9 +10,9 @@ internal static class ScoreMergeFields
     /// <param name="on">the day whose rules name the grades</param>
     public static Dictionary<string, object?> Of(Scores scores, JsonElement recorded, RuleBook rules, DateOnly on)
     {
-        var words = new Dictionary<string, object?>();
+        var mergeFields = new Dictionary<string, object?>();
         foreach (var part in recorded.EnumerateObject())
-            words[part.Name] = part.Name switch
+            mergeFields[part.Name] = part.Name switch
             {
                 Scores.Band or Scores.Ceiling or Scores.Grade => GradeName(Value.From(part.Value).Print()),
                 Scores.Blocked => part
@@ -30,10 +30,10 @@ internal static class ScoreMergeFields
                 _ => Value.From(part.Value).Print(),
             };
         if (recorded.TryGetProperty(Scores.Blocked, out var blocked))
-            words[Scores.Shut] = blocked
+            mergeFields[Scores.Shut] = blocked
                 .EnumerateArray()
                 .ToDictionary(row => Value.At(row, Scores.Grade).Print(), _ => (object?)true);
-        return words;
+        return mergeFields;
 
         string GradeName(string id) =>
             scores.Bands is { } bands && rules.TryAt(bands, on, out var value)

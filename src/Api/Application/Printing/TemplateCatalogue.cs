@@ -19,7 +19,7 @@ public sealed class TemplateCatalogue
     /// <summary>The most template sets to cache. Each takes a few hundred kilobytes once it has printed papers.</summary>
     private const int MaxCachedSets = 12;
 
-    /// <summary>Compiling templates is slow, so all presses with the same shipped files share the result.</summary>
+    /// <summary>Compiling templates is slow, so all catalogues with the same shipped files share the result.</summary>
     private static readonly ConditionalWeakTable<Shipped, TemplateSet> CompiledShipped = [];
 
     private readonly Shipped shipped;
@@ -71,11 +71,12 @@ public sealed class TemplateSet(TemplateTexts texts, TemplateSet? fallback)
     /// <summary>
     /// Prints the paper as HTML. A case keeps the version that it began with, so its template may be gone. The plain template is used then.
     /// </summary>
-    public string Print(string? template, object words) => BlankMarks.RemoveFrom(PrintMarked(template, words));
+    public string Print(string? template, object mergeFields) =>
+        BlankMarks.RemoveFrom(PrintMarked(template, mergeFields));
 
     /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
-    internal string PrintMarked(string? template, object words) =>
-        engine.PrintMarked(NameOf(template), words).Html ?? fallback?.PrintMarked(template, words) ?? "";
+    internal string PrintMarked(string? template, object mergeFields) =>
+        engine.PrintMarked(NameOf(template), mergeFields).Html ?? fallback?.PrintMarked(template, mergeFields) ?? "";
 
     /// <summary>Returns these templates plus one more that is built into the program.</summary>
     public TemplateSet With(string name, string text) => new(texts.With(name, text), fallback?.With(name, text));

@@ -51,14 +51,14 @@ internal sealed partial class TemplateEngine
             CompileTemplate = (texts, name) => new TemplateEngine(texts).Compile(name).Fault,
         };
 
-    public (string? Html, TemplateFault? Fault) Print(string name, object words)
+    public (string? Html, TemplateFault? Fault) Print(string name, object mergeFields)
     {
-        var (marked, fault) = PrintMarked(name, words);
+        var (marked, fault) = PrintMarked(name, mergeFields);
         return (marked is null ? null : BlankMarks.RemoveFrom(marked), fault);
     }
 
     /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
-    public (string? Html, TemplateFault? Fault) PrintMarked(string name, object words)
+    public (string? Html, TemplateFault? Fault) PrintMarked(string name, object mergeFields)
     {
         var compiled = compiledByName.GetOrAdd(name, _ => new(() => Compile(name))).Value;
         if (compiled.Template is null)
@@ -67,7 +67,7 @@ internal sealed partial class TemplateEngine
         Budget.Value = paper as PrintBudget;
         try
         {
-            compiled.Template(paper, words);
+            compiled.Template(paper, mergeFields);
             return (LastGroundsEnd().Replace(paper.ToString()!, "${ground}.${mark}</p>"), null);
         }
         catch (Exception fault) when (!isShipped)

@@ -12,7 +12,7 @@ internal sealed record VoidRow(string Name, DateOnly Since, CasePaper? ReplacedB
 /// <summary>Finds the rows of a list whose cases were reopened or discarded since it was made.</summary>
 public sealed class VoidRows(ListedCases listed, CaseStore cases, ViewContexts views)
 {
-    /// <summary>Returns only rows that the reader may know. Empty if no row is left, because the paper is then void as a whole.</summary>
+    /// <summary>Returns only rows that the reader may see. Empty if no row is left, because the paper is then void as a whole.</summary>
     internal async Task<List<VoidRow>> OfAsync(PaperInCase wanted, ViewContext context)
     {
         var (paper, found, _) = wanted;

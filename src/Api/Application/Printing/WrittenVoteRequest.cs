@@ -24,8 +24,8 @@ public sealed record WrittenVoteRequest(DateOnly SentOn, int Asked)
                 case WrittenRoundChanged ended:
                     open.Remove(ended.Item.Id);
                     break;
-                case WorkItemCompleted done when ofWorkItem.TryGetValue(done.WorkItem, out var asking):
-                    ofStep[done.Step] = asking;
+                case WorkItemCompleted done when ofWorkItem.TryGetValue(done.WorkItem, out var request):
+                    ofStep[done.Step] = request;
                     break;
                 case WorkItemCompleted done:
                     ofStep.Remove(done.Step);

@@ -148,7 +148,7 @@ public sealed class SearchQueries(
         return search.View(reading with { What = what }, [search.Group(HitKind.Paper, hits)]);
     }
 
-    /// <summary>Those whose name ends with the words come first, because people are called by their last name.</summary>
+    /// <summary>Those whose name ends with the words come first, because people are called by their given name, which comes last.</summary>
     private async Task<NamedMember[]> MembersAsync(Reading reading, ViewContext context)
     {
         if (reading.What.Length == 0)

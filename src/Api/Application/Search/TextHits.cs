@@ -27,7 +27,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         query = query with { Organisations = query.Organisations ?? InReach(context) };
         var listed = found.Groups.SelectMany(group => group.Cases);
         var hits = await HitsAsync(query, listed, context);
-        // the fixed wording of papers has the syllables of most names
+        // papers are not searched for a name, because their fixed wording matches the syllables of most names
         if (!found.HasMemberOrProcedure && hits.Length <= HitGroup.Most)
         {
             listed = listed.Concat(hits.Select(hit => hit.Case.Id));

@@ -33,7 +33,9 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
         return new DemoMode(on, full, on && configuration.GetValue("Demo:LivedIn", false));
     }
 
-    /// <summary>Whether an address is outside this machine and private networks. An address that cannot be parsed counts as public.</summary>
+    /// <summary>
+    /// False only for this machine and for private IP addresses. Any other host name counts as public.
+    /// </summary>
     public static bool IsPublic(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var url))

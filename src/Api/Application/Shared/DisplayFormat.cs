@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Shared;
 
-/// <summary>How pages write times and weekdays.</summary>
+/// <summary>Formats dates, times and weekdays.</summary>
 public static class DisplayFormat
 {
     private static readonly TimeSpan VietnamOffset = TimeSpan.FromHours(7);

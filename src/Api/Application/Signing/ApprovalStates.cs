@@ -14,7 +14,7 @@ internal static class ApprovalStates
     /// <summary>The paper will probably be issued there, but its form is not complete.</summary>
     public const string NationalLater = "national-later";
 
-    /// <summary>Its draft is handed out.</summary>
+    /// <summary>Its draft has been prepared for the national system.</summary>
     public const string NationalOut = "national-out";
 
     /// <summary>Its issuer uses the national system, but this paper stays here.</summary>

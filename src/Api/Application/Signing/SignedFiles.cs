@@ -23,7 +23,7 @@ public sealed class SignedFiles(
 {
     public const int MaxBytes = 10 * 1024 * 1024;
 
-    private static readonly Refusal TakesNone = new(
+    private static readonly Refusal SigningUnavailable = new(
         "takes-no-signature",
         "Văn bản này không nhận bản ký số: đã hết hiệu lực, hoặc ký số chưa được bật.",
         "You cannot add a signed file: this paper is no longer in force, or signing is not set up."
@@ -54,19 +54,20 @@ public sealed class SignedFiles(
             : null;
 
     /// <summary>A file that fails a check is not kept. The same file twice is kept once.</summary>
-    /// <param name="upload">the caller limits it to about <see cref="MaxBytes"/></param>
+    /// <param name="upload">read into memory before its exact size is checked, so limit the request too</param>
     public async Task<Refusal?> UploadAsync(Viewer viewer, CaseId id, string paper, Stream upload)
     {
         if (await numbered.FindAsync(viewer, id, paper) is not { } found)
             return Refusals.NotFound;
         if (found is not { TakesSignatures: true, FilesKey: { } key })
-            return TakesNone;
+            return SigningUnavailable;
         if (!found.MayUpload)
             return Refusal.NotAllowed;
 
-        var (content, tooMuch) = await SignedUpload.ReadAsync(upload, viewer, allowances);
-        if (tooMuch is not null)
-            return tooMuch;
+        var (content, sizeRefusal) = await SignedUpload.ReadAsync(upload, viewer, allowances);
+        if (sizeRefusal is not null)
+            return sizeRefusal;
+        // nobody has downloaded our PDF yet, so the upload cannot be a signed copy of it
         if (await files.ContentAsync(key, SignedFileStore.Original) is not { } original)
             return SignatureWords.RefusalOf(SignatureFault.OtherFile);
 

@@ -20,7 +20,7 @@ public sealed class SigningRoots
     public SigningRoots(IConfiguration configuration, ILogger<SigningRoots> log)
     {
         this.log = log;
-        if (configuration["Signing:Roots"] is { Length: > 0 } roots && FirstUnreadable(roots) is { } unreadable)
+        if (configuration["Signing:Roots"] is { Length: > 0 } roots && ImportAuthorities(roots) is { } unreadable)
             throw new ConfigurationFaultException(
                 $"Signing:Roots phải là tệp chứng thư (PEM hoặc DER), hay thư mục chỉ có các tệp ấy. Không đọc được: {unreadable}",
                 "Signing:Roots must point to a certificate file (PEM or DER), or a folder of such files. "
@@ -58,7 +58,7 @@ public sealed class SigningRoots
     }
 
     /// <summary>Imports the authorities. Returns the first path that gives no certificate, or null.</summary>
-    private string? FirstUnreadable(string path)
+    private string? ImportAuthorities(string path)
     {
         var files = FilesAt(path);
         return files.Length == 0 ? path : files.FirstOrDefault(file => !TryImport(file));

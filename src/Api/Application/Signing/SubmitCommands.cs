@@ -14,7 +14,7 @@ public sealed class SubmitCommands(
     IDatabase database
 )
 {
-    private static readonly Refusal NeedsNone = new(
+    private static readonly Refusal ApprovalNotNeeded = new(
         "needs-no-approval",
         "Văn bản này không cần duyệt trên hệ thống.",
         "This paper does not need approval in the system."
@@ -34,7 +34,7 @@ public sealed class SubmitCommands(
         {
             var (caseDrafts, refusal) = await DraftsAsync(viewer, document);
             if (caseDrafts.Count == 0)
-                obstacles.Add(document, refusal ?? NeedsNone);
+                obstacles.Add(document, refusal ?? ApprovalNotNeeded);
             else
                 rows.AddRange(await RowsAsync(viewer, document, caseDrafts));
         }

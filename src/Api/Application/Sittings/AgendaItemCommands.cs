@@ -89,7 +89,7 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
     internal static async Task<ImmutableArray<AgendaItem>> WriteAsync(
         AgendaItemCommand[] calls,
         Actor confirmer,
-        RunCommand give
+        RunCommand runCommand
     )
     {
         var items = ImmutableArray.CreateBuilder<AgendaItem>(calls.Length);
@@ -98,7 +98,7 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
                 item with
                 {
                     Entry = null,
-                    Result = command is null ? item.Result : await WriteAsync(item, command, confirmer, give),
+                    Result = command is null ? item.Result : await WriteAsync(item, command, confirmer, runCommand),
                 }
             );
         return items.MoveToImmutable();
@@ -108,10 +108,10 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
         AgendaItem item,
         CompleteWorkItem command,
         Actor confirmer,
-        RunCommand give
+        RunCommand runCommand
     )
     {
-        var answer = await give(item.Case, command);
+        var answer = await runCommand(item.Case, command);
         if (answer is not RunResult.Done entered)
             return ItemResult.Of(CaseCommands.Result(answer).Refusal!);
         var result = ResultOf(entered.Answer);
@@ -128,7 +128,7 @@ public sealed class AgendaItemCommands(OpenVotes votes, WorkGuards guards, CaseD
             Sitting = null,
             By = confirmer with { Role = second.Role, Organisation = second.Organisation },
         };
-        if (second.Person == confirmer.Person && await give(item.Case, confirmation) is RunResult.Done)
+        if (second.Person == confirmer.Person && await runCommand(item.Case, confirmation) is RunResult.Done)
             return result;
         return result with
         {

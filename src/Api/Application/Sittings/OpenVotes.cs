@@ -53,7 +53,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     {
         var own = In(await RestrictedCasesAsync(viewer, seat, viewer.Today))
             .Where(vote => vote.IsRestricted && vote.Item.Sitting?.Case != sitting.Case.Id)
-            .Where(vote => vote.Item.Assignees.Any(holder => holder.Person == viewer.Person));
+            .Where(vote => vote.Item.Assignees.Any(assignee => assignee.Person == viewer.Person));
         return [.. (await WithSeatsAsync(own)).Where(found => found.Seat == seat).Select(found => found.Vote)];
     }
 

@@ -20,7 +20,7 @@ public sealed record AddItemsRequest(IReadOnlyList<WorkItemKey>? Items, string? 
 public sealed class SittingCommands(
     SittingQueries sittings,
     OpenVotes votes,
-    AgendaItemCommands calls,
+    AgendaItemCommands itemCommands,
     CaseRunner runner,
     CaseDryRun dryRun,
     NamedLocks locks,
@@ -36,7 +36,7 @@ public sealed class SittingCommands(
         )
     );
 
-    private static readonly Refusal BlockNotAsked = Refusal.At(
+    private static readonly Refusal UnanimityNotConfirmed = Refusal.At(
         SittingFields.NoObjection,
         "invalid",
         new(
@@ -62,11 +62,11 @@ public sealed class SittingCommands(
         command = command with { Version = command.Version ?? work.Version };
         var plan = await PlanAsync(sitting, work, command, context);
 
-        var agenda = plan is { Calls: { } tried, Writes: false } ? await calls.TryAsync(tried, context) : [];
+        var agenda = plan is { Calls: { } tried, Writes: false } ? await itemCommands.TryAsync(tried, context) : [];
         var toWrite = plan is { Calls: { } planned, Writes: true } ? planned : [];
-        var result = await calls.GuardAsync(toWrite, context, guarded =>
+        var result = await itemCommands.GuardAsync(toWrite, context, guarded =>
             runner.RunUnlessLastRefusedAsync(
-                give => ChangeAgendaAsync(guarded, give),
+                runCommand => ChangeAgendaAsync(guarded, runCommand),
                 sitting.Case.Id,
                 command,
                 idempotency
@@ -77,14 +77,19 @@ public sealed class SittingCommands(
         );
         return CaseCommands.Result(result) with { Unrecorded = [.. faulty.Select(UnrecordedLineOf)] };
 
-        async Task<Refusal?> ChangeAgendaAsync(AgendaItemCommand[] guarded, RunCommand give)
+        async Task<Refusal?> ChangeAgendaAsync(AgendaItemCommand[] guarded, RunCommand runCommand)
         {
             if (plan.Calls is null)
                 return plan.Refusal;
             if (plan.Writes)
-                agenda = await AgendaItemCommands.WriteAsync(guarded, command.By, give);
+                agenda = await AgendaItemCommands.WriteAsync(guarded, command.By, runCommand);
             return CaseCommands
-                .Result(await give(sitting.Case.Id, new ChangeAgenda(sitting.Case.Version, agenda) { By = command.By }))
+                .Result(
+                    await runCommand(
+                        sitting.Case.Id,
+                        new ChangeAgenda(sitting.Case.Version, agenda) { By = command.By }
+                    )
+                )
                 .Refusal;
         }
     }
@@ -105,7 +110,7 @@ public sealed class SittingCommands(
         var context = views.Context(viewer, language);
         var by = Actors.For(viewer, sitting.Case, work, context);
         var plan = await PlanAsync(sitting, work, CompleteRequests.ToCommand(key, request, by), context);
-        var items = await calls.TryAsync(plan.Calls ?? [], context);
+        var items = await itemCommands.TryAsync(plan.Calls ?? [], context);
         var results = items.Select(item => SittingItemView.Of(item, context).With(item.Result, context));
         return ([.. results.Select((item, index) => item with { Position = index + 1 })], plan.Refusal);
     }
@@ -178,7 +183,7 @@ public sealed class SittingCommands(
             return new();
         if (work.Pending is { } pending)
             return new(
-                await calls.PlanAsync(sitting, after.Form, TypistOf(pending), pending.Passages, context),
+                await itemCommands.PlanAsync(sitting, after.Form, TypistOf(pending), pending.Passages, context),
                 isWritten
             );
 
@@ -188,7 +193,7 @@ public sealed class SittingCommands(
             rows.Values.Any(row => ItemRows.WayOf(row) == ItemWays.Block)
             && Value.At(after.Form, SittingFields.NoObjection).YesNo != true
         )
-            return new(Refusal: BlockNotAsked);
+            return new(Refusal: UnanimityNotConfirmed);
         var entered = sitting.Case with
         {
             Agenda =
@@ -202,7 +207,16 @@ public sealed class SittingCommands(
             ],
         };
         return new(
-            await calls.PlanAsync(sitting with { Case = entered }, after.Form, command.By, command.Passages, context),
+            await itemCommands.PlanAsync(
+                sitting with
+                {
+                    Case = entered,
+                },
+                after.Form,
+                command.By,
+                command.Passages,
+                context
+            ),
             isWritten
         );
     }
@@ -220,7 +234,7 @@ public sealed class SittingCommands(
 
     private static Actor TypistOf(PendingSheet pending)
     {
-        var post = pending.First.FirstOrDefault(holder => holder.Person == pending.EnteredBy);
+        var post = pending.First.FirstOrDefault(assignee => assignee.Person == pending.EnteredBy);
         return new(pending.EnteredBy, pending.EnteredByName, post?.Role, post?.Organisation);
     }
 }

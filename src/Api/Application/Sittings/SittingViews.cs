@@ -39,7 +39,7 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
         };
 }
 
-/// <summary>The agenda of a sitting, as far as the viewer may know it.</summary>
+/// <summary>The agenda of a sitting, as far as the viewer may see it.</summary>
 /// <param name="Restricted">the restricted items to which the viewer has access</param>
 public sealed record SittingAgendaView(
     CaseReference Case,

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>The user who acts: an administrator, a person acting for themselves, or the server's command line (null).</summary>
+/// <summary>The user who acts: an administrator, a person acting for themselves, or the server's command line (no person).</summary>
 public sealed record ActingUser(PersonId? Person, string Name, bool Administrator)
 {
     internal Approval? Approval { get; init; }

@@ -38,6 +38,7 @@ public sealed record ViewContext(
 
     public string Number(decimal number) => Language.Number(number);
 
+    /// <summary>Returns the text in the viewer's language.</summary>
     public string Say(Text text) => text.In(Language);
 
     public string Say(string vi, string en) => Language.Say(vi, en);

@@ -67,7 +67,7 @@ public sealed record Viewer(
     /// <summary>A committee's secretary or inspection head approves requests and reads the audit log.</summary>
     public bool IsApprover => Posts.Any(post => GuardedPosts.Approves(post.Role));
 
-    /// <summary>The viewer with the posts that the directory knows on a day.</summary>
+    /// <summary>Creates a viewer with the posts that the person holds on a date.</summary>
     public static Viewer Of(
         string account,
         PersonId person,
@@ -120,7 +120,7 @@ public sealed record Viewer(
         }
     }
 
-    /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may know.</summary>
+    /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may see.</summary>
     public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
         IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Of(place, Person, directory, today);
 

@@ -347,10 +347,10 @@ public sealed class BulkCompletionQueries(
                 && open.All(item => item.Form.Fields.Any(same => same.Id == field.Id && same.Shown))
             )
             .ToArray();
-        bool IsOwn(FieldView field) =>
+        bool NeedsColumn(FieldView field) =>
             field.Type is FieldType.Text or FieldType.Number or FieldType.Member or FieldType.Organisation
-            && !IsSame(field);
-        bool IsSame(FieldView field) =>
+            && !IsSameInAllRows(field);
+        bool IsSameInAllRows(FieldView field) =>
             open.Length > 1 && Values(field) is [not null, ..] values && values.Distinct().Count() == 1;
         string?[] Values(FieldView field) =>
             [.. open.Select(item => item.Form.Fields.First(same => same.Id == field.Id).Value?.GetRawText())];
@@ -363,7 +363,7 @@ public sealed class BulkCompletionQueries(
             };
 
         FieldView[] usable = [.. fields.Where(field => field.Type is not (FieldType.Repeat or FieldType.File))];
-        FieldView[] own = [.. usable.Where(IsOwn)];
+        FieldView[] own = [.. usable.Where(NeedsColumn)];
         // a final outcome is confirmed case by case, and a return needs its own reason, so neither is offered
         OutcomeView[] outcomes =
         [

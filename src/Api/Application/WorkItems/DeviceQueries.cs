@@ -51,7 +51,7 @@ public sealed class DeviceQueries(
         ];
     }
 
-    /// <summary>For a form about a whole case. Null if the case is restricted, or if the viewer knows a restricted step of it.</summary>
+    /// <summary>For a form about a whole case. Null if the case is restricted, or if the viewer has access to a restricted step of it.</summary>
     public async Task<DevicePermit?> OfCaseAsync(Viewer viewer, CaseId id) =>
         await cases.FindAsync(viewer.ForReads() with { HidesRestricted = true }, id) is { } found
         && (await cases.VisibilityAsync(viewer.ForReads(), [id])).Known.Count == 0

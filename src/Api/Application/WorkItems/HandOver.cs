@@ -95,65 +95,65 @@ public sealed class HandOver(
         Language language
     ) => ClassifyAsync(viewer, items, language, async (@case, item, context) => item.DelegatedBy == viewer.Person
             && item.ClaimedBy == to
-                ? (Fate.Given, null)
+                ? (Verdict.AlreadyHandedOver, null)
             // a dummy reason; the real one is asked for at the handover itself
             : await dryRuns.RefusalOfAsync(
                 @case,
                 new Procedures.Running.Delegate(item.Id, to, "–") { By = Actors.For(viewer, @case, item, context) }
             )
                 is { } refusal
-                ? (Fate.Cannot, PaperObstacles.ReasonOf(refusal).In(language))
-            : (Fate.Will, null));
+                ? (Verdict.Refused, PaperObstacles.ReasonOf(refusal).In(language))
+            : (Verdict.Possible, null));
 
     /// <summary>Previews giving the items back to the queue. Delegated work would go back to the colleague who delegated it.</summary>
     public Task<HandOverView> PreviewQueueAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items, Language language) =>
-        ClassifyAsync(viewer, items, language, (@case, item, context) => Task.FromResult<(Fate, string?)>(
+        ClassifyAsync(viewer, items, language, (@case, item, context) => Task.FromResult<(Verdict, string?)>(
                 WorkItemViews.GoesBackTo(item, viewer.Person) switch
                 {
                     WorkItemViews.Lender => (
-                        Fate.Will,
+                        Verdict.Possible,
                         context.Say(
                             $"trả lại đồng chí {context.NameOf(item.DelegatedBy!.Value)}",
                             $"back to {context.NameOf(item.DelegatedBy!.Value)}"
                         )
                     ),
-                    WorkItemViews.Queue => (Fate.Will, null),
+                    WorkItemViews.Queue => (Verdict.Possible, null),
                     _ when item.ClaimedBy is { } other && other != viewer.Person => (
-                        Fate.Cannot,
+                        Verdict.Refused,
                         context.Say(
                             $"đồng chí {context.NameOf(other)} đang giữ.",
                             $"{context.NameOf(other)} has claimed it."
                         )
                     ),
                     _ when item.Assignees.All(assignee => assignee.Person == viewer.Person) => (
-                        Fate.Cannot,
+                        Verdict.Refused,
                         context.Say(
                             "chỉ đồng chí được giao việc này. Đề nghị chọn người nhận.",
                             "you are the only assignee. Choose who to hand it over to."
                         )
                     ),
-                    _ => (Fate.Given, null),
+                    _ => (Verdict.AlreadyHandedOver, null),
                 }
             ));
 
-    private enum Fate
+    private enum Verdict
     {
-        Given,
-        Will,
-        Cannot,
+        AlreadyHandedOver,
+        Possible,
+        Refused,
     }
 
-    /// <param name="fateOf">returns what would happen to an open item, and the sentence to show for it</param>
+    /// <param name="verdictOf">returns what would happen to an open item, and the sentence to show for it</param>
     private async Task<HandOverView> ClassifyAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,
         Language language,
-        Func<CaseState, WorkItem, ViewContext, Task<(Fate, string? Sentence)>> fateOf
+        Func<CaseState, WorkItem, ViewContext, Task<(Verdict, string? Sentence)>> verdictOf
     )
     {
         var context = views.Context(viewer, language);
         var states = await cases.StatesAsync(viewer.ForReads(), [.. items.Select(item => item.Case).Distinct()]);
-        var sorted = new List<(Fate Fate, HandOverRowView Row)>(items.Count);
+        var sorted = new List<(Verdict Verdict, HandOverRowView Row)>(items.Count);
         foreach (var key in items)
         {
             if (!states.TryGetValue(key.Case, out var @case) || !@case.WorkItems.TryGetValue(key.Item, out var item))
@@ -162,18 +162,22 @@ public sealed class HandOver(
                     "Có việc đã xong hoặc không còn của đồng chí.",
                     "One of the tasks is already complete or is no longer assigned to you."
                 );
-                sorted.Add((Fate.Cannot, new(key.ToString(), Subject: null, Step: null, Due: null, reason)));
+                sorted.Add((Verdict.Refused, new(key.ToString(), Subject: null, Step: null, Due: null, reason)));
                 continue;
             }
             var definition = views.Definition(@case);
             var limit = WorkLimits.Of(item, @case, definition).Binding;
             var due = BindingDeadlines.OfRow(limit, @case.Organisation, definition, context)?.Words;
-            var (fate, sentence) = await fateOf(@case, item, context);
+            var (verdict, sentence) = await verdictOf(@case, item, context);
             var subject = CaseViews.Subject(@case, context).Name;
             var step = CaseLabels.Step(item.Step, definition, context).Name;
-            sorted.Add((fate, new(key.ToString(), subject, step, due, sentence)));
+            sorted.Add((verdict, new(key.ToString(), subject, step, due, sentence)));
         }
-        var byFate = sorted.ToLookup(pair => pair.Fate, pair => pair.Row);
-        return new([.. byFate[Fate.Given]], [.. byFate[Fate.Will]], [.. byFate[Fate.Cannot]]);
+        var byVerdict = sorted.ToLookup(pair => pair.Verdict, pair => pair.Row);
+        return new(
+            [.. byVerdict[Verdict.AlreadyHandedOver]],
+            [.. byVerdict[Verdict.Possible]],
+            [.. byVerdict[Verdict.Refused]]
+        );
     }
 }

@@ -8,7 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// Selects the rows of an inbox box for one page, and computes the counts beside them. Pure: the input is all open rows of one person.
+/// Selects the rows of an inbox tab for one page, and computes the counts beside them. Pure: the input is all open rows of one person.
 /// </summary>
 /// <param name="Sheets">the rows of each shared sheet, shown as one line; the most urgent sheet comes first</param>
 internal sealed record InboxArrangement(

@@ -5,7 +5,10 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Exports a person's work as a workbook: the current tab, in its order. Work on shared sheets is listed row by row.</summary>
+/// <summary>
+/// Exports a person's tasks as a workbook, in the order of the inbox. <see cref="InboxQuery"/> explains the filters:
+/// "box" is the tab, and "only" is its quick filter. Tasks on shared sheets are listed row by row.
+/// </summary>
 internal sealed class InboxExport(InboxQueries inbox, ViewContexts views) : IListExport
 {
     public string Id => "work";

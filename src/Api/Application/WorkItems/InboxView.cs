@@ -5,9 +5,9 @@ using Procedures.Api.Application.Viewing;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>The filters and the layout of an inbox.</summary>
-/// <param name="Box">mine, queue, waiting, returned or done</param>
+/// <param name="Box">the tab: mine, queue, waiting, returned or done</param>
 /// <param name="Q">parts of a name, a case number, an organisation or a step</param>
-/// <param name="Only">late, week (due by Sunday), returned or draft</param>
+/// <param name="Only">the quick filter: late, week (due by Sunday), returned or draft</param>
 /// <param name="Step">"{procedure}/{step}"</param>
 /// <param name="Organisation">cases of this organisation alone</param>
 /// <param name="Sort">due (late first), new or name</param>
@@ -33,7 +33,7 @@ public sealed record InboxQuery(
 }
 
 /// <summary>The inbox: one tab's rows with the counts of all tabs.</summary>
-/// <param name="Box">mine, queue, waiting, returned or done</param>
+/// <param name="Box">the tab: mine, queue, waiting, returned or done</param>
 /// <param name="Next">cursor of the next page, null on the last</param>
 public sealed record InboxView(
     string Box,

@@ -246,19 +246,19 @@ internal sealed class OpenWorkItem(
             OutcomeView.Found,
             context.Say(ButtonLabel ?? new Text("Ghi kết quả", "Record the result")),
             context.Say("Theo nội dung ghi trên trang này.", "As entered on this page."),
-            false,
-            [],
-            false,
-            []
+            CommentRequired: false,
+            ReturnsTo: [],
+            Final: false,
+            DossierNeeded: []
         );
 
     private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hidden)
     {
         var outcome = offered.Outcome;
         // the assignee of a restricted step has access to the other restricted steps
-        var isInCircle = step.Class.IsNeedToKnow() && MayDoWork;
+        var hasRestrictedAccess = step.Class.IsNeedToKnow() && MayDoWork;
         var returnsTo = offered
-            .ReturnsTo.Where(to => isInCircle || !hidden.Contains(to))
+            .ReturnsTo.Where(to => hasRestrictedAccess || !hidden.Contains(to))
             .Select(to => new ReturnStepView(to, CaseLabels.Step(to, definition, context).Name));
         var papers = step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)).Select(line => line.Code);
         return new OutcomeView(
@@ -290,7 +290,7 @@ internal sealed class OpenWorkItem(
             );
     }
 
-    /// <summary>Returns the statutory deadline over several steps that ends with this step.</summary>
+    /// <summary>Returns the deadline over several steps that ends with this step.</summary>
     private DeadlineView? SpanThatEndsHere() =>
         definition
             .Spans.Where(span => span.Until.Contains(step.Id))

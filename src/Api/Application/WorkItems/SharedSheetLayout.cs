@@ -50,7 +50,7 @@ internal static class SharedSheetLayout
         rows = [.. WithoutCommonSuffix(rows).Select(WithConditionalFields)];
         var sorted = rows.OrderBy(row => row.Item?.Together?.Order ?? "", StringComparer.Ordinal).ToArray();
         var open = sorted.Where(row => row.IsOpen).Select(row => row.Item!).ToArray();
-        var editable = open.Where(item => !IsAlone(item)).ToArray();
+        var editable = open.Where(item => !NeedsOwnPage(item)).ToArray();
         var layout = editable.FirstOrDefault(item => item.Together is not null)?.Together;
         var isList = layout?.List == true;
 
@@ -146,7 +146,7 @@ internal static class SharedSheetLayout
         var line = new BulkLineView(rows);
         if (!line.IsOpen || line.Item is not { Together: { } layout } item)
             return line;
-        if (IsAlone(item))
+        if (NeedsOwnPage(item))
             return line with { IsAlone = true };
         var columns = ColumnsOf(item).ToArray();
         var below = item.Form.Fields.Where(field =>
@@ -179,7 +179,7 @@ internal static class SharedSheetLayout
     }
 
     /// <summary>Whether the work is done in parts, or requires rows or files that are still missing.</summary>
-    private static bool IsAlone(WorkItemView item) =>
+    private static bool NeedsOwnPage(WorkItemView item) =>
         item.Sheet?.Part is not null
         || item.Form.Fields.Any(field =>
             field.Required && IsWide(field) && field.Value is not { ValueKind: JsonValueKind.Array }

@@ -50,7 +50,7 @@ public sealed class SheetCommands(
         foreach (var (entry, refusal) in written)
             refusals[entry.At] = refusal;
         // these rows were done or claimed in the meantime; the single command reports what happened to each
-        foreach (var at in Missing(refusals, commands))
+        foreach (var at in IndexesOfDepartedRows(refusals, commands))
             refusals[at] = rows[at] is { PutOff: { } putOff } row
                 ? (await taskCommands.PutOffAsync(viewer, row.Key, putOff)).Refusal
                 : (await taskCommands.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
@@ -73,7 +73,7 @@ public sealed class SheetCommands(
             )
         )
             refusals[entry.At] = ofEngine ?? ofGuards;
-        foreach (var at in Missing(refusals, commands))
+        foreach (var at in IndexesOfDepartedRows(refusals, commands))
             refusals[at] = Refusal.AlreadyDone;
         return refusals;
     }
@@ -111,7 +111,10 @@ public sealed class SheetCommands(
     }
 
     /// <summary>Rows that are not on the sheet any more.</summary>
-    private static int[] Missing(Refusal?[] refusals, List<(int At, CaseState Case, Command Command)> commands) =>
+    private static int[] IndexesOfDepartedRows(
+        Refusal?[] refusals,
+        List<(int At, CaseState Case, Command Command)> commands
+    ) =>
         [
             .. Enumerable
                 .Range(0, refusals.Length)

@@ -263,15 +263,17 @@ public sealed class WorkItemCommands(
         return JsonElement.DeepEquals(other.Data, data) ? new(other) : new(null, SavedElsewhere(other.At), other);
     }
 
-    /// <summary>Returns why a draft of this form would be refused for its size, or null if it fits.</summary>
+    /// <summary>
+    /// Returns why a draft of this form would exceed the limits of its fields. Its total size is not checked here.
+    /// </summary>
     public async Task<Refusal?> CheckLimitsAsync(Viewer viewer, WorkItemKey key, DraftRequest request) =>
         await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } found
             ? OverLimit(found, request)
             : null;
 
     /// <summary>
-    /// An earlier release may have stored a draft over the limits. What is too long in it is not refused again, because its author could
-    /// then not even get to the page on which it is shortened.
+    /// Checks the limits of the form. Fields that were already too long in the stored draft are accepted, so that its
+    /// author can reach the page on which to shorten them.
     /// </summary>
     private static Refusal? OverLimit(FoundWorkItem found, DraftRequest request)
     {

@@ -153,15 +153,18 @@ public sealed class WorkItemQueries(
             return null;
         var definition = views.Definition(state);
         var today = views.Context(viewer, language).Today;
-        foreach (var item in state.WorkItems.Values.Where(item => IsOwn(item) && IsNew(item)))
+        foreach (var item in state.WorkItems.Values.Where(item => IsViewersTask(item) && IsNew(item)))
         {
             var key = new WorkItemKey(id, item.Id);
-            if (await WorkItemAsync(viewer, key, language) is { Mine: true, Obstacles: [] } next && !IsAhead(next))
+            if (
+                await WorkItemAsync(viewer, key, language) is { Mine: true, Obstacles: [] } next
+                && !HasFutureDate(next)
+            )
                 return key;
         }
         return null;
 
-        bool IsOwn(WorkItem item) =>
+        bool IsViewersTask(WorkItem item) =>
             item.Assignees.Any(assignee => assignee.Person == viewer.Person)
             && definition.Step(item.Step).Campaign is null;
 
@@ -169,7 +172,7 @@ public sealed class WorkItemQueries(
         bool IsNew(WorkItem item) =>
             item.Step != done.Step.Id || item.Part != done.Sheet?.Part?.Id && !definition.Step(item.Step).IsMeeting;
 
-        bool IsAhead(WorkItemView next) =>
+        bool HasFutureDate(WorkItemView next) =>
             next.Form.Fields.Any(field =>
                 field.Id == next.EventDate && field.Value is { } day && Value.From(day).Day > today
             );

@@ -86,7 +86,7 @@ public static class WorkItemViews
                 context
             )
             .ToDictionary(field => field.Id);
-        FieldView Own(FieldView field)
+        FieldView WithRowValue(FieldView field)
         {
             if (own.GetValueOrDefault(field.Id) is { } ownField)
                 return ownField with
@@ -105,8 +105,13 @@ public static class WorkItemViews
             Version = item.Version,
             Case = CaseViews.Reference(@case, definition, context),
             State = StateOf(item),
-            Form = new FormView([.. first.Form.Fields.Select(Own)]),
-            ToConfirm = first.ToConfirm is { } entered ? entered with { Sheet = [.. entered.Sheet.Select(Own)] } : null,
+            Form = new FormView([.. first.Form.Fields.Select(WithRowValue)]),
+            ToConfirm = first.ToConfirm is { } entered
+                ? entered with
+                {
+                    Sheet = [.. entered.Sheet.Select(WithRowValue)],
+                }
+                : null,
             Sheet = first.Sheet is { } beside ? beside with { Result = null } : null,
             Together = row,
             DevicePermit = @case.Class.IsNeedToKnow() ? null : first.DevicePermit,
@@ -149,13 +154,13 @@ public static class WorkItemViews
         Lender = "lender";
 
     /// <summary>
-    /// Returns where a claimed item goes when its holder gives it back. Null if this person has not claimed it, or if nobody else may do
+    /// Returns where a claimed item goes when its assignee gives it back. Null if this person has not claimed it, or if nobody else may do
     /// it.
     /// </summary>
-    public static string? GoesBackTo(WorkItem item, PersonId holder) =>
-        item.ClaimedBy != holder ? null
+    public static string? GoesBackTo(WorkItem item, PersonId person) =>
+        item.ClaimedBy != person ? null
         : item.DelegatedBy is not null ? Lender
-        : item.Assignees.Any(assignee => assignee.Person != holder) ? Queue
+        : item.Assignees.Any(assignee => assignee.Person != person) ? Queue
         : null;
 
     /// <summary>Work that has left the viewer's sheet: done, closed, or waiting for a second person.</summary>

@@ -79,12 +79,12 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
     private static bool HasFiles(RecordedContent recorded) =>
         recorded
             .Steps.SelectMany(step => step.Submissions)
-            .Any(round =>
-                round.Fields.Any(field =>
+            .Any(submission =>
+                submission.Fields.Any(field =>
                     (
                         field.Type == FieldType.File
                         || field.Type == FieldType.Repeat && field.Fields.Any(column => column.Type == FieldType.File)
-                    ) && round.At(field.Id) is { ValueKind: JsonValueKind.Array }
+                    ) && submission.At(field.Id) is { ValueKind: JsonValueKind.Array }
                 )
             );
 }

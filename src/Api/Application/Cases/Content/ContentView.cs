@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>Everything that was typed into a case, as far as the viewer may know it: the answer of GET /api/cases/{id}/content and a tab of the case page.</summary>
+/// <summary>Everything that was typed into a case, as far as the viewer may see it: the answer of GET /api/cases/{id}/content and a tab of the case page.</summary>
 /// <param name="Attention">remarks, returns, corrections, and who did not agree; newest first</param>
 /// <param name="Steps">newest first</param>
 /// <param name="Without">steps at which nothing was typed, oldest first</param>

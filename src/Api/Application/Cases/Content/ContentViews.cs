@@ -43,9 +43,9 @@ internal sealed class ContentViews(
 
     /// <summary>Returns what was sent with one task, without later changes.</summary>
     public ContentStepView? Sent(int workItem) =>
-        recorded.Steps.SelectMany(step => step.Submissions).LastOrDefault(round => round.WorkItem == workItem)
-            is { } round
-            ? Describe(new RecordedStep(round.Step, [round]))
+        recorded.Steps.SelectMany(step => step.Submissions).LastOrDefault(submission => submission.WorkItem == workItem)
+            is { } submission
+            ? Describe(new RecordedStep(submission.Step, [submission]))
             : null;
 
     /// <summary>Returns what a person should read before deciding at a step.</summary>
@@ -84,7 +84,7 @@ internal sealed class ContentViews(
             MoreSaid = Math.Max(0, opinions.Length - MaxOpinions),
             SentBy = recorded
                 .Steps.Select(step => step.Last)
-                .LastOrDefault(round => round.Step != decisionStep && round.Entry.Person is not null)
+                .LastOrDefault(submission => submission.Step != decisionStep && submission.Entry.Person is not null)
                 is { } sent
                 ? Describe(sent)
                 : null,
@@ -158,7 +158,7 @@ internal sealed class ContentViews(
             last.Explanation is { } words ? context.Say(words) : null,
             [
                 .. step
-                    .Submissions.SelectMany(round => papers[round.Entry.Number])
+                    .Submissions.SelectMany(submission => papers[submission.Entry.Number])
                     .Where(paper => paper.Step == last.Step),
             ],
             replaced
@@ -196,15 +196,17 @@ internal sealed class ContentViews(
         static ContentValueView Cell(string? text) => new(text ?? "", null, []);
     }
 
-    private ContentRoundView Describe(StepSubmission round) =>
+    private ContentRoundView Describe(StepSubmission submission) =>
         new(
-            round.Entry.At.Day,
-            round.Author.Person is null ? context.Say(round.Author.PersonName, "System") : round.Author.PersonName,
-            round.Author.Role is { } role ? context.Role(role) : null,
-            round.OnBehalf,
-            round.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null,
-            round.Comment is { Length: > 0 } comment ? comment : null,
-            round.ReturnTo is { } to ? CaseLabels.Step(to, round.Definition, context).Name : null
+            submission.Entry.At.Day,
+            submission.Author.Person is null
+                ? context.Say(submission.Author.PersonName, "System")
+                : submission.Author.PersonName,
+            submission.Author.Role is { } role ? context.Role(role) : null,
+            submission.OnBehalf,
+            submission.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null,
+            submission.Comment is { Length: > 0 } comment ? comment : null,
+            submission.ReturnTo is { } to ? CaseLabels.Step(to, submission.Definition, context).Name : null
         );
 
     private ContentFieldView? Describe(Field field, RecordedStep step)
@@ -214,12 +216,17 @@ internal sealed class ContentViews(
         var label = context.Say(context.WithSafeLabels(field, @case, last.Definition).Label);
         if (field.Type != FieldType.Repeat)
         {
-            var value = Describe(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
+            var value = Describe(
+                field,
+                last.Data,
+                last,
+                earlier.Select(submission => words.Of(field, submission.Data, submission))
+            );
             return value.IsNothing ? null : new ContentFieldView(field.Id, field.Type, label, value, [], []);
         }
         if (words.IsHidden(field, last))
             return null;
-        var rows = Rows(field, last, earlier.FirstOrDefault(round => round.At(field.Id) is not null));
+        var rows = Rows(field, last, earlier.FirstOrDefault(submission => submission.At(field.Id) is not null));
         var filled = Enumerable
             .Range(0, field.Fields.Length)
             .Where(column => rows.Any(row => !row.Cells[column].IsNothing))
@@ -236,14 +243,19 @@ internal sealed class ContentViews(
             );
     }
 
-    /// <param name="before">the values in earlier rounds, newest first</param>
-    private ContentValueView Describe(Field field, JsonElement data, StepSubmission round, IEnumerable<string> before)
+    /// <param name="before">the values in earlier submissions, newest first</param>
+    private ContentValueView Describe(
+        Field field,
+        JsonElement data,
+        StepSubmission submission,
+        IEnumerable<string> before
+    )
     {
-        var text = words.Of(field, data, round);
+        var text = words.Of(field, data, submission);
         var old = before.FirstOrDefault(earlier => earlier != text);
         if (field.Type != FieldType.File)
             return new(text, old is { Length: > 0 } ? old : null, []);
-        if (words.IsHidden(field, round))
+        if (words.IsHidden(field, submission))
             return new(text, null, []);
         var ids = FieldViews.RowsAt(data, field.Id).Select(id => id.ToString());
         return new(
@@ -285,8 +297,8 @@ internal sealed class ContentViews(
             views.Add(new([.. repeat.Fields.Select(column => Describe(column, row, earlier!, []))], LeftOut: true));
         return views;
 
-        string[] CellsOf(JsonElement row, StepSubmission round) =>
-            [.. repeat.Fields.Select(column => words.Of(column, row, round))];
+        string[] CellsOf(JsonElement row, StepSubmission submission) =>
+            [.. repeat.Fields.Select(column => words.Of(column, row, submission))];
     }
 
     private string Heading() =>

@@ -20,26 +20,30 @@ internal sealed class FieldWords(
     private const string Mask = "••••";
 
     /// <summary>Returns the field's value as text; empty if it has no value.</summary>
-    public string Of(Field field, JsonElement data, StepSubmission round)
+    public string Of(Field field, JsonElement data, StepSubmission submission)
     {
         if (FieldViews.At(data, field.Id) is not { } value)
             return "";
-        var isHidden = IsHidden(field, round);
+        var isHidden = IsHidden(field, submission);
         // even the last letters of a name can identify a person
         if (isHidden && field is { Type: FieldType.Member or FieldType.File } or { OptionsFrom: not null })
             return Mask;
         if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
             return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
-        if (round.IsAtSitting && field.Id == VoteSheetFields.Form && value.ToString() == VoteSheetFields.MemberCard)
+        if (
+            submission.IsAtSitting
+            && field.Id == VoteSheetFields.Form
+            && value.ToString() == VoteSheetFields.MemberCard
+        )
             return context.Say(VoteSheetFields.ShowOfHands);
-        if (field.OptionsFrom is { } from && ChoiceLabel(from, value, round) is { } chosen)
+        if (field.OptionsFrom is { } from && ChoiceLabel(from, value, submission) is { } chosen)
             return chosen;
         var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";
         return isHidden ? Masked(words) : words;
     }
 
-    public bool IsHidden(Field field, StepSubmission round) =>
-        field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case);
+    public bool IsHidden(Field field, StepSubmission submission) =>
+        field.Private && !PrivateFields.MaySee(context.Viewer.Person, submission.Entry.Person, @case);
 
     /// <summary>Masks a value, leaving enough to distinguish two papers: "••••0014".</summary>
     private static string Masked(string words) =>
@@ -50,26 +54,28 @@ internal sealed class FieldWords(
     /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
     public static IReadOnlyCollection<PersonId> UnnamedMembers(RecordedContent recorded, ViewContext context) =>
         FormMembers.WithoutKnownName(
-            recorded.Steps.SelectMany(step => step.Submissions).Select(round => (round.Fields, round.Data)),
+            recorded
+                .Steps.SelectMany(step => step.Submissions)
+                .Select(submission => (submission.Fields, submission.Data)),
             context
         );
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
-    private string? ChoiceLabel(string from, JsonElement value, StepSubmission round)
+    private string? ChoiceLabel(string from, JsonElement value, StepSubmission submission)
     {
         var id = Value.From(value).Print();
         if (from == "dossier-codes")
-            return context.Say(round.Definition.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Other paper"));
+            return context.Say(submission.Definition.DossierLine(id)?.Name ?? new Text("Giấy tờ khác", "Other paper"));
         if (
             from.Split('.') is not [var step, var repeat]
             || !int.TryParse(id, CultureInfo.InvariantCulture, out var number)
         )
             return null;
         if (step == "from")
-            step = round.From ?? "";
+            step = submission.From ?? "";
         var source = recorded
             .Steps.SelectMany(recordedStep => recordedStep.Submissions)
-            .Where(earlier => earlier.Step == step && earlier.Entry.Number < round.Entry.Number)
+            .Where(earlier => earlier.Step == step && earlier.Entry.Number < submission.Entry.Number)
             .MaxBy(earlier => earlier.Entry.Number);
         if (source is null || FieldViews.RowAt(source.Data, repeat, number - 1) is not { } row)
             return null;

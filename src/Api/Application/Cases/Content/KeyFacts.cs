@@ -39,36 +39,44 @@ internal static class KeyFacts
         return marked.Length > 0 ? marked : [.. results.OfType<KeyFactView>().Take(MaxFacts)];
     }
 
-    private static IEnumerable<KeyFactView> MarkedFacts(StepSubmission round, FieldWords words, ViewContext context)
+    private static IEnumerable<KeyFactView> MarkedFacts(
+        StepSubmission submission,
+        FieldWords words,
+        ViewContext context
+    )
     {
-        if (round.Node is { Key: true } && Result(round, context) is { } result)
+        if (submission.Node is { Key: true } && Result(submission, context) is { } result)
             yield return result;
-        foreach (var keyField in round.Fields.Where(field => field is { Key: true, Private: false, Identity: false }))
+        foreach (
+            var keyField in submission.Fields.Where(field => field is { Key: true, Private: false, Identity: false })
+        )
         {
             var isRepeat = keyField.Type == FieldType.Repeat;
-            var text = isRepeat ? SummariseRows(keyField, round, words) : words.Of(keyField, round.Data, round);
+            var text = isRepeat
+                ? SummariseRows(keyField, submission, words)
+                : words.Of(keyField, submission.Data, submission);
             if (text.Length > 0)
-                yield return new(context.Say(keyField.Label), text, round.StepName(context));
+                yield return new(context.Say(keyField.Label), text, submission.StepName(context));
         }
     }
 
-    private static KeyFactView? Result(StepSubmission round, ViewContext context)
+    private static KeyFactView? Result(StepSubmission submission, ViewContext context)
     {
-        if (round.ChosenOutcome is not { } outcome)
+        if (submission.ChosenOutcome is not { } outcome)
             return null;
-        var result = round switch
+        var result = submission switch
         {
             { Vote: { } vote } => $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}",
             { Explanation: { } explanation } when outcome.Computed => WithoutCalculation(context.Say(explanation)),
             _ => context.Say(outcome.Label),
         };
-        return new(round.StepName(context), result, DayOf(round).Print());
+        return new(submission.StepName(context), result, DayOf(submission).Print());
     }
 
     /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>
-    private static DateOnly DayOf(StepSubmission round) =>
-        round.Entry.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == round.Step)?.On
-        ?? round.Entry.At.Day;
+    private static DateOnly DayOf(StepSubmission submission) =>
+        submission.Entry.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == submission.Step)?.On
+        ?? submission.Entry.At.Day;
 
     /// <summary>
     /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".
@@ -79,18 +87,18 @@ internal static class KeyFacts
     /// <summary>
     /// Counts the rows of a repeat by answer: "3/3 Rõ", "2 Tán thành, 1 Ý kiến khác". For a list of people, returns their names.
     /// </summary>
-    private static string SummariseRows(Field repeat, StepSubmission round, FieldWords words)
+    private static string SummariseRows(Field repeat, StepSubmission submission, FieldWords words)
     {
-        if (round.RowsOf(repeat) is not { Length: > 0 } rows)
+        if (submission.RowsOf(repeat) is not { Length: > 0 } rows)
             return "";
         if (
             repeat.Fields.LastOrDefault(column => column is { Type: FieldType.Choice, Options.IsEmpty: false })
             is not { } answer
         )
             return repeat.Fields is [{ Type: FieldType.Member } member]
-                ? string.Join(", ", rows.Select(row => words.Of(member, row, round)))
+                ? string.Join(", ", rows.Select(row => words.Of(member, row, submission)))
                 : $"{rows.Length}";
-        var answers = rows.CountBy(row => words.Of(answer, row, round))
+        var answers = rows.CountBy(row => words.Of(answer, row, submission))
             .Where(pair => pair.Key.Length > 0)
             .OrderByDescending(pair => pair.Value)
             .ToArray();

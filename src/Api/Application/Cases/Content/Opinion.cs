@@ -39,35 +39,38 @@ internal sealed record Opinion(
 
     private static IEnumerable<Opinion> Of(RecordedStep step, FieldWords words, ViewContext context)
     {
-        foreach (var round in step.Submissions.Reverse())
+        foreach (var submission in step.Submissions.Reverse())
         {
-            var verdict = round.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null;
-            if (round.Comment is { Length: > 0 } comment)
-                yield return OpinionOf(Author(round.Commenter, context), comment, isComment: true);
-            if (round != step.Last)
+            var verdict = submission.ChosenOutcome is { } outcome ? context.Say(outcome.Label) : null;
+            if (submission.Comment is { Length: > 0 } comment)
+                yield return OpinionOf(Author(submission.Commenter, context), comment, isComment: true);
+            if (submission != step.Last)
                 continue;
             foreach (var answer in Answers(step, words, context))
                 yield return answer;
-            foreach (var field in round.Fields.Where(field => field is { Private: false, Identity: false }))
-                if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } text)
-                    yield return OpinionOf(SpeakerOf(field, round, context), text, isComment: false);
+            foreach (var field in submission.Fields.Where(field => field is { Private: false, Identity: false }))
+                if (
+                    field.Type == FieldType.LongText
+                    && words.Of(field, submission.Data, submission) is { Length: > 0 } text
+                )
+                    yield return OpinionOf(SpeakerOf(field, submission, context), text, isComment: false);
                 else if (
                     field.Type == FieldType.Repeat
                     && OpinionColumns(field.Fields) is var (choiceColumn, textColumn)
                 )
-                    foreach (var row in round.RowsOf(field))
+                    foreach (var row in submission.RowsOf(field))
                         if (OfRow(field.Fields, choiceColumn, textColumn, row, step, words) is { } opinion)
                             yield return opinion;
 
             Opinion OpinionOf(string by, string quote, bool isComment) =>
-                new(step, round.Entry, by, verdict, round.IsOnMainPath, quote, isComment);
+                new(step, submission.Entry, by, verdict, submission.IsOnMainPath, quote, isComment);
         }
     }
 
     /// <summary>Returns the answers of a consultation. Answers that disagree come first.</summary>
     public static IEnumerable<Opinion> Answers(RecordedStep step, FieldWords words, ViewContext context)
     {
-        if (step.Last is not { Node: Consultation consultation, Record: { } record } round)
+        if (step.Last is not { Node: Consultation consultation, Record: { } record } submission)
             return [];
         return from row in Value.At(record, "answers").Items.OfType<ObjectValue>()
             from answer in consultation.Answers
@@ -77,13 +80,13 @@ internal sealed record Opinion(
                 "; ",
                 consultation
                     .Form.Where(IsText)
-                    .Select(field => words.Of(field, row.Json, round))
+                    .Select(field => words.Of(field, row.Json, submission))
                     .Where(text => text.Length > 0)
             )
             orderby agrees, text.Length == 0
             select new Opinion(
                 step,
-                round.Entry,
+                submission.Entry,
                 Value.At(row.Json, GivenAnswer.By).Print(),
                 context.Say(answer.Label),
                 agrees,
@@ -117,22 +120,22 @@ internal sealed record Opinion(
         FieldWords words
     )
     {
-        var round = step.Last;
+        var submission = step.Last;
         var agrees =
             row.TryGetProperty(columns[choiceColumn].Id, out var chosen)
             && chosen.ToString() == columns[choiceColumn].Options[0].Id;
-        var text = words.Of(columns[textColumn], row, round);
+        var text = words.Of(columns[textColumn], row, submission);
         if (agrees && text.Length == 0)
             return null;
         var by = columns[..choiceColumn]
             .Where(column => column is { Type: not FieldType.Date, Private: false })
-            .Select(column => words.Of(column, row, round))
+            .Select(column => words.Of(column, row, submission))
             .Where(name => name.Length > 0);
         return new(
             step,
-            round.Entry,
+            submission.Entry,
             string.Join(", ", by),
-            words.Of(columns[choiceColumn], row, round),
+            words.Of(columns[choiceColumn], row, submission),
             agrees,
             text.Length > 0 ? text : null,
             false
@@ -140,12 +143,12 @@ internal sealed record Opinion(
     }
 
     /// <summary>At a hearing, an official records what somebody else says. It is shown under the speaker's name.</summary>
-    private static string SpeakerOf(Field field, StepSubmission round, ViewContext context)
+    private static string SpeakerOf(Field field, StepSubmission submission, ViewContext context)
     {
-        var author = Author(round.Author, context);
-        if (round.Node is not Hearing)
+        var author = Author(submission.Author, context);
+        if (submission.Node is not Hearing)
             return author;
-        var heard = Value.At(round.Record ?? CaseJson.Empty, "person").Print();
+        var heard = Value.At(submission.Record ?? CaseJson.Empty, "person").Print();
         var speaker = field.Id == HearingFields.Statement && heard.Length > 0 ? heard : context.Say(field.Label);
         return context.Say($"{speaker} (người ghi: {author})", $"{speaker} (recorded by {author})");
     }

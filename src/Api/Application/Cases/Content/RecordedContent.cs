@@ -33,10 +33,10 @@ internal sealed record StepSubmission(
     public CaseEntry Commenter { get; init; } = Entry;
     public bool IsAtSitting { get; init; }
 
-    /// <summary>This round corrects the previous one.</summary>
+    /// <summary>This submission corrects the previous one.</summary>
     public bool IsCorrection => Corrects is not null;
 
-    /// <summary>The entry that this round corrects; null if it is not a correction.</summary>
+    /// <summary>The entry that this submission corrects; null if it is not a correction.</summary>
     public int? Corrects { get; init; }
     public VoteRecord? Vote { get; init; }
 
@@ -50,7 +50,7 @@ internal sealed record StepSubmission(
     public ImmutableArray<Field> Fields => MergeFieldBuilder.FieldsOf(Definition, Step);
     public Outcome? ChosenOutcome => Outcome is { } id ? Node?.Outcome(id) : null;
 
-    /// <summary>Whether the round ended with the step's first outcome, which is the main path.</summary>
+    /// <summary>Whether the submission ended with the step's first outcome, which is the main path.</summary>
     public bool IsOnMainPath => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
     public JsonElement? At(string field) => FieldViews.At(Data, field);
@@ -61,7 +61,7 @@ internal sealed record StepSubmission(
 }
 
 /// <summary>
-/// A step with its rounds, oldest first. A repeated form starts with its earlier values, so its rounds are one record with corrections.
+/// A step with its submissions, oldest first. A repeated form starts with its earlier values, so its submissions are one record with corrections.
 /// Each meeting and each paper is a separate record.
 /// </summary>
 internal sealed record RecordedStep(string Id, ImmutableArray<StepSubmission> Submissions)
@@ -70,10 +70,10 @@ internal sealed record RecordedStep(string Id, ImmutableArray<StepSubmission> Su
 
     /// <summary>Whether anybody typed anything.</summary>
     public bool HasContent =>
-        Submissions.Any(round =>
-            round.Comment is { Length: > 0 }
-            || round.Explanation is not null
-            || round.Fields.Any(formField => round.At(formField.Id) is not null)
+        Submissions.Any(submission =>
+            submission.Comment is { Length: > 0 }
+            || submission.Explanation is not null
+            || submission.Fields.Any(formField => submission.At(formField.Id) is not null)
         );
 }
 
@@ -92,7 +92,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
     )
     {
         var definition = latest;
-        var rounds = new List<StepSubmission>();
+        var submissions = new List<StepSubmission>();
         var unconfirmed = new Dictionary<int, (CaseEntry Entry, string? Comment)>();
         var remarks = ImmutableArray.CreateBuilder<Remark>();
         foreach (var entry in entries)
@@ -107,7 +107,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     break;
                 case WorkItemCompleted done:
                     var (author, ownComment) = unconfirmed.GetValueOrDefault(done.WorkItem, (entry, null));
-                    rounds.Add(
+                    submissions.Add(
                         new StepSubmission(entry, done.WorkItem, done.Step, done.Data, definition)
                         {
                             Author = author,
@@ -125,8 +125,8 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     );
                     break;
                 case StepCorrected corrected
-                    when rounds.FindLast(round => round.Step == corrected.Step) is { } original:
-                    rounds.Add(
+                    when submissions.FindLast(submission => submission.Step == corrected.Step) is { } original:
+                    submissions.Add(
                         original with
                         {
                             Entry = entry,
@@ -142,17 +142,19 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     );
                     break;
                 case InterruptRaised raised:
-                    rounds.Add(new StepSubmission(entry, null, raised.Interrupt, raised.Data, definition));
+                    submissions.Add(new StepSubmission(entry, null, raised.Interrupt, raised.Data, definition));
                     break;
-                // rounds that were taken back are left out
+                // submissions that were undone are left out
                 case TakenBack takenBack:
-                    rounds.RemoveAll(round => round.Entry.Number > takenBack.Before.Version);
+                    submissions.RemoveAll(submission => submission.Entry.Number > takenBack.Before.Version);
                     break;
                 case CaseRewound { KeepsCorrections: true } rewound:
-                    rounds.RemoveAll(round => (round.Corrects ?? round.Entry.Number) >= rewound.Entry);
+                    submissions.RemoveAll(submission =>
+                        (submission.Corrects ?? submission.Entry.Number) >= rewound.Entry
+                    );
                     break;
                 case CaseRewound rewound:
-                    rounds.RemoveAll(round => round.Entry.Number >= rewound.Entry);
+                    submissions.RemoveAll(submission => submission.Entry.Number >= rewound.Entry);
                     break;
                 case CommentAdded comment:
                     remarks.Add(new Remark(entry, comment.Text));
@@ -162,7 +164,7 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
                     break;
             }
         }
-        return new RecordedContent(GroupByStep(rounds), remarks.ToImmutable());
+        return new RecordedContent(GroupByStep(submissions), remarks.ToImmutable());
     }
 
     private static Text LabelOf(StepCorrected corrected) =>
@@ -170,21 +172,21 @@ internal sealed record RecordedContent(ImmutableArray<RecordedStep> Steps, Immut
             ? new($"Đính chính theo đề nghị của {name}", $"Correction proposed by {name}")
             : new("Đính chính", "Correction");
 
-    private static ImmutableArray<RecordedStep> GroupByStep(List<StepSubmission> rounds)
+    private static ImmutableArray<RecordedStep> GroupByStep(List<StepSubmission> submissions)
     {
         var steps = new List<RecordedStep>();
-        foreach (var round in rounds)
+        foreach (var submission in submissions)
         {
-            var before = steps.FindLastIndex(step => step.Last.Step == round.Step);
-            if (before >= 0 && (round.IsCorrection || round.Node is { StandsAlone: false }))
+            var before = steps.FindLastIndex(step => step.Last.Step == submission.Step);
+            if (before >= 0 && (submission.IsCorrection || submission.Node is { StandsAlone: false }))
             {
-                steps.Add(steps[before] with { Submissions = steps[before].Submissions.Add(round) });
+                steps.Add(steps[before] with { Submissions = steps[before].Submissions.Add(submission) });
                 steps.RemoveAt(before);
             }
             else
             {
-                var times = steps.Count(step => step.Last.Step == round.Step) + 1;
-                steps.Add(new RecordedStep(times == 1 ? round.Step : $"{round.Step}-{times}", [round]));
+                var times = steps.Count(step => step.Last.Step == submission.Step) + 1;
+                steps.Add(new RecordedStep(times == 1 ? submission.Step : $"{submission.Step}-{times}", [submission]));
             }
         }
         return [.. steps];

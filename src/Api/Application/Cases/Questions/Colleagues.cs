@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Questions;
 
-/// <summary>Lists the people whom a viewer may want to ask about a case. The caller keeps those who may see it.</summary>
+/// <summary>Lists the people whom a viewer may want to ask about a case. The caller removes those without access.</summary>
 internal static class Colleagues
 {
     /// <summary>Returns the likeliest first: earlier partners, the officers above, whoever works on the case, then the other officials.</summary>

@@ -8,13 +8,13 @@ namespace Procedures.Api.Application.Cases.Questions;
 
 /// <summary>Asks, answers and withdraws questions. Each action commits its entry, inbox row and email together.</summary>
 public sealed class QuestionCommands(
-    QuestionQueries talks,
+    QuestionQueries questions,
     WaitingQuestionStore waiting,
     CaseRunner runner,
     ViewContexts views
 )
 {
-    /// <param name="to">one of the colleagues that the viewer's talk offers</param>
+    /// <param name="to">one of the colleagues that the viewer may ask</param>
     /// <param name="request">the correcting paper that the question asks for</param>
     public async Task<Refusal?> AskAsync(
         Viewer viewer,
@@ -25,15 +25,15 @@ public sealed class QuestionCommands(
         PaperRequest? request = null
     )
     {
-        if (await talks.FindAsync(viewer, id, Language.Vietnamese) is not { } talk)
+        if (await questions.FindAsync(viewer, id, Language.Vietnamese) is not { } conversation)
             return Refusal.NoSuchCase;
-        if (talk.Colleagues.FirstOrDefault(offered => offered.Person == to?.Value) is not { } colleague)
+        if (conversation.Colleagues.FirstOrDefault(offered => offered.Person == to?.Value) is not { } colleague)
             return TalkRefusals.CannotBeAsked;
         var question = Guid.CreateVersion7().ToString("N");
-        var step = talk.Work is [var first, ..] ? first.Step.Id : null;
+        var step = conversation.Work is [var first, ..] ? first.Step.Id : null;
         var ask = new AskColleague(question, new(colleague.Person), colleague.Name, text ?? "", step)
         {
-            By = ActorIn(talk, viewer),
+            By = ActorIn(conversation, viewer),
             Request = request,
         };
         return await RunAsync(id, ask, idempotency);
@@ -47,13 +47,17 @@ public sealed class QuestionCommands(
         Idempotency? idempotency = null
     )
     {
-        if (await talks.FindAsync(viewer, id, Language.Vietnamese) is not { } talk)
+        if (await questions.FindAsync(viewer, id, Language.Vietnamese) is not { } conversation)
             return Refusal.NoSuchCase;
-        if (talk.Questions.FirstOrDefault(candidate => candidate.Id == question) is not { } questionView)
+        if (conversation.Questions.FirstOrDefault(candidate => candidate.Id == question) is not { } questionView)
             return TalkRefusals.NoSuchQuestion;
         if (questionView.State == QuestionStates.AskerGone)
             return TalkRefusals.AskerGone;
-        return await RunAsync(id, new AnswerQuestion(question, text ?? "") { By = ActorIn(talk, viewer) }, idempotency);
+        return await RunAsync(
+            id,
+            new AnswerQuestion(question, text ?? "") { By = ActorIn(conversation, viewer) },
+            idempotency
+        );
     }
 
     public async Task<Refusal?> WithdrawAsync(
@@ -63,17 +67,17 @@ public sealed class QuestionCommands(
         Idempotency? idempotency = null
     )
     {
-        if (await talks.FindAsync(viewer, id, Language.Vietnamese) is not { } talk)
+        if (await questions.FindAsync(viewer, id, Language.Vietnamese) is not { } conversation)
             return Refusal.NoSuchCase;
-        if (talk.Questions.All(candidate => candidate.Id != question))
+        if (conversation.Questions.All(candidate => candidate.Id != question))
             return TalkRefusals.NoSuchQuestion;
-        return await RunAsync(id, new WithdrawQuestion(question) { By = ActorIn(talk, viewer) }, idempotency);
+        return await RunAsync(id, new WithdrawQuestion(question) { By = ActorIn(conversation, viewer) }, idempotency);
     }
 
     /// <summary>Takes the answers that the viewer is shown out of the viewer's inbox. An answer that came in the meantime stays.</summary>
-    public async Task MarkReadAsync(Viewer viewer, TalkView talk)
+    public async Task MarkReadAsync(Viewer viewer, TalkView conversation)
     {
-        var shown = talk
+        var shown = conversation
             .Questions.Where(question => question is { Mine: true, Answer: not null })
             .Select(question => question.Id)
             .ToHashSet();
@@ -84,8 +88,8 @@ public sealed class QuestionCommands(
             await waiting.DropAsync(unread);
     }
 
-    private Actor ActorIn(TalkView talk, Viewer viewer) =>
-        Actors.At(viewer, new(talk.Case.Organisation.Id), views.Context(viewer, Language.Vietnamese));
+    private Actor ActorIn(TalkView conversation, Viewer viewer) =>
+        Actors.At(viewer, new(conversation.Case.Organisation.Id), views.Context(viewer, Language.Vietnamese));
 
     private async Task<Refusal?> RunAsync(CaseId id, Command command, Idempotency? idempotency) =>
         CaseCommands.Result(await runner.RunAsync(id, command, idempotency)).Refusal;

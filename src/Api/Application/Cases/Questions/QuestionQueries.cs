@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Questions;
 
-/// <summary>Shows a person's questions and answers, in a case and in the inbox. Who still sees a case is checked at every reading.</summary>
+/// <summary>Shows a person's questions and answers, in a case and in the inbox. Access to the case is checked on every read.</summary>
 public sealed class QuestionQueries(
     CaseStore cases,
     WaitingQuestionStore waiting,
@@ -101,14 +101,14 @@ public sealed class QuestionQueries(
     {
         var question = exchange.Question;
         var isMine = question.Asker == viewer.Person;
-        var isPartnerThere = readers.Include(Colleagues.PartnerIn(question, viewer), question.Step);
+        var partnerHasAccess = readers.Include(Colleagues.PartnerIn(question, viewer), question.Step);
         var hasClosedSince = @case.IsClosed && !exchange.Asked.AfterClosing;
         var state = exchange switch
         {
             { Answer: not null } => QuestionStates.Answered,
             { IsWithdrawn: true } => QuestionStates.Withdrawn,
-            _ when hasClosedSince && isPartnerThere => QuestionStates.CaseClosed,
-            _ => StateWhileOpen(isMine, isPartnerThere),
+            _ when hasClosedSince && partnerHasAccess => QuestionStates.CaseClosed,
+            _ => StateWhileOpen(isMine, partnerHasAccess),
         };
         return new(
             question.Id,
@@ -124,14 +124,14 @@ public sealed class QuestionQueries(
             AnsweredAt = exchange.AnsweredAt?.InVietnam,
             AnsweredBy = exchange.AnsweredBy == question.ColleagueName ? null : exchange.AnsweredBy,
             Paper = exchange.Asked.Request?.Paper,
-            MayAnswer = exchange.IsOpen && !isMine && isPartnerThere,
+            MayAnswer = exchange.IsOpen && !isMine && partnerHasAccess,
             MayWithdraw = exchange.IsOpen && isMine,
         };
     }
 
-    private static string StateWhileOpen(bool isMine, bool isPartnerThere)
+    private static string StateWhileOpen(bool isMine, bool partnerHasAccess)
     {
-        if (isPartnerThere)
+        if (partnerHasAccess)
             return QuestionStates.Waiting;
         return isMine ? QuestionStates.ColleagueGone : QuestionStates.AskerGone;
     }

@@ -15,10 +15,10 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
     {
         var stored = await referenceData.RefreshAsync(cancel);
         var current = new PendingOverrides(document.ToDefinition(), stored, clock.Today).Applied;
-        var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
-        var entries = NeededBy(drawing, current.ContextOn(clock.Today)).SelectMany(item => item.Standing);
+        var workflow = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
+        var entries = NeededBy(workflow, current.ContextOn(clock.Today)).SelectMany(item => item.Standing);
         var office = current.Directory.NameOf(current.Directory.Root);
-        var saved = (await scenarios.OfAsync(drawing.Definition.Id, cancel)).Where(file => !file.IsShipped);
+        var saved = (await scenarios.OfAsync(workflow.Definition.Id, cancel)).Where(file => !file.IsShipped);
         return new(
             ProcedureBundle.Format,
             JsonElement.Parse(OwnFile.Write(OwnLayer.Empty.With(entries), office, clock.Today)),
@@ -26,7 +26,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
         );
     }
 
-    private static List<OwnThing> NeededBy(Drawing drawing, OwnLook context)
+    private static List<OwnThing> NeededBy(Drawing workflow, OwnLook context)
     {
         var overridden = OwnKinds
             .All.SelectMany(context.All)
@@ -40,8 +40,8 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
 
         bool IsUsed(OwnThing item) =>
             item.Kind is TemplateKind
-                ? TemplateKind.UsesOf(item.Key, templates, [drawing.Definition]).Any()
-                : item.Kind.UsedIn(drawing, item.Key).Any();
+                ? TemplateKind.UsesOf(item.Key, templates, [workflow.Definition]).Any()
+                : item.Kind.UsedIn(workflow, item.Key).Any();
     }
 
     /// <summary>

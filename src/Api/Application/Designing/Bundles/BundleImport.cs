@@ -39,7 +39,7 @@ public sealed class BundleImport(
             [.. Overrides.Select(item => item.View), .. Scenarios.Select(item => item.View)];
     }
 
-    /// <summary>Writes nothing.</summary>
+    /// <summary>Lists the items of a bundle without importing them.</summary>
     public async Task<(BundleItemView[]? Items, Refusal? Refusal)> PreviewAsync(
         string procedure,
         JsonElement? bundle,

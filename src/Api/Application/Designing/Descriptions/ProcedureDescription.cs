@@ -22,7 +22,7 @@ public sealed record ProcedureDescription
     /// <summary>What follows the table of steps. None is empty.</summary>
     public required IReadOnlyList<DescribedList> Lists { get; init; }
 
-    /// <summary>The procedure as far as the reader may know it.</summary>
+    /// <summary>The procedure as far as the reader may see it.</summary>
     public required Definition Visible { get; init; }
 
     public string Title => $"Quy trình {Name}";

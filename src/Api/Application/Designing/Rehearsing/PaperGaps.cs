@@ -27,9 +27,9 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
             var papers = SimulatedPapers
                 .Of(moment.Run.Province, citations, moment.Run.Case)
                 .Where(printed => printed.Paper.Step == moment.Node);
-            foreach (var (_, paper, writer) in papers.Where(printed => !reported.Contains(printed.Paper.Definition)))
+            foreach (var (_, paper, builder) in papers.Where(printed => !reported.Contains(printed.Paper.Definition)))
             {
-                var gaps = GapsIn(paper.Definition, writer);
+                var gaps = GapsIn(paper.Definition, builder);
                 if (gaps.Length > 0 && reported.Add(paper.Definition))
                     yield return new(
                         FindingKind.GapInPaper,
@@ -45,13 +45,13 @@ internal sealed partial class PaperGaps(Definition draft, TemplateSet templates,
     private static IEnumerable<PaperMoment> Shortest(IEnumerable<PaperMoment> moments) =>
         moments.OrderBy(moment => moment.Steps.Count).Take(MaxPaths);
 
-    private PaperField[] GapsIn(PrintedPaper paper, MergeFieldBuilder writer)
+    private PaperField[] GapsIn(PrintedPaper paper, MergeFieldBuilder builder)
     {
         if (!prepared.TryGetValue(paper, out var template))
             prepared[paper] = template = Prepare(paper);
         if (template.Fields.Length == 0)
             return [];
-        var printed = template.Engine.PrintMarked(TemplateTexts.Plain, writer.Build()).Html ?? "";
+        var printed = template.Engine.PrintMarked(TemplateTexts.Plain, builder.Build()).Html ?? "";
         var missing = BlankMarks.In(printed).Where(place => place is { IsBlank: true, IsExpected: false });
         return [.. template.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
     }

@@ -16,7 +16,7 @@ public sealed class Rehearsals(
     Simulations simulations,
     ReferenceDataCache referenceData,
     PersonStore people,
-    TemplateCatalogue press,
+    TemplateCatalogue catalogue,
     CaseClock clock
 )
 {
@@ -78,6 +78,9 @@ public sealed class Rehearsals(
         && last.Day == clock.Today
         && Rehearsal.HaveSamePaths(last.Draft, draft);
 
+    /// <summary>
+    /// Whether a dead end would block publishing. It does only if the procedure is new or its paths have changed.
+    /// </summary>
     private bool MayBlock(Definition draft) =>
         referenceData.Current.Definitions.LatestEvenIfOff(draft.Id) is not { } inForce
         || !Rehearsal.HaveSamePaths(inForce, draft);
@@ -155,12 +158,12 @@ public sealed class Rehearsals(
         string[] outcomes = [.. Rehearsal.OutcomesOf(draft)];
         if (run is not var (rehearsal, given))
             return new(Places.Length, null, [], outcomes.Length, outcomes, CutShort: false);
-        var templates = press.On(simulations.DataFor(draft).Overrides, clock.Today);
+        var templates = catalogue.On(simulations.DataFor(draft).Overrides, clock.Today);
         var findings = rehearsal
             .Findings.Select(finding =>
                 finding.Kind == FindingKind.DeadEnd && !mayBlock ? finding with { Kind = FindingKind.Stop } : finding
             )
-            .Concat(new PaperGaps(draft, templates, press.Citations).In(rehearsal));
+            .Concat(new PaperGaps(draft, templates, catalogue.Citations).In(rehearsal));
         return new(
             Places.Length,
             NameOf(given),

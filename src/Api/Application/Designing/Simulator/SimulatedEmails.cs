@@ -12,40 +12,43 @@ namespace Procedures.Api.Application.Designing.Simulator;
 /// <summary>Writes the emails of a simulation as the outbox would write them on their day.</summary>
 internal sealed class SimulatedEmails(
     SimulatedProvince province,
-    ReferenceData office,
+    ReferenceData officeData,
     MailAddresses addresses,
     Language language
 )
 {
-    private readonly ReferenceData referenceData = new(
-        0,
+    private readonly ReferenceData simulatedData = new(
+        Version: 0,
         province.Organisations,
         Calendars.Of(province.Calendar),
         province.Rules,
         province.Competence,
         DefinitionCatalogue.Empty,
-        office.Province
+        officeData.Province
     )
     {
-        Shipped = office.Shipped,
-        Overrides = office.Overrides,
+        Shipped = officeData.Shipped,
+        Overrides = officeData.Overrides,
     };
 
     /// <summary>One email for each recipient, who is named with their post.</summary>
     public IEnumerable<(string To, MailContent Content)> Of(SimulatedMail mail) =>
-        mail.To.DistinctBy(to => to.Person).Select(to => (NameWithPost(to), Write(mail, to)));
+        mail
+            .To.DistinctBy(recipient => recipient.Person)
+            .Select(recipient => (NameWithPost(recipient), Write(mail, recipient)));
 
-    private MailContent Write(SimulatedMail mail, Recipient to)
+    private MailContent Write(SimulatedMail mail, Recipient recipient)
     {
         var definition = mail.Case.Definition;
-        var secrecy = Projection.ClassOf(mail.Of, mail.State.Class, definition);
-        var about = new MailContext(
+        var stepOrSpan = mail.Of;
+        var secrecy = Projection.ClassOf(stepOrSpan, mail.State.Class, definition);
+        var mailContext = new MailContext(
             mail.State,
             definition,
-            referenceData,
+            simulatedData,
             secrecy,
-            to.Person,
-            to.Name,
+            recipient.Person,
+            recipient.Name,
             mail.On,
             addresses,
             language
@@ -53,23 +56,26 @@ internal sealed class SimulatedEmails(
         var isRestricted = mail.State.Class.IsNeedToKnow();
         return mail.Event switch
         {
-            Reminded reminded => MorningPreview.Of(reminded, to, about),
-            MeetingCalled called when isRestricted => RestrictedContent.Of(about, called.On),
-            _ when isRestricted => RestrictedContent.Of(about, null),
+            Reminded reminded => MorningPreview.Of(reminded, recipient, mailContext),
+            MeetingCalled called when isRestricted => RestrictedContent.Of(mailContext, called.On),
+            _ when isRestricted => RestrictedContent.Of(mailContext, null),
             NoticeSent notice => NoticeContent.Of(
-                new NoticeMail(notice.Step, to.As, notice.Subject, notice.Body),
-                about
+                new NoticeMail(notice.Step, recipient.As, notice.Subject, notice.Body),
+                mailContext
             ),
-            MeetingCalled called => InvitationContent.Of(new InvitationMail(called, 0, mail.State.OpenedAt), about),
+            MeetingCalled called => InvitationContent.Of(
+                new InvitationMail(called, Sequence: 0, mail.State.OpenedAt),
+                mailContext
+            ),
             _ => throw new InvalidOperationException($"{mail.Event.GetType().Name} does not send an email."),
         };
     }
 
-    private string NameWithPost(Recipient to)
+    private string NameWithPost(Recipient recipient)
     {
         var tree = province.Organisations;
-        if (tree.PostsOf(to.Person, province.Today).FirstOrDefault() is not { } post)
-            return to.Name;
-        return $"{to.Name} ({tree.Roles.LabelOf(post.Role).In(language)}, {tree.LabelOf(post.Organisation).In(language)})";
+        if (tree.PostsOf(recipient.Person, province.Today).FirstOrDefault() is not { } post)
+            return recipient.Name;
+        return $"{recipient.Name} ({tree.Roles.LabelOf(post.Role).In(language)}, {tree.LabelOf(post.Organisation).In(language)})";
     }
 }

@@ -23,7 +23,7 @@ public sealed class SimulationViews(
     Language language,
     MailAddresses addresses,
     ReferenceData current,
-    TemplateCatalogue press
+    TemplateCatalogue catalogue
 )
 {
     private readonly Dictionary<PersonId, string> memberNames = run
@@ -215,7 +215,7 @@ public sealed class SimulationViews(
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {
         var printed = SimulatedPapers
-            .Of(Province, press.Citations, @case)
+            .Of(Province, catalogue.Citations, @case)
             .ToLookup(entry => (entry.Paper.Step, entry.Paper.Number, entry.Paper.Date));
         var issued = @case.State.Papers.Select(paper =>
         {
@@ -236,11 +236,11 @@ public sealed class SimulationViews(
             .. issued.Concat(unnumbered).OrderBy(paper => @case.State.Written.GetValueOrDefault(paper.Step)?.Number),
         ];
 
-        string Print(CasePaper paper, MergeFieldBuilder writer) =>
-            press
+        string Print(CasePaper paper, MergeFieldBuilder builder) =>
+            catalogue
                 .On(current.Overrides, paper.Date)
                 .For(paper.Definition, @case.Definition)
-                .Print(paper.Definition.Template, writer.Build());
+                .Print(paper.Definition.Template, builder.Build());
     }
 
     /// <summary>A paper that is printed from what a step has recorded, such as minutes.</summary>

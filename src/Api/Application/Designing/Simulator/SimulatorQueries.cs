@@ -16,7 +16,7 @@ public sealed class SimulatorQueries(
     DefinitionStore definitions,
     ReferenceDataCache referenceData,
     MailAddresses addresses,
-    TemplateCatalogue press
+    TemplateCatalogue catalogue
 )
 {
     private static readonly Refusal Empty = new(
@@ -82,6 +82,6 @@ public sealed class SimulatorQueries(
             language,
             addresses,
             simulations.DataFor(workflow.Definition),
-            press
+            catalogue
         ).Show(workflow.Problems);
 }

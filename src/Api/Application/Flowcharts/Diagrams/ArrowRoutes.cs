@@ -14,7 +14,7 @@ internal sealed class ArrowRoutes(StepGrid grid, Func<int, int> leftOf, Func<Gri
     /// <summary>An arrow that runs back to the left does so this far above a row.</summary>
     public const int Channel = 10;
 
-    /// <summary>Paths of different depth keep apart in a gutter.</summary>
+    /// <summary>The number of parallel tracks in a gutter, so that arrows of different depths do not overlap.</summary>
     private const int Lanes = 3;
     private const int LaneWidth = 4;
 

@@ -55,11 +55,16 @@ internal sealed class PathTree
         return trunk;
     }
 
-    /// <summary>Only the start has no number.</summary>
+    /// <summary>
+    /// Returns the next step in the numbering. The start has no number, and leads to the first numbered step.
+    /// </summary>
     private string? After(string id) =>
         numbered.TryGetValue(id, out var place) ? place.Step.Next : numbered.Keys.FirstOrDefault();
 
-    /// <summary>The numbers go on where the branches of a split meet, so one branch fills the gap.</summary>
+    /// <summary>
+    /// The numbering jumps from a split to its join. This inserts one branch between them, so that the path is
+    /// connected.
+    /// </summary>
     private List<string> WithoutGaps(List<string> trunk)
     {
         var chain = new List<string>();

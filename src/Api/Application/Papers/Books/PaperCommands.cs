@@ -207,7 +207,7 @@ public sealed partial class PaperCommands(
         });
     }
 
-    /// <summary>Whether a paper has not gone out yet, as far as its case knows.</summary>
+    /// <summary>Whether the paper's case would let the viewer cancel it. True if no case issued that number.</summary>
     public async Task<bool> MayCancelAsync(Viewer viewer, PaperPlace place, string number) =>
         await PaperLedgerStore.FindAsync(Read, new(place.Issuer, place.Series, place.Book ?? 0), number)
             is not { CaseId: { } @case } issued

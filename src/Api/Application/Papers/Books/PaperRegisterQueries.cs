@@ -26,7 +26,7 @@ public sealed record PaperQuery(
     DateOnly? To = null
 );
 
-/// <summary>Reads registers of papers for the people who keep them.</summary>
+/// <summary>Reads registers of papers for the people who manage them.</summary>
 public sealed class PaperRegisterQueries(
     IDatabase database,
     ReferenceDataCache referenceData,
@@ -40,7 +40,7 @@ public sealed class PaperRegisterQueries(
 )
 {
     /// <summary>
-    /// Lists the issuers whose registers the viewer keeps: the viewer's own, and the cells for which the viewer's office enters data.
+    /// Lists the issuers whose registers the viewer manages: the viewer's own, and the cells for which the viewer's office enters data.
     /// </summary>
     public async Task<IReadOnlyList<PaperIssuerView>> IssuersAsync(
         Viewer viewer,
@@ -97,7 +97,7 @@ public sealed class PaperRegisterQueries(
         ];
     }
 
-    /// <summary>The series that an issuer has, and those that the procedures in force know.</summary>
+    /// <summary>The series that an issuer has, and those that the procedures in force use.</summary>
     public async Task<IReadOnlyList<string>> SeriesAsync(OrganisationId issuer, CancellationToken cancel = default) =>
         [
             .. (await lines.BooksAsync(issuer, cancel))
@@ -142,7 +142,7 @@ public sealed class PaperRegisterQueries(
         );
     }
 
-    /// <summary>Every number of a book from the first to the last, as it is printed.</summary>
+    /// <summary>Returns all lines of a book that match the query, in the order of their numbers.</summary>
     public async IAsyncEnumerable<PaperLineView> AllAsync(
         Viewer viewer,
         PaperQuery query,
@@ -236,7 +236,7 @@ public sealed class PaperRegisterQueries(
             ? await files.OfRegisterAsync(file, cancel)
             : null;
 
-    /// <summary>Returns the requested book, if the viewer keeps it.</summary>
+    /// <summary>Returns the requested book, if the viewer manages it.</summary>
     public async Task<PaperBook?> FindBookAsync(Viewer viewer, PaperQuery query, CancellationToken cancel = default)
     {
         var own = viewer.OwnIssuers();
@@ -254,6 +254,7 @@ public sealed class PaperRegisterQueries(
         return await OpenAsync(issuer, PaperSeries.At("QĐ/ĐU", issuer, directory, viewer.Today), cancel);
     }
 
+    /// <summary>Returns the book into which papers dated today go. Nothing is written.</summary>
     public async Task<PaperBook> OpenAsync(OrganisationId issuer, string series, CancellationToken cancel = default) =>
         (
             await PaperBookStore.CurrentBookAsync(

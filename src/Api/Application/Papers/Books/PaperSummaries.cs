@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>
 /// Copies the type, subject, signer and recipients of cases' papers into the register. Each paper is read without
-/// access to restricted data. This happens once, when the register is opened, so issuing a paper does not wait for it.
+/// access to restricted data. This happens when its line is first read, so issuing a paper does not wait for it.
 /// </summary>
 public sealed class PaperSummaries(
     IDatabase database,

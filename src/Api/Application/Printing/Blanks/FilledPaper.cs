@@ -15,7 +15,7 @@ internal sealed class FilledPaper
     private readonly CasePaper paper;
     private readonly IReadOnlyDictionary<string, string> typedTexts;
     private readonly MarkedPlace[] places;
-    private readonly List<PaperSegment> stretches = [];
+    private readonly List<PaperSegment> segments = [];
     private readonly OrderedDictionary<string, PaperBlank> blanks = [];
     private readonly Dictionary<string, int> timesPrinted = [];
 
@@ -31,16 +31,16 @@ internal sealed class FilledPaper
         var end = 0;
         foreach (var paragraph in FreePassages.In(printed, paper))
         {
-            stretches.Add(new(Fill(end, paragraph.Start), null));
-            stretches.Add(FillPassage(paragraph));
+            segments.Add(new(Fill(end, paragraph.Start), null));
+            segments.Add(FillPassage(paragraph));
             end = paragraph.End;
         }
-        stretches.Add(new(Fill(end, printed.Length), null));
+        segments.Add(new(Fill(end, printed.Length), null));
     }
 
-    public string Html => string.Concat(stretches.Select(stretch => stretch.Html));
+    public string Html => string.Concat(segments.Select(segment => segment.Html));
 
-    public ImmutableArray<PaperSegment> Stretches => [.. stretches];
+    public ImmutableArray<PaperSegment> Stretches => [.. segments];
 
     /// <summary>In the order of the paper. Those that were filled or left blank are among them.</summary>
     public ImmutableArray<PaperBlank> Blanks => [.. blanks.Values];
@@ -69,8 +69,8 @@ internal sealed class FilledPaper
     {
         var words = typedTexts.GetValueOrDefault(paragraph.Id);
         var isOneBlank = IsOneBlank(paragraph);
-        var standard = Fill(paragraph.Start, paragraph.End, reportsBlanks: words is null && !isOneBlank);
-        var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(standard), words);
+        var defaultHtml = Fill(paragraph.Start, paragraph.End, reportsBlanks: words is null && !isOneBlank);
+        var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(defaultHtml), words);
         if (words is not null)
             return new(
                 paragraph.With(FormLimits.Shorten(words)),
@@ -81,7 +81,7 @@ internal sealed class FilledPaper
             );
         if (isOneBlank)
             blanks.Add(paragraph.Id, BlankFor(paragraph));
-        return new(standard, passage);
+        return new(defaultHtml, passage);
     }
 
     /// <summary>A passage that is only space to write in, such as for a meeting's speakers, is one blank.</summary>

@@ -3,7 +3,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Printing.Blanks;
 
-/// <summary>One form takes the words for the blanks of many steps. The id of a blank that belongs to one of them begins with its key.</summary>
+/// <summary>
+/// Separates the texts typed for the blanks of many tasks in one form. If a blank belongs to one task, its id begins
+/// with that task's key.
+/// </summary>
 public static class RowTexts
 {
     private const char Separator = '/';
@@ -12,7 +15,7 @@ public static class RowTexts
     public static Dictionary<string, string> OfSheetRow(WorkItemKey row, IReadOnlyDictionary<string, string> all)
     {
         var shared = all.Where(typed => !typed.Key.Contains(Separator, StringComparison.Ordinal));
-        // one more than a step takes is enough to be refused, and every row gets a copy
+        // every row gets a copy, so stop at one over the limit, which is enough to cause the refusal
         return AddOwn(row, all, shared.Take(FormLimits.MostPassages + 1).ToDictionary());
     }
 

@@ -12,11 +12,11 @@ internal static class TypedTexts
     /// <summary>
     /// Returns the words that were sent with the paper's step. A value that was typed for an earlier paper of the case is not asked again.
     /// </summary>
-    /// <param name="then">the case as it was when the paper was made</param>
+    /// <param name="stateAtPaper">the case as it was when the paper was made</param>
     public static IReadOnlyDictionary<string, string> For(
         CasePaper paper,
         IEnumerable<CaseEntry> entries,
-        CaseState then
+        CaseState stateAtPaper
     )
     {
         var lastOfEachStep = entries
@@ -27,15 +27,15 @@ internal static class TypedTexts
             .Reverse();
 
         var words = new Dictionary<string, string>();
-        WorkItemCompleted? own = null;
+        WorkItemCompleted? paperCompletion = null;
         foreach (var (entry, done) in lastOfEachStep)
         {
             if (done.Step == paper.Step)
-                own = entry == paper.Entry ? done : null;
-            else if (then.Visits.GetValueOrDefault(done.Step) is { Lapsed: false })
+                paperCompletion = entry == paper.Entry ? done : null;
+            else if (stateAtPaper.Visits.GetValueOrDefault(done.Step) is { Lapsed: false })
                 AddValuesOfCase(done, words);
         }
-        foreach (var (id, text) in own?.Passages ?? ImmutableSortedDictionary<string, string>.Empty)
+        foreach (var (id, text) in paperCompletion?.Passages ?? ImmutableSortedDictionary<string, string>.Empty)
             words[id] = text;
         return words;
     }

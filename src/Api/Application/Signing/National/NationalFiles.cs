@@ -30,12 +30,12 @@ public sealed class NationalFiles(
         DateOnly date
     ) => digests.Of("national", issuer.ToString(), code, number, date.ToString("O", CultureInfo.InvariantCulture));
 
-    /// <param name="upload">the caller limits it to about <see cref="SignedFiles.MaxBytes"/></param>
+    /// <param name="upload">read into memory before its exact size is checked, so limit the request too</param>
     internal async Task<(CheckedFile? File, Refusal? Refusal)> CheckAsync(Viewer viewer, Stream upload)
     {
-        var (content, tooMuch) = await SignedUpload.ReadAsync(upload, viewer, allowances);
-        if (tooMuch is not null)
-            return (null, tooMuch);
+        var (content, sizeRefusal) = await SignedUpload.ReadAsync(upload, viewer, allowances);
+        if (sizeRefusal is not null)
+            return (null, sizeRefusal);
         var verdict = SignedPdf.CheckForeign(content, roots.Current(), clock.Real.InVietnam);
         if (verdict.Fault is { } fault)
             return (null, SignatureWords.RefusalOf(fault, verdict.Holders.SingleOrDefault()));

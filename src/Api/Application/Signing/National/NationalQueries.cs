@@ -30,10 +30,10 @@ public sealed class NationalQueries(
         var handedOut = await national.FindAsync(document);
         var key = handedOut?.Items[0].Work ?? document.Keys[0];
         var (ready, refusal) = await waiting.TryAsync(viewer, key);
-        var goesOut = ready is null
+        var isIssuedNationally = ready is null
             ? await LikelyNationalAsync(viewer, key) is not null
             : await drafts.IsIssuedNationallyAsync(ready);
-        if (!goesOut)
+        if (!isIssuedNationally)
             return null;
 
         var request = handedOut?.Request;
@@ -81,7 +81,7 @@ public sealed class NationalQueries(
         if (!await signing.IssuesNationallyAsync(ready.Paper.Issuer))
             return null;
         if (!await drafts.IsIssuedNationallyAsync(ready))
-            return Note(ApprovalStates.NumberByHand, ApprovalStates.TypeTheNumber, goingOut: null);
+            return Note(ApprovalStates.NumberByHand, ApprovalStates.TypeTheNumber, nationalPaper: null);
 
         var submitted = (await signing.ItemsAsync([key.Case])).GetValueOrDefault(key);
         var request = submitted is null ? null : await signing.FindAsync(submitted.Request);
@@ -90,8 +90,8 @@ public sealed class NationalQueries(
         var words = WordsOf(request, mayAccept: request.Signer == viewer.Person);
         return Note(ApprovalStates.NationalOut, words, ready.Step.Issues) with { Reason = request.Draft.Reason };
 
-        PaperApprovalView Note(string state, Text sentence, IssuedDocument? goingOut) =>
-            new(state, sentence.In(language), Reason: null) { HiddenField = goingOut?.NumberField };
+        PaperApprovalView Note(string state, Text sentence, IssuedDocument? nationalPaper) =>
+            new(state, sentence.In(language), Reason: null) { HiddenField = nationalPaper?.NumberField };
     }
 
     /// <summary>
@@ -103,11 +103,11 @@ public sealed class NationalQueries(
             return null;
         var step = open.Case.Definition.Step(open.Item.Step);
         var by = Actors.For(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese));
-        var goesOut =
+        var isIssuedNationally =
             PaperDrafts.CanBeIssuedNationally(open.Case, step)
             && by.Organisation is { } office
             && await signing.IssuesNationallyAsync(office);
-        return goesOut ? step.Issues : null;
+        return isIssuedNationally ? step.Issues : null;
     }
 
     private static Text WordsOf(SigningRequest? request, bool mayAccept) =>

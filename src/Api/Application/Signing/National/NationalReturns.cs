@@ -10,8 +10,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Signing.National;
 
 /// <summary>
-/// Takes a paper back from the national system. Equal texts issue it. Any other file waits until the signer accepts it with a reason.
-/// The file is compared with the text that we would freeze now, so a case that has changed since the draft shows as a difference.
+/// Receives a signed file from the national system. If its text equals ours, the paper is issued. Otherwise it waits
+/// until the signer accepts it with a reason. Our text is printed again for this, so changes to the case since the
+/// draft also show as differences.
 /// </summary>
 public sealed class NationalReturns(
     WaitingDocuments waiting,

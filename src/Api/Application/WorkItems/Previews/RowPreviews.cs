@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.WorkItems.Previews;
 /// <summary>Prints the papers of steps that are sent together: the rows of a sheet, or the ticked lines of an agenda.</summary>
 public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPrinter printer, ViewContexts views)
 {
-    /// <summary>Each row costs a dry run, and a committee's list has thousands.</summary>
+    /// <summary>Further rows are not previewed: each costs a dry run, and a committee's list has thousands.</summary>
     public const int MostRows = 200;
 
     /// <summary>Prints each list once, with all rows. A blank in a list, or in a field that all rows share, is asked for once.</summary>
@@ -45,7 +45,9 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
         bool IsShared(PaperBlank blank) => TypedTexts.IsOfMeeting(blank.Id) || sharedFields.Contains(blank.Field);
     }
 
-    /// <summary>The hours and the place of the meeting are asked for once.</summary>
+    /// <summary>
+    /// Prints the papers of an agenda's lines. Their blanks for the time and place of the meeting are shared.
+    /// </summary>
     public async Task<IReadOnlyList<PreviewedPaper>> OfAgendaAsync(
         Viewer viewer,
         IEnumerable<(WorkItemKey Key, CompleteRequest Request)> lines,

@@ -67,7 +67,7 @@ public sealed class StepPreviews(
         var (accepted, refusal) = await commands.TryAsync(viewer, key, request);
         var sent = accepted is null ? null : await AsSentAsync(open, accepted, context);
         var previewed = sent is null ? [] : await PrintAsync(sent, context);
-        if (sent is not null && !await GoesOutAsync(open, accepted!))
+        if (sent is not null && !await IsIssuedNationallyAsync(open, accepted!))
             return new(previewed, refusal);
 
         // a sketch has no number, and neither has a paper that the national system will number
@@ -176,7 +176,7 @@ public sealed class StepPreviews(
         );
     }
 
-    private async Task<bool> GoesOutAsync(FoundWorkItem open, Accepted accepted) =>
+    private async Task<bool> IsIssuedNationallyAsync(FoundWorkItem open, Accepted accepted) =>
         accepted.Events.OfType<PaperIssued>().FirstOrDefault() is { } issued
         && await drafts.IsIssuedNationallyAsync(
             open.Case,

@@ -31,7 +31,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         var outcome = finishesPart ? partsLeft[0].Id : chosen ?? step.Outcomes.FirstOrDefault()?.Id;
         // without these two, a higher level's paper would get the letterhead of the case's own cell
         var seat = WaitingVote.SeatWhenOpened(open.Item, step) ?? await VotingBodyAsync(open, step);
-        var holder = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
+        var directAssignee = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
         return new(
             WorkItem: open.Item.Id,
             Step: step.Id,
@@ -49,7 +49,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         {
             Next = finishesPart ? partsLeft[1].Id : null,
             Seat = seat,
-            Handler = seat?.Organisation ?? holder?.Organisation,
+            Handler = seat?.Organisation ?? directAssignee?.Organisation,
             Passages = SavedPassages.Sorted(request.Passages) ?? SavedPassages.Of(open),
         };
     }

@@ -33,7 +33,7 @@ public sealed class RowExport(CaseStore cases, ListExporter lists)
         var step = found.Case.Definition.Step(found.Item.Step);
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.IsComputed)];
         SheetColumn[] header = [.. columns.Select(column => new SheetColumn(column.Label, Width: 24))];
-        // restricted data is never exported and leaves no trace in the audit log
+        // for restricted data only the headings are exported, and no audit entry is written
         if (found.State.Class.IsNeedToKnow() || step.Class.IsNeedToKnow())
         {
             using var empty = new SheetWriter(to, repeat.Label, header, HeaderOnly.In(language));
